@@ -83,11 +83,11 @@ final class MoveDatabaseCommand implements Callable<Integer> {
                 Files.exists(folder.databases())
                         ? "The databases were moved."
                         : "The move was interrupted. Unless " + folder.databases()
-                                + " exists, the instance keeps the included PostgreSQL."));
+                                + " appears, the instance keeps the included PostgreSQL."));
         Runtime.getRuntime().addShutdownHook(interrupted);
         Duration pause;
         try {
-            pause = new DatabaseMove(folder, sources, server, namePrefix, new StartupProgress(System.out)).run();
+            pause = new DatabaseMove(sources, server, namePrefix, new StartupProgress(System.out)).run();
         } finally {
             boolean _ = Runtime.getRuntime().removeShutdownHook(interrupted);
         }
@@ -95,7 +95,7 @@ final class MoveDatabaseCommand implements Callable<Integer> {
                 The instance now uses PostgreSQL at %s. Requests were refused for %.1f s.
                 %s has the URLs for later starts; add it to your backup of the secrets.
                 %s is no longer used. Delete it when the new server has a backup, and so the folders `catalogue` of the drives.
-                For nodes that have joined earlier, see "Moving the databases" in docs/operations/scaling.md.
+                The same holds for all other nodes. Those that are stopped switch at their next start.
                 """, server, pause.toMillis() / 1e3, folder.databases(), folder.postgres());
         return 0;
     }
@@ -121,7 +121,7 @@ final class MoveDatabaseCommand implements Callable<Integer> {
         }
         DatabaseUrls urls = DatabaseUrls.of(EnvFile.read(folder.env()).values())
                 .orElseThrow(() -> new ClientFailure(
-                        "this node has no database: run the command on the first machine of the cluster"));
+                        "this node has no database: run the command on a node with the role metadata"));
         if (!EmbeddedPostgres.hasAddress(folder.postgres(), urls)) {
             throw new ClientFailure("the instance does not use the included PostgreSQL, but the server at "
                     + PostgresServerUrl.parse(urls.regional()) + ": move its databases with the tools of PostgreSQL");

@@ -2,13 +2,18 @@ package dev.anvil.standalone;
 
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.DataFolderOwner;
+import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.cli.instance.InstanceLock;
 import dev.anvil.cli.instance.InvokedCommandName;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.runtime.setting.InvalidSettingException;
+import dev.anvil.standalone.member.CatalogueTakeover;
+import dev.anvil.standalone.member.MemberFolder;
 import dev.anvil.standalone.output.StartupProgress;
 import dev.anvil.standalone.postgres.EmbeddedPostgres;
+import dev.anvil.standalone.postgres.PostgresFolder;
 import dev.anvil.standalone.setting.EncryptionKeyPrompt;
+import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.standby.CatalogueRecovery;
 import dev.anvil.standalone.standby.RestoreMarker;
 import java.io.IOException;
@@ -17,6 +22,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -68,6 +75,12 @@ final class RecoverCommand implements Callable<Integer> {
                     + " next start replaces the copies, and what only they contain is lost.")
     private boolean discardCopies;
 
+    @Option(
+            names = "--sole-member",
+            description = "Continue with the catalogue of this node alone, because the other members are lost for"
+                    + " good. Run it on one node only.")
+    private boolean soleMember;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         DataFolder folder = new DataFolder(data);
@@ -75,6 +88,12 @@ final class RecoverCommand implements Callable<Integer> {
         if (discardCopies && (dryRun || replace || !drives.isEmpty())) {
             throw new InvalidSettingException("--discard-copies", "given with other arguments", "give only --data");
         }
+        if (soleMember && (discardCopies || dryRun || replace || !drives.isEmpty())) {
+            throw new InvalidSettingException("--sole-member", "given with other arguments", "give only --data");
+        }
+        // The calls to other nodes would report each of their steps.
+        ((ch.qos.logback.classic.Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME))
+                .setLevel(ch.qos.logback.classic.Level.WARN);
         if (Files.exists(folder.databases())) {
             throw new ClientFailure(
                     "the catalogue is on another server, which has no copies on the drives: see " + folder.databases());
@@ -83,8 +102,36 @@ final class RecoverCommand implements Callable<Integer> {
         try (InstanceLock _ = InstanceLock.acquire(folder)
                 .orElseThrow(() -> new ClientFailure(
                         "anvil is running in " + folder + ": stop it with " + command("down", folder)))) {
+            if (soleMember) {
+                return continueAlone(folder);
+            }
             return discardCopies ? discardCopies(folder) : recover(folder);
         }
+    }
+
+    private static int continueAlone(DataFolder folder) throws IOException, InterruptedException {
+        if (!EmbeddedPostgres.hasDatabases(folder.postgres())) {
+            throw new ClientFailure(folder.postgres() + " has no catalogue: run this command on a member, or restore a"
+                    + " backup if none is left");
+        }
+        CatalogueTakeover takeover = CatalogueTakeover.check(folder, System.getenv(), System.out::println);
+        if (!takeover.concernsOtherNodes() && Files.notExists(new PostgresFolder(folder.postgres()).memberMark())) {
+            throw new ClientFailure("this node has the only catalogue already: start it with " + command("up", folder));
+        }
+        String password = EnvFile.read(folder.secrets())
+                .get(Secrets.POSTGRES_PASSWORD)
+                .orElseThrow(() -> new ClientFailure(folder.secrets() + " lacks " + Secrets.POSTGRES_PASSWORD));
+        takeover.promote(password, System.getenv(), System.out::println);
+        System.out.printf(
+                """
+
+                This node now has the only catalogue. It may lack the last writes, so deletions are halted.
+                  1. %s starts it. Never start the former members while they cannot reach this node.
+                  2. `anvil recover` on each lost node brings back its drives, and new machines can join.
+                  3. %s compares the catalogue with the drives.
+                  4. %s allows deletions again.
+                """, command("up", folder), command("admin verify", folder), command("admin sweep resume", folder));
+        return MAYBE_INCOMPLETE;
     }
 
     private static int discardCopies(DataFolder folder) throws IOException {
@@ -101,6 +148,14 @@ final class RecoverCommand implements Callable<Integer> {
     }
 
     private int recover(DataFolder folder) throws IOException, InterruptedException {
+        if (!dryRun && new MemberFolder(folder).sharesCatalogue()) {
+            throw new ClientFailure(
+                    """
+                    this node shares the catalogue with other nodes.
+                      - If they run, move %s away. %s then gets the catalogue from them.
+                      - If the other members are lost for good, run %s\
+                    """.formatted(folder.postgres(), command("up", folder), command("recover --sole-member", folder)));
+        }
         if (EmbeddedPostgres.hasDatabases(folder.postgres()) && !replace && !dryRun) {
             throw new ClientFailure(
                     folder.postgres() + " has a catalogue: if it is damaged or outdated, add --replace");
@@ -108,7 +163,21 @@ final class RecoverCommand implements Callable<Integer> {
         CatalogueRecovery.Result result;
         try (CatalogueRecovery recovery =
                 new CatalogueRecovery(folder, drives, System.getenv(), new StartupProgress(System.out))) {
-            result = recovery.run(EncryptionKeyPrompt.read(folder, System.getenv(), recovery::isKeyOfDrives), dryRun);
+            String key = EncryptionKeyPrompt.read(folder, System.getenv(), recovery::isKeyOfDrives);
+            if (!recovery.hasCatalogue()) {
+                recovery.recoverNode(key, dryRun);
+                System.out.printf("""
+
+                        The identity, the secrets and the settings of this node %s recovered.
+                        It gets the catalogue from the other nodes when you start it with %s.
+                        """, dryRun ? "can be" : "were", command("up", folder));
+                return 0;
+            }
+            result = recovery.run(key, dryRun);
+        }
+        if (!dryRun) {
+            CatalogueTakeover.check(folder, System.getenv(), System.out::println)
+                    .record();
         }
         System.out.printf(
                 "%nThe catalogue, the secrets and the settings %s recovered from %s.%n",

@@ -6,16 +6,23 @@ import dev.anvil.cli.instance.InstanceLock;
 import dev.anvil.cli.instance.InvokedCommandName;
 import dev.anvil.cli.output.ErrorMessageFormatter;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.standalone.member.JoinedNodeRoles;
+import dev.anvil.standalone.node.NodeNetwork;
 import dev.anvil.standalone.service.AotContexts;
+import dev.anvil.standalone.setting.PersistedStartOptions;
+import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.setting.UpOptions;
 import dev.anvil.standalone.setting.UpSettings;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -67,7 +74,28 @@ final class UpCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         UpSettings settings = readSettings(options, System.getenv());
         create(settings.folder());
-        return detach ? new DetachedProcessLauncher(settings.folder(), arguments(), System.out).await() : run(settings);
+        if (detach) {
+            return new DetachedProcessLauncher(settings.folder(), arguments(), System.out).await();
+        }
+        if (settings.network().isPresent()
+                && settings.remembered().values().containsKey(PersistedStartOptions.METADATA)) {
+            updateRoles(settings);
+            return run(readSettings(options, System.getenv()));
+        }
+        return run(settings);
+    }
+
+    private static void updateRoles(UpSettings settings) throws IOException, InterruptedException {
+        // The log file is not open yet, and gRPC would report each of its steps.
+        ((ch.qos.logback.classic.Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME))
+                .setLevel(ch.qos.logback.classic.Level.WARN);
+        Secrets secrets = Secrets.loadOrCreate(settings.folder(), settings.secrets(), new SecureRandom());
+        new JoinedNodeRoles(
+                        settings.folder(),
+                        settings.nodeAddress().orElseThrow().toString(),
+                        () -> NodeNetwork.of(settings, secrets).channels(),
+                        System.out::println)
+                .update();
     }
 
     /** Also refuses data folders that cannot be used. */

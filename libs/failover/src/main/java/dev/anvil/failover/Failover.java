@@ -134,9 +134,12 @@ public final class Failover {
     public synchronized void learn(Roster other) {
         boolean sameGeneration =
                 other.generation().number() == roster.generation().number();
-        if (!other.supersedes(roster) || (isSingle() && !sameGeneration)) {
-            return;
+        if (other.supersedes(roster) && (sameGeneration || !isSingle())) {
+            adopt(other, sameGeneration);
         }
+    }
+
+    private void adopt(Roster other, boolean sameGeneration) {
         if (!isOfThisTerm(other)) {
             state = new TermState();
         }
@@ -165,6 +168,11 @@ public final class Failover {
     }
 
     private void hear(MemberStatus other, boolean isAnswer) {
+        if (isSingle()
+                && other.primary().filter(MemberStatus.Primary::serves).isPresent()
+                && roster.givesWayTo(other.roster())) {
+            adopt(other.roster(), false);
+        }
         learn(other.roster());
         contacts.add(other, isAnswer);
         if (isOfThisTerm(other.roster())
@@ -246,6 +254,11 @@ public final class Failover {
                 .toList();
     }
 
+    public synchronized boolean hasHeardFrom(String address) {
+        return contacts.recent().stream()
+                .anyMatch(status -> status.sender().address().equals(address) && isOfThisTerm(status.roster()));
+    }
+
     private Optional<LogPosition> report() {
         boolean promiseHasEnded = roster.term().afterResignation() || since(promisedAt) >= LEASE_MILLIS;
         return state.endOfLog.filter(
@@ -320,11 +333,16 @@ public final class Failover {
         if (!isElected() || !roster.hasFailover() || !(state.phase.leads() || state.candidate)) {
             return;
         }
-        boolean failsToReplicate = servingTerm().filter(primary -> !primary.hasStandby()).isPresent()
-                && otherMembers().filter(other -> other.phase() == ServerPhase.FOLLOWING).count() >= roster.neededReports();
+        boolean failsToReplicate =
+                servingTerm().filter(primary -> !primary.hasStandby()).isPresent()
+                        && otherMembers()
+                                        .filter(other -> other.phase() == ServerPhase.FOLLOWING)
+                                        .count()
+                                >= roster.neededReports();
         state.stuckSince = failsToReplicate ? OptionalLong.of(state.stuckSince.orElseGet(clock)) : OptionalLong.empty();
         // It resigns before the standbys conclude that their own data is at fault.
-        if (running.filter(this::hangs).isPresent() || state.stuckSince.stream().anyMatch(time -> since(time) > STUCK_MILLIS * 3 / 4)) {
+        if (running.filter(this::hangs).isPresent()
+                || state.stuckSince.stream().anyMatch(time -> since(time) > STUCK_MILLIS * 3 / 4)) {
             serverFailure = "its PostgreSQL or the disk of its data folder does not answer";
             resign();
         }
@@ -393,7 +411,8 @@ public final class Failover {
         if (primary == null) {
             return null;
         }
-        boolean othersAreBetter = (full || cannotVote()) && otherMembers().allMatch(other -> other.failure().isEmpty());
+        boolean othersAreBetter = (full || cannotVote())
+                && otherMembers().allMatch(other -> other.failure().isEmpty());
         boolean canLeave = (roster.isLeaving(self.id()) || othersAreBetter) && othersSuffice();
         if (roster.hasFailover() && (stopping || canLeave)) {
             return state.checkpointed

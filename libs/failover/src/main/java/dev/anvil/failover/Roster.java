@@ -27,7 +27,7 @@ public record Roster(
     /**
      * A recovery or a restore begins a new generation, which has nothing to do with the logs of the previous one.
      *
-     * @param replaces the newest generation with several members that the operator has given up, or 0
+     * @param replaces the newest generation that the operator has given up, or 0
      * @param founders the ids of the first voters of Raft; empty while there is a single member
      */
     public record Generation(long number, long replaces, List<String> founders) {
@@ -115,7 +115,25 @@ public record Roster(
             return version > other.version;
         }
         return generation.number() > other.generation.number()
-                && (!other.hasFailover() || generation.replaces() >= other.generation.number());
+                && generation.replaces()
+                        >= (other.hasFailover() ? other.generation.number() : other.generation.replaces());
+    }
+
+    /**
+     * Returns whether the single member of this roster stops when it meets the serving primary of the other one. It
+     * does if it was recovered by accident or has been replaced. Of two replacements, the one that started first stays.
+     */
+    boolean givesWayTo(Roster other) {
+        Generation rival = other.generation;
+        if (rival.number() == generation.number()) {
+            return false;
+        }
+        if (other.hasFailover()) {
+            return !supersedes(other);
+        }
+        return rival.replaces() == generation.replaces()
+                ? rival.replaces() > 0 && rival.number() < generation.number()
+                : rival.replaces() > generation.replaces();
     }
 
     Roster withElection(boolean afterResignation) {

@@ -68,7 +68,7 @@ final class ClusterConnections {
         current.forEach(address -> members.computeIfAbsent(address, host::keepConnected));
     }
 
-    private static List<Multiaddr> parse(String address, MemberId peer) {
+    static List<Multiaddr> parse(String address, MemberId peer) {
         try {
             return List.of(Multiaddr.parse(address).withPeer(PeerId.parse(peer.value())));
         } catch (IllegalArgumentException e) {

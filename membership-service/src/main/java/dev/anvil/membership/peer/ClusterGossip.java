@@ -84,6 +84,7 @@ public final class ClusterGossip implements AutoCloseable {
     private @Nullable MdnsDiscovery discovery;
     private final RequestedNodeStatesFile operatorRequestsFile;
     private final LostNodesFile lostNodesFile;
+    private final KnownMembersFile knownMembers;
     private List<NodeEntry> lastPublished = List.of();
     private List<RequestedNodeStateChange> lastIntents = List.of();
     private List<NodeEntry> lastLostNodes = List.of();
@@ -102,6 +103,7 @@ public final class ClusterGossip implements AutoCloseable {
         this.roster = roster;
         this.operatorRequestsFile = new RequestedNodeStatesFile(settings.intentFile());
         this.lostNodesFile = new LostNodesFile(settings.lostFile());
+        this.knownMembers = new KnownMembersFile(settings.membersFile());
         this.host = host;
         this.droppedMessages = new DroppedMessageCounts(clock, meters);
         this.codec = new MemberHeartbeatCodec(secret, settings.region());
@@ -151,6 +153,7 @@ public final class ClusterGossip implements AutoCloseable {
         LOG.info("Cluster member {} is listening on {}", host.peerId(), host.listenAddresses());
         startedAt = clock.instant();
         connections.keepConnected(settings.bootstrapAddresses());
+        connections.keepConnected(knownMembers.read());
         if (settings.mdns()) {
             discovery = MdnsDiscovery.start(host, connections::tryOnce);
         }
@@ -279,7 +282,9 @@ public final class ClusterGossip implements AutoCloseable {
         List<FailureDetectorAction> actions = locked(() -> failureDetector.tick(now));
         List<NodeEntry> remoteNodes = locked(failureDetector::members);
         roster.updateRemoteNodes(remoteNodes, locked(failureDetector::isJoining));
-        connections.updateMembers(locked(failureDetector::addresses));
+        Map<MemberId, List<String>> addresses = locked(failureDetector::addresses);
+        connections.updateMembers(addresses);
+        knownMembers.update(addresses);
         for (FailureDetectorAction action : actions) {
             switch (action) {
                 case FailureDetectorAction.PublishHeartbeat _ -> publishHeartbeat(localNodes);

@@ -91,6 +91,10 @@ record ClusterNetworkSettings(
         return Path.of(data).resolve("intents");
     }
 
+    Path membersFile() {
+        return Path.of(data).resolve("members");
+    }
+
     Path lostFile() {
         return Path.of(data).resolve("lost");
     }

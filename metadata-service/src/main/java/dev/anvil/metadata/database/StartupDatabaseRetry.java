@@ -32,9 +32,9 @@ final class StartupDatabaseRetry {
 
     /**
      * The server is shutting down, recovering, starting, out of connections, or a standby that has not been promoted
-     * yet.
+     * yet, or the database is closed while it is moved.
      */
-    private static final Set<String> UNAVAILABLE_STATES = Set.of("57P01", "57P02", "57P03", "53300", "25006");
+    private static final Set<String> UNAVAILABLE_STATES = Set.of("57P01", "57P02", "57P03", "53300", "25006", "55000");
 
     private final String variable;
     private final PostgresUrl address;

@@ -20,7 +20,7 @@ import org.springframework.stereotype.Component;
 
 /**
  * Registers this service with membership, so that operators see it among the nodes. No request depends on it, because
- * callers use {@code METADATA_ADDRS}. The service is therefore also ready without membership.
+ * callers have {@code METADATA_ADDRS}. The service is therefore also ready without membership.
  */
 @Component
 @EnableConfigurationProperties(RegistrationSettings.class)
@@ -46,6 +46,11 @@ public final class MembershipRegistration implements ApplicationListener<GrpcSer
             announcement = new NodeAnnouncement(self, NodeRole.METADATA, address, settings.zone(), List.of());
             register(settings.members(), "");
         }
+    }
+
+    /** Sets the address at which other nodes reach this service, before it is registered. */
+    public synchronized void announce(HostPort address) {
+        announcement = new NodeAnnouncement(self, NodeRole.METADATA, address, settings.zone(), List.of());
     }
 
     /**

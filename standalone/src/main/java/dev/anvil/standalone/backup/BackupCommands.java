@@ -11,6 +11,7 @@ import dev.anvil.client.ClientFailure;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.standalone.setting.BackupSettings;
+import dev.anvil.standalone.setting.PersistedStartOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -259,6 +260,9 @@ public final class BackupCommands {
                     .orElseThrow(() -> new ClientFailure("anvil is running in " + folder + ": stop it with `"
                             + InvokedCommandName.withFolder("down", folder) + "`, and all other nodes too"))) {
                 new BackupRestorer(environment, file, output::line).restore();
+            }
+            if (PersistedStartOptions.read(folder).values().containsKey(PersistedStartOptions.CATALOGUE)) {
+                warn("Start this node before all others, which serve the former catalogue until they hear of it.");
             }
             output.show(Map.of("name", name), () -> """
                     The backup %s was restored. No shards are deleted until you allow it. Continue with:

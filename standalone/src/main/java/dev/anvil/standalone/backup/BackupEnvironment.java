@@ -5,6 +5,7 @@ import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.cli.instance.InstanceLock;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.runtime.setting.PostgresUrl;
+import dev.anvil.standalone.member.MemberFolder;
 import dev.anvil.standalone.postgres.EmbeddedPostgres;
 import dev.anvil.standalone.setting.DatabaseUrls;
 import dev.anvil.standalone.setting.EncryptionKeyPrompt;
@@ -88,9 +89,13 @@ record BackupEnvironment(DataFolder folder, Map<String, String> variables) {
         if (running.isPresent()) {
             return work.run(running.get());
         }
+        if (new MemberFolder(folder).sharesCatalogue()) {
+            throw new ClientFailure("this node is stopped, and shares the catalogue with other nodes: start it, or run"
+                    + " the command on one of them");
+        }
         String password = variables.get(Secrets.POSTGRES_PASSWORD);
         if (password == null || !EmbeddedPostgres.hasDatabases(folder.postgres())) {
-            throw new ClientFailure(folder + " has no catalogue: give the data folder of the first node with --data"
+            throw new ClientFailure(folder + " has no catalogue: give the data folder of a member with --data"
                     + " DIR, or set GLOBAL_DATABASE_URL and REGIONAL_DATABASE_URL");
         }
         try (InstanceLock _ = InstanceLock.acquire(folder)

@@ -9,6 +9,7 @@ import dev.anvil.model.FailureMessage;
 import dev.anvil.standalone.database.InstanceDatabases;
 import dev.anvil.standalone.database.PostgresServerUrl;
 import dev.anvil.standalone.database.PostgresSession;
+import dev.anvil.standalone.member.CatalogueTakeover;
 import dev.anvil.standalone.postgres.EmbeddedPostgres;
 import dev.anvil.standalone.postgres.PostgresFolder;
 import dev.anvil.standalone.setting.DatabaseUrls;
@@ -52,6 +53,7 @@ record BackupRestorer(BackupEnvironment environment, BackupFile file, Consumer<S
             return;
         }
         InstanceDatabases.requireNoOtherDatabases(folder, PersistedStartOptions.read(folder));
+        CatalogueTakeover _ = CatalogueTakeover.check(folder, environment.variables(), progress);
         Path beside = folder.restoring();
         TemporaryPostgres.delete(beside);
         try {
@@ -60,7 +62,8 @@ record BackupRestorer(BackupEnvironment environment, BackupFile file, Consumer<S
                 file.restoreInto(server.start(password));
             }
             writeNodeFiles(manifest.node(), secrets);
-            swap(new PostgresFolder(beside).data());
+            // A new data folder knows the other members only now.
+            swap(new PostgresFolder(beside).data(), CatalogueTakeover.check(folder, environment.variables(), progress));
         } finally {
             TemporaryPostgres.delete(beside);
         }
@@ -73,7 +76,7 @@ record BackupRestorer(BackupEnvironment environment, BackupFile file, Consumer<S
     }
 
     /** The mark lets the next start replace the copies on the drives, so it must never apply to the former data. */
-    private void swap(Path restored) throws IOException, InterruptedException {
+    private void swap(Path restored, CatalogueTakeover takeover) throws IOException, InterruptedException {
         Path postgres = environment.folder().postgres();
         Path data = new PostgresFolder(postgres).data();
         if (Files.exists(data, LinkOption.NOFOLLOW_LINKS)) {
@@ -83,6 +86,7 @@ record BackupRestorer(BackupEnvironment environment, BackupFile file, Consumer<S
             DurableFile.move(data, former);
             progress.accept("the former catalogue is now in " + former);
         }
+        takeover.record();
         RestoreMarker.write(environment.folder(), progress);
         DurableFile.move(restored, data);
     }

@@ -4,6 +4,7 @@ import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.cli.instance.InstanceVariableNames;
 import dev.anvil.standalone.setting.PersistedStartOptions;
+import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.standby.InstanceFiles;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -29,7 +30,9 @@ record SavedNodeFiles(EnvFile secrets, InstanceFiles others) {
     static SavedNodeFiles of(DataFolder folder, Map<String, String> variables, boolean hasDatabases)
             throws IOException {
         Map<String, String> secrets = new TreeMap<>(variables);
-        secrets.keySet().retainAll(SECRETS);
+        // The other nodes sign in to the restored server with the password that they have.
+        secrets.keySet()
+                .removeIf(name -> !SECRETS.contains(name) && !(hasDatabases && name.equals(Secrets.POSTGRES_PASSWORD)));
         Map<String, String> region =
                 new TreeMap<>(PersistedStartOptions.read(folder).values());
         region.keySet().retainAll(Set.of(InstanceVariableNames.NODE_REGION));

@@ -82,9 +82,6 @@ final class DatabaseCopy implements AutoCloseable {
     /** Changes nothing. */
     void requirePossible() throws SQLException {
         String name = "the database " + target.text("select current_database()") + " of the new server";
-        require(
-                source.metadataServices() <= 1,
-                "another node connects to the included PostgreSQL: stop it, and start it with the new URLs afterwards");
         require(target.metadataServices() == 0, name + " is in use: choose other names with --name-prefix");
         require(target.isTrue("pg_try_advisory_lock(hashtext('anvil_move'))"), "another move writes to " + name);
         require(

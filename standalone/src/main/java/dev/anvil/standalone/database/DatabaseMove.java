@@ -4,26 +4,28 @@ import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.metadata.database.Schema;
+import dev.anvil.model.DurableFile;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.standalone.output.StartupProgress;
 import dev.anvil.standalone.setting.DatabaseUrls;
-import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.flywaydb.core.api.FlywayException;
 
 /**
  * Moves the databases of a running instance from the included PostgreSQL to another server.
  *
  * <pre>
- *   copy → verify → catch up → source refuses connections → last changes → databases.env is written
+ *   nodes check the new server → copy → verify → catch up → source refuses connections → last changes → commit
  * </pre>
  *
- * <p>The creation of {@code databases.env} commits the move, and {@link InstanceDatabases} then connects to the new
- * server. If this process ends before, or hangs in the pause, that class undoes the changes to the source.
+ * <p>The commit is a row in the {@link MoveSource}. The {@link MoveWatcher} of each node then connects to the new
+ * server. If this process ends before, or hangs in the pause, a node undoes the changes to the source.
  */
 public final class DatabaseMove {
     private static final int MIN_VERSION = 15;
@@ -33,26 +35,20 @@ public final class DatabaseMove {
 
     private static final int MAX_STEPS = 100;
     private static final Duration STATEMENT_TIMEOUT_IN_PAUSE = Duration.ofSeconds(15);
+    private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration SWITCH_TIMEOUT = Duration.ofMinutes(1);
     private static final long POLL_INTERVAL_MILLIS = 50;
 
-    private final DataFolder folder;
-    private final DatabaseMoveFiles files;
     private final DatabaseUrls sources;
     private final PostgresServerUrl server;
     private final List<String> names;
     private final DatabaseUrls targets;
     private final StartupProgress progress;
+    private String outcome = "The databases were not moved. The instance keeps the included PostgreSQL.";
+    private int nodes;
 
     /** @param namePrefix a valid beginning of an identifier of SQL */
-    public DatabaseMove(
-            DataFolder folder,
-            DatabaseUrls sources,
-            PostgresServerUrl server,
-            String namePrefix,
-            StartupProgress progress) {
-        this.folder = folder;
-        this.files = new DatabaseMoveFiles(folder);
+    public DatabaseMove(DatabaseUrls sources, PostgresServerUrl server, String namePrefix, StartupProgress progress) {
         this.sources = sources;
         this.server = server;
         this.names = List.of(namePrefix + "_global", namePrefix + "_regional");
@@ -60,38 +56,31 @@ public final class DatabaseMove {
         this.progress = progress;
     }
 
-    /** Returns when the instance uses the new server. The result is the time for which it had no database. */
-    public Duration run() throws IOException, InterruptedException {
+    /** Returns when the running nodes use the new server. The result is the time for which they had no database. */
+    public Duration run() throws InterruptedException {
         long pauseBegan;
-        try (Closeable _ = files.tryLock()
-                .orElseThrow(() -> new ClientFailure("another move of the databases in " + folder + " is running"))) {
-            if (Files.exists(folder.databases())) {
-                throw new ClientFailure("the databases were already moved: " + folder.databases() + " has their URLs");
-            }
-            try {
-                pauseBegan = move();
-            } catch (IOException | SQLException | FlywayException | ClientFailure e) {
-                throw new ClientFailure(
-                        (e instanceof ClientFailure ? e.getMessage() : FailureMessage.of(e)) + "\n"
-                                + (Files.exists(folder.databases())
-                                        ? "The databases were moved nevertheless."
-                                        : "The databases were not moved. The instance keeps the included PostgreSQL."),
-                        e);
-            }
+        try (MoveSource source = new MoveSource(sources)) {
+            source.lock();
+            pauseBegan = move(source);
+        } catch (SQLException | FlywayException | ClientFailure e) {
+            throw new ClientFailure(
+                    (e instanceof ClientFailure ? e.getMessage() : FailureMessage.of(e)) + "\n" + outcome, e);
         }
         awaitSwitch();
         return Duration.ofNanos(System.nanoTime() - pauseBegan);
     }
 
     /** Returns the beginning of the pause. */
-    private long move() throws IOException, SQLException, InterruptedException {
-        if (files.isStarted()) {
-            boolean _ = files.cancel();
-            undo(sources);
+    private long move(MoveSource source) throws SQLException, InterruptedException {
+        if (source.isCommitted()) {
+            outcome = "The nodes are about to switch to their new server.";
+            throw new ClientFailure("the databases were already moved");
+        }
+        if (source.isStarted()) {
+            source.undo();
         }
         createDatabases();
-        try (SourceConnectionGate gate = new SourceConnectionGate(sources);
-                DatabaseCopy global = DatabaseCopy.open(Schema.GLOBAL, sources.global(), targets.global());
+        try (DatabaseCopy global = DatabaseCopy.open(Schema.GLOBAL, sources.global(), targets.global());
                 DatabaseCopy regional = DatabaseCopy.open(Schema.REGIONAL, sources.regional(), targets.regional())) {
             List<DatabaseCopy> copies = List.of(global, regional);
             for (DatabaseCopy copy : copies) {
@@ -101,32 +90,62 @@ public final class DatabaseMove {
             for (DatabaseCopy copy : copies) {
                 copy.createSchema();
             }
-            files.markStarted();
+            source.start(targets);
+            progress.print("these nodes reach the new server: " + String.join(", ", requireNodesCanSwitch(source)));
             progress.print("copying the rows while the instance serves requests");
             long rows = global.copyRows() + regional.copyRows();
             progress.print("comparing " + HumanReadableText.count(rows, "row"));
             for (DatabaseCopy copy : copies) {
                 copy.verify();
             }
+            // Nodes may have started during the copy.
+            nodes = requireNodesCanSwitch(source).size();
             progress.print("copying the latest changes");
             catchUp(copies);
 
             List<Long> ownSessions = List.of(global.sourceProcessId(), regional.sourceProcessId());
-            files.prepare(targets);
             long pauseBegan = System.nanoTime();
-            gate.refuseConnections();
-            gate.endSessionsExcept(ownSessions);
+            source.pause();
+            source.endSessionsExcept(ownSessions);
             for (DatabaseCopy copy : copies) {
                 copy.finish(STATEMENT_TIMEOUT_IN_PAUSE);
             }
             // A session that was just starting was not visible the first time. It may be waiting for a table.
-            gate.endSessionsExcept(ownSessions);
+            source.endSessionsExcept(ownSessions);
             for (DatabaseCopy copy : copies) {
                 copy.markComplete();
             }
-            files.commit();
+            outcome = "The databases were moved if databases.env appears in the data folder within a minute.";
+            source.commit();
             return pauseBegan;
         }
+    }
+
+    /** Returns the names of the running nodes that use the included PostgreSQL. */
+    private List<String> requireNodesCanSwitch(MoveSource source) throws SQLException, InterruptedException {
+        long began = System.nanoTime();
+        Optional<List<MoveSource.NodeCheck>> checks = source.checks();
+        while (checks.isEmpty()) {
+            if (System.nanoTime() - began > CHECK_TIMEOUT.toNanos()) {
+                throw new ClientFailure("a node connects to the included PostgreSQL, but would not switch: upgrade it,"
+                        + " or stop it and start it with the new URLs afterwards");
+            }
+            Thread.sleep(POLL_INTERVAL_MILLIS);
+            checks = source.checks();
+        }
+        for (MoveSource.NodeCheck check : checks.get()) {
+            if (!check.problem().isEmpty()) {
+                throw new ClientFailure("the node " + check.node() + " cannot use " + server + ": " + check.problem());
+            }
+        }
+        try (PostgresSession session = connectToServer()) {
+            Optional<String> shortage =
+                    MetadataRoleCheck.shortage(session, checks.get().size());
+            if (shortage.isPresent() && checks.get().size() > 1) {
+                throw new ClientFailure(shortage.get());
+            }
+        }
+        return checks.get().stream().map(MoveSource.NodeCheck::node).toList();
     }
 
     private void createDatabases() throws SQLException {
@@ -170,14 +189,14 @@ public final class DatabaseMove {
         throw new ClientFailure("the new server does not keep up with the changes: try again with less load");
     }
 
-    private void awaitSwitch() throws IOException, InterruptedException {
+    private void awaitSwitch() throws InterruptedException {
         long end = System.nanoTime() + SWITCH_TIMEOUT.toNanos();
-        String moved = "the databases were moved to " + server + ", but the instance does not use them yet: ";
+        String moved = "the databases were moved to " + server + ", but not all nodes use them yet: ";
         try (PostgresSession global = PostgresSession.open(targets.global());
                 PostgresSession regional = PostgresSession.open(targets.regional())) {
-            while (global.metadataServices() == 0 || regional.metadataServices() == 0) {
+            while (global.metadataServices() < nodes || regional.metadataServices() < nodes) {
                 if (System.nanoTime() > end) {
-                    throw new ClientFailure(moved + "check that it runs, and see " + folder.log());
+                    throw new ClientFailure(moved + "see `anvil status` and anvil.log of each");
                 }
                 Thread.sleep(POLL_INTERVAL_MILLIS);
             }
@@ -186,16 +205,16 @@ public final class DatabaseMove {
         }
     }
 
-    /** Reverts the changes to the source, after a move that was not committed. */
-    static void undo(DatabaseUrls sources) throws SQLException, InterruptedException {
-        try (SourceConnectionGate gate = new SourceConnectionGate(sources)) {
-            gate.endSessionsOfCommands();
-            gate.allowConnections();
-        }
-        for (Schema schema : Schema.values()) {
-            try (PostgresSession source = PostgresSession.open(sources.of(schema))) {
-                ChangeLogTriggers.remove(source);
+    /** Earlier versions kept the state of a move in a file. */
+    static void undoIfInterrupted(DataFolder folder, DatabaseUrls sources) throws IOException, InterruptedException {
+        Path started = folder.postgres().resolve("move.started");
+        if (Files.exists(started)) {
+            try (MoveSource source = new MoveSource(sources)) {
+                source.undo();
+            } catch (SQLException e) {
+                throw new IOException("cannot undo the move of the databases: " + FailureMessage.of(e), e);
             }
+            DurableFile.delete(started);
         }
     }
 }

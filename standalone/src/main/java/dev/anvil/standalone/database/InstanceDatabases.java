@@ -1,5 +1,6 @@
 package dev.anvil.standalone.database;
 
+import dev.anvil.standalone.standby.NodeRecords;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.client.ClientFailure;
@@ -15,10 +16,13 @@ import dev.anvil.standalone.member.CatalogueNodeStart;
 import dev.anvil.standalone.member.MemberFolder;
 import dev.anvil.standalone.member.MemberOptions;
 import dev.anvil.standalone.member.SinglePrimary;
+import dev.anvil.standalone.member.rpc.CatalogueMovedException;
 import dev.anvil.standalone.member.rpc.FailoverGrpcService;
 import dev.anvil.standalone.node.NodeNetwork;
 import dev.anvil.standalone.output.StartupProgress;
 import dev.anvil.standalone.postgres.EmbeddedPostgres;
+import dev.anvil.standalone.postgres.MemberPostgres;
+import dev.anvil.standalone.postgres.PostgresFolder;
 import dev.anvil.standalone.setting.DatabaseUrls;
 import dev.anvil.standalone.setting.PersistedStartOptions;
 import dev.anvil.standalone.setting.Secrets;
@@ -27,8 +31,8 @@ import dev.anvil.standalone.setting.UpSettings;
 import dev.anvil.standalone.standby.LocalServer;
 import dev.anvil.standalone.standby.ReplicatedPostgres;
 import dev.anvil.standalone.standby.StandbyOptions;
-import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -42,7 +46,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The databases of an instance: those in the variables, else those in {@code databases.env}, else the included
- * PostgreSQL. While the last one runs, this class completes or undoes a {@link DatabaseMove}.
+ * PostgreSQL. While the last one runs, this class follows a {@link DatabaseMove}.
  */
 public final class InstanceDatabases implements MovedDatabaseUrls, PrimaryWait, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(InstanceDatabases.class);
@@ -53,17 +57,15 @@ public final class InstanceDatabases implements MovedDatabaseUrls, PrimaryWait, 
     /** In {@code settings.env} of a node that has joined a cluster. */
     private static final String JOINED = "BOOTSTRAP_ADDRS";
 
-    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
-    private static final Duration CHECK_INTERVAL_IN_MOVE = Duration.ofMillis(50);
-
-    /** After this time without a database, the move is cancelled. */
-    private static final Duration MAX_PAUSE = Duration.ofSeconds(20);
+    /** The included servers stay this long after a move, so that all nodes can read its commit. */
+    private static final Duration STOP_DELAY = Duration.ofSeconds(3);
 
     private final DataFolder folder;
     private final StandbyOptions standbys;
-    private final DatabaseMoveFiles move;
+    private final FailoverGrpcService service = new FailoverGrpcService();
     private final Runnable afterMove;
-    private final BackgroundTask moveCheck = new BackgroundTask("database-move", this::checkMove);
+    private final BackgroundTask nodeRecords = new BackgroundTask("node-records", this::recordNode);
+    private volatile Optional<MoveWatcher> moveWatcher = Optional.empty();
 
     /** Null if the included server does not run. */
     private volatile @Nullable ReplicatedPostgres included;
@@ -74,16 +76,9 @@ public final class InstanceDatabases implements MovedDatabaseUrls, PrimaryWait, 
     /** Null if the instance has no databases on another server. */
     private volatile @Nullable DatabaseUrls external;
 
-    /** The last time at which no move was in its pause. A pause that the start finds has lasted too long. */
-    private volatile long unpausedNanos = System.nanoTime() - MAX_PAUSE.toNanos();
-
-    /** Whether a move was cancelled, and undoing it has failed so far. */
-    private volatile boolean cancelled;
-
     private InstanceDatabases(StandbyOptions standbys, Runnable afterMove) {
         this.standbys = standbys;
         this.folder = standbys.folder();
-        this.move = new DatabaseMoveFiles(folder);
         this.afterMove = afterMove;
     }
 
@@ -104,26 +99,35 @@ public final class InstanceDatabases implements MovedDatabaseUrls, PrimaryWait, 
         Optional<DatabaseUrls> variables = settings.databases();
         if (!settings.roles().runs(ServiceRole.METADATA)) {
             databases.external = variables.orElse(null);
-        } else if (variables.isPresent() && !areIncluded(variables.get(), folder, secrets.postgresPassword())) {
+        } else if (variables.isPresent() && !areIncluded(variables.get(), settings, secrets.postgresPassword())) {
+            if (Files.notExists(folder.databases()) && new MemberFolder(folder).sharesCatalogue()) {
+                throw new ClientFailure("this node shares the included PostgreSQL with other nodes: unset"
+                        + " GLOBAL_DATABASE_URL and REGIONAL_DATABASE_URL, and use `anvil admin database move`. If no"
+                        + " node uses that catalogue any more, move " + folder.postgres() + " away");
+            }
             progress.print("using the databases in GLOBAL_DATABASE_URL and REGIONAL_DATABASE_URL");
             databases.external = variables.get();
         } else if (!Files.notExists(folder.databases())) {
             progress.print("using the databases in " + folder.databases());
-            databases.external = databases.move.committed().orElseThrow();
-            databases.rememberExternal();
-            if (databases.move.isStarted()) {
-                // The instance was killed before it had stopped the included server.
-                EmbeddedPostgres.stopIfOrphaned(folder.postgres(), System.getenv());
-                databases.move.markEnded();
-            }
+            databases.useExternal(DatabaseUrls.read(folder.databases()).orElseThrow());
+            databases.service.reportMove(databases.urls());
+            network.server().add(databases.service);
+            // The instance may have been killed before it had stopped the included server.
+            MemberPostgres.killAny(new PostgresFolder(folder.postgres()));
         } else if (settings.network().isPresent()) {
-            databases.startShared(settings, network, progress, requireUnusedDrives);
+            try {
+                databases.startShared(settings, network, progress, requireUnusedDrives);
+                databases.watchForMove();
+            } catch (CatalogueMovedException e) {
+                databases.switchTo(e.urls());
+            }
         } else {
             if (hasOtherMembers(settings)) {
                 throw new ClientFailure("this node shares the catalogue with other nodes, so it needs --network");
             }
             requireNoOtherDatabases(folder, settings.remembered());
             databases.startIncluded(progress);
+            databases.watchForMove();
         }
         return databases;
     }
@@ -131,7 +135,7 @@ public final class InstanceDatabases implements MovedDatabaseUrls, PrimaryWait, 
     private void startShared(
             UpSettings settings, NodeNetwork network, StartupProgress progress, Runnable requireUnusedDrives)
             throws IOException, InterruptedException {
-        if (new MemberFolder(folder).read().filter(saved -> !saved.isSingle()).isPresent()) {
+        if (new MemberFolder(folder).sharesCatalogue()) {
             // The process may have ended after the third node joined, and before the drives were told.
             ReplicatedPostgres.withdraw(standbys);
         }
@@ -142,7 +146,6 @@ public final class InstanceDatabases implements MovedDatabaseUrls, PrimaryWait, 
                 settings.roles().catalogue().stream().map(HostPort::toString).toList(),
                 standbys.environment(),
                 network.channels());
-        FailoverGrpcService service = new FailoverGrpcService();
         network.server().add(service);
         node = Optional.of(new CatalogueNodeStart(options, service)
                 .start(standbys.secrets().postgresPassword(), () -> {
@@ -172,6 +175,7 @@ public final class InstanceDatabases implements MovedDatabaseUrls, PrimaryWait, 
             server.close();
             included = null;
             ReplicatedPostgres.withdraw(standbys);
+            nodeRecords.start();
         }
     }
 
@@ -185,7 +189,7 @@ public final class InstanceDatabases implements MovedDatabaseUrls, PrimaryWait, 
 
     /** See {@link CatalogueNode#completeStart}. */
     public void awaitMembers(Supplier<ClusterView> view) throws InterruptedException {
-        if (node.isPresent()) {
+        if (node.isPresent() && external == null) {
             node.get().watch(view);
             node.get().completeStart();
         }
@@ -193,7 +197,7 @@ public final class InstanceDatabases implements MovedDatabaseUrls, PrimaryWait, 
 
     /** See {@link CatalogueNode#handOver}. */
     public void handOver() throws InterruptedException {
-        if (node.isPresent()) {
+        if (node.isPresent() && external == null) {
             node.get().handOver();
         }
     }
@@ -208,9 +212,25 @@ public final class InstanceDatabases implements MovedDatabaseUrls, PrimaryWait, 
         ReplicatedPostgres server = included;
         if (server == null) {
             ReplicatedPostgres.withdraw(standbys);
+            if (node.isPresent() || PersistedStartOptions.read(folder).values().containsKey(JOINED)) {
+                nodeRecords.start();
+            }
             return false;
         }
         return server.completeStart(progress);
+    }
+
+    private Duration recordNode() {
+        if (external != null || (node.isEmpty() && EmbeddedPostgres.hasDatabases(folder.postgres()))) {
+            return Duration.ZERO;
+        }
+        try {
+            NodeRecords.update(
+                    standbys, node.filter(CatalogueNode::isReplicated).isPresent());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return NodeRecords.INTERVAL;
     }
 
     /** Returns whether a start with these settings would create empty databases in the included PostgreSQL. */
@@ -238,12 +258,14 @@ public final class InstanceDatabases implements MovedDatabaseUrls, PrimaryWait, 
     }
 
     /** A shell can still have the variables of an earlier anvil.env, also after the old data was deleted. */
-    private static boolean areIncluded(DatabaseUrls urls, DataFolder folder, String password) throws IOException {
+    private static boolean areIncluded(DatabaseUrls urls, UpSettings settings, String password) throws IOException {
+        DataFolder folder = settings.folder();
         return Files.exists(folder.databases())
                 ? PostgresUrl.parse("GLOBAL_DATABASE_URL", urls.global())
                         .password()
                         .equals(password)
-                : EmbeddedPostgres.isOwn(folder.postgres(), password, urls);
+                : EmbeddedPostgres.isOwn(folder.postgres(), password, urls)
+                        || (EmbeddedPostgres.looksIncluded(urls) && hasOtherMembers(settings));
     }
 
     /** A second, empty catalogue would contain none of the objects. */
@@ -252,7 +274,11 @@ public final class InstanceDatabases implements MovedDatabaseUrls, PrimaryWait, 
             throw new ClientFailure(folder.databases() + " is missing, but the databases of this node are on another"
                     + " server: restore the file, or set GLOBAL_DATABASE_URL and REGIONAL_DATABASE_URL");
         }
-        if (remembered.values().containsKey(JOINED)) {
+        if (remembered.values().containsKey(JOINED)
+                && remembered
+                        .values()
+                        .getOrDefault(PersistedStartOptions.CATALOGUE, "")
+                        .isBlank()) {
             throw new ClientFailure("this node has joined a cluster, so the role metadata needs the databases of that"
                     + " cluster: copy databases.env of another node to " + folder
                     + ", or give --roles without metadata");
@@ -261,63 +287,29 @@ public final class InstanceDatabases implements MovedDatabaseUrls, PrimaryWait, 
 
     private void startIncluded(StartupProgress progress) throws IOException, InterruptedException {
         included = ReplicatedPostgres.start(standbys, progress);
-        // After a crash in the middle of a move, the databases may refuse the services.
-        Duration _ = checkMove();
-        moveCheck.start();
+        DatabaseMove.undoIfInterrupted(folder, urls());
     }
 
-    /** Returns the pause until the next check. */
-    private Duration checkMove() throws InterruptedException {
-        ReplicatedPostgres server = included;
-        if (server == null) {
-            return Duration.ZERO;
-        }
-        if (!move.isStarted()) {
-            unpausedNanos = System.nanoTime();
-            return CHECK_INTERVAL;
-        }
-        try (Closeable lock = move.tryLock().orElse(null)) {
-            Optional<DatabaseUrls> moved = move.committed();
-            if (moved.isPresent()) {
-                switchTo(moved.get(), server);
-            } else if (lock != null) {
-                boolean _ = move.cancel();
-                DatabaseMove.undo(server.urls());
-                move.markEnded();
-                LOG.warn("A move of the databases did not finish; the included PostgreSQL stays in use");
-            } else if (cancelled || (isPausedTooLong() && move.cancel())) {
-                cancelled = true;
-                LOG.warn(
-                        "A move of the databases was cancelled, because its pause exceeded {} s",
-                        MAX_PAUSE.toSeconds());
-                DatabaseMove.undo(server.urls());
-            }
-            cancelled = false;
-            return CHECK_INTERVAL_IN_MOVE;
-        } catch (IOException | SQLException e) {
-            throw new IllegalStateException("cannot end the move of the databases", e);
-        }
+    private void watchForMove() {
+        moveWatcher = Optional.of(new MoveWatcher(
+                urls(), standbys.nodeName(), () -> node.flatMap(CatalogueNode::findMove), this::switchTo));
     }
 
-    private boolean isPausedTooLong() {
-        if (!move.isPrepared()) {
-            unpausedNanos = System.nanoTime();
-        }
-        return System.nanoTime() - unpausedNanos > MAX_PAUSE.toNanos();
-    }
-
-    private void switchTo(DatabaseUrls moved, ReplicatedPostgres server) throws IOException, InterruptedException {
-        external = moved;
+    private void switchTo(DatabaseUrls moved) throws IOException, InterruptedException {
+        new EnvFile(moved.variables()).write(folder.databases());
+        useExternal(moved);
         LOG.info("The databases have moved; the included PostgreSQL stops: {}", folder.databases());
         afterMove.run();
-        rememberExternal();
-        server.close();
-        included = null;
+        if (node.isPresent()) {
+            Thread.sleep(STOP_DELAY);
+        }
+        service.reportMove(moved);
+        stopIncluded();
         ReplicatedPostgres.withdraw(standbys);
-        move.markEnded();
     }
 
-    private void rememberExternal() throws IOException {
+    private void useExternal(DatabaseUrls urls) throws IOException {
+        external = urls;
         PersistedStartOptions.read(folder).with(EXTERNAL, "true").write(folder);
     }
 
@@ -341,13 +333,19 @@ public final class InstanceDatabases implements MovedDatabaseUrls, PrimaryWait, 
 
     @Override
     public void close() throws IOException, InterruptedException {
-        moveCheck.stop();
+        moveWatcher.ifPresent(MoveWatcher::close);
+        stopIncluded();
+    }
+
+    private synchronized void stopIncluded() throws IOException, InterruptedException {
         if (node.isPresent()) {
             node.get().close();
         }
+        nodeRecords.stop();
         ReplicatedPostgres server = included;
         if (server != null) {
             server.close();
+            included = null;
         }
     }
 }

@@ -20,15 +20,19 @@ public final class MetadataRoleCheck {
             if (services == 0) {
                 return Optional.of("at the address of the database, this machine finds a server that no node uses");
             }
-            long needed =
-                    (services + 1) * CONNECTIONS_PER_SERVICE + regional.number("show superuser_reserved_connections");
-            long allowed = regional.number("show max_connections");
-            return needed <= allowed
-                    ? Optional.empty()
-                    : Optional.of("PostgreSQL has max_connections = " + allowed + ", and " + (services + 1)
-                            + " nodes with the role metadata need " + needed);
+            return shortage(regional, services + 1);
         } catch (SQLException e) {
             return Optional.of("this machine cannot connect to PostgreSQL: " + FailureMessage.of(e));
         }
+    }
+
+    /** Returns empty if the server has enough connections for this many metadata services. */
+    static Optional<String> shortage(PostgresSession server, long services) throws SQLException {
+        long needed = services * CONNECTIONS_PER_SERVICE + server.number("show superuser_reserved_connections");
+        long allowed = server.number("show max_connections");
+        return needed <= allowed
+                ? Optional.empty()
+                : Optional.of("PostgreSQL has max_connections = " + allowed + ", and " + services
+                        + " nodes with the role metadata need " + needed);
     }
 }

@@ -24,6 +24,8 @@ import org.springframework.jdbc.datasource.SimpleDriverDataSource;
 
 /** A connection that is never reopened, because its users depend on its locks, snapshots and temporary tables. */
 public final class PostgresSession implements AutoCloseable {
+    static final String NAME = "anvil-command";
+
     private static final int CONNECT_TIMEOUT_SECONDS = 10;
 
     /** A row must have the same text on both servers, whatever their defaults are. */
@@ -50,8 +52,7 @@ public final class PostgresSession implements AutoCloseable {
     }
 
     public static DataSource dataSource(String url) {
-        PostgresUrl address =
-                PostgresUrl.parse("URL", url).withOption(PGProperty.APPLICATION_NAME.getName(), "anvil-command");
+        PostgresUrl address = PostgresUrl.parse("URL", url).withOption(PGProperty.APPLICATION_NAME.getName(), NAME);
         Properties properties = new Properties();
         PGProperty.LOGIN_TIMEOUT.set(properties, CONNECT_TIMEOUT_SECONDS);
         PGProperty.TCP_KEEP_ALIVE.set(properties, true);

@@ -15,6 +15,8 @@ import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.membership.NodeRole;
 import dev.anvil.runtime.membership.NodeState;
 import dev.anvil.runtime.membership.NodeView;
+import dev.anvil.runtime.setting.HostPort;
+import dev.anvil.standalone.member.rpc.CatalogueMovedException;
 import dev.anvil.standalone.member.rpc.Enrolment;
 import dev.anvil.standalone.member.rpc.FailoverClient;
 import dev.anvil.standalone.member.rpc.FailoverGrpcService;
@@ -24,6 +26,7 @@ import dev.anvil.standalone.member.tunnel.Pipe;
 import dev.anvil.standalone.postgres.EmbeddedPostgres;
 import dev.anvil.standalone.postgres.PostgresFolder;
 import dev.anvil.standalone.setting.DatabaseUrls;
+import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.sql.SQLException;
@@ -67,6 +70,7 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
     private final PrimaryConnections connections;
     private final LoopbackPort upstream;
     private final int sessionPort;
+    private final MetadataNodes metadataNodes = new MetadataNodes();
     private final WakeableLoop steps = new WakeableLoop("catalogue-server", this::takeStep);
     private final WakeableLoop proposals = new WakeableLoop("catalogue-roster", this::propose);
     private final WakeableLoop calls = new WakeableLoop("catalogue-status", this::callNodes);
@@ -264,7 +268,38 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
         Stream.concat(addresses, seeds)
                 .filter(called::add)
                 .forEach(address -> Thread.startVirtualThread(() -> call(current, address)));
+        if (current.serves()) {
+            knownNodes()
+                    .filter(address -> !current.hasHeardFrom(address))
+                    .filter(called::add)
+                    .forEach(address -> Thread.startVirtualThread(() -> announceTo(current, address)));
+        }
         return interval();
+    }
+
+    private Stream<String> knownNodes() {
+        return Stream.of(
+                        roster().listed().stream().map(CatalogueMember::address),
+                        options.seeds().stream(),
+                        MetadataNodes.in(view.get()).stream().map(HostPort::toString))
+                .flatMap(addresses -> addresses)
+                .filter(address -> !address.equals(options.address()))
+                .distinct();
+    }
+
+    /** A node that does not call the primary may use another generation. One of the two then gives way. */
+    private void announceTo(Failover current, String address) {
+        try {
+            MemberStatus answer = nodes.exchange(address, current.status());
+            if (answer.roster().generation().number()
+                    != current.roster().generation().number()) {
+                current.answered(answer);
+            }
+        } catch (IOException e) {
+            LOG.debug("A node does not answer the primary: {}: {}", address, e.getMessage());
+        } finally {
+            called.remove(address);
+        }
     }
 
     private void call(Failover current, String address) {
@@ -301,8 +336,36 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
     }
 
     @Override
-    public Enrolment enrol() {
-        return new Enrolment(failover.roster(), password);
+    public Enrolment enrol(String applicant) {
+        Failover current = failover;
+        Roster roster = current.roster();
+        return new Enrolment(
+                roster,
+                password,
+                roster.isMember(current.self().id()),
+                metadataNodes.admit(applicant, roster, view.get()));
+    }
+
+    /** Asks the other nodes whether the databases have moved to a server of their own. */
+    public Optional<DatabaseUrls> findMove() {
+        for (String address : knownNodes().toList()) {
+            try {
+                Enrolment _ = nodes.enrol(address, "");
+            } catch (CatalogueMovedException e) {
+                return Optional.of(e.urls());
+            } catch (StatusRuntimeException e) {
+                LOG.debug("A node does not say where the databases are: {}: {}", address, e.getMessage());
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns whether a primary serves whose commits are all on a second machine. */
+    public boolean isReplicated() {
+        Roster roster = roster();
+        return roster.hasFailover()
+                && roster.term().indispensable().isEmpty()
+                && failover.route().isPresent();
     }
 
     @Override

@@ -1,8 +1,11 @@
 package dev.anvil.standalone.member;
 
+import dev.anvil.cli.instance.InvokedCommandName;
+import dev.anvil.client.ClientFailure;
 import dev.anvil.failover.Roster;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.runtime.log.StartupWaitLog;
+import dev.anvil.standalone.member.rpc.CatalogueMovedException;
 import dev.anvil.standalone.member.rpc.Enrolment;
 import dev.anvil.standalone.member.rpc.FailoverClient;
 import dev.anvil.standalone.member.rpc.FailoverGrpcService;
@@ -42,6 +45,7 @@ public final class CatalogueNodeStart {
         Optional<Enrolment> enrolment = saved.isEmpty() ? enrol() : Optional.empty();
         CatalogueNode node;
         if (enrolment.isPresent()) {
+            requireOtherMember(enrolment.get().roster());
             Secrets.storePostgresPassword(options.folder(), enrolment.get().password());
             node = new CatalogueNode(
                     options,
@@ -56,6 +60,16 @@ public final class CatalogueNodeStart {
         }
         service.serve(node);
         return node;
+    }
+
+    private void requireOtherMember(Roster roster) {
+        if (roster.members().stream().allMatch(member -> member.address().equals(options.address()))) {
+            boolean hasData = EmbeddedPostgres.hasDatabases(options.folder().postgres());
+            throw new ClientFailure("this node had the only catalogue of its cluster, but files in "
+                    + options.folder().postgres() + " are missing: run `"
+                    + InvokedCommandName.withFolder(hasData ? "recover --sole-member" : "recover", options.folder())
+                    + "`");
+        }
     }
 
     /** The data of a single member may have been recovered or restored since its last start, so learners begin anew. */
@@ -83,7 +97,7 @@ public final class CatalogueNodeStart {
     }
 
     /** Waits for a seed that knows the catalogue. Returns empty if this node is the first seed, and none knows one. */
-    private Optional<Enrolment> enrol() throws InterruptedException {
+    private Optional<Enrolment> enrol() throws CatalogueMovedException, InterruptedException {
         List<String> seeds = options.otherSeeds();
         if (seeds.isEmpty()) {
             return Optional.empty();
@@ -97,7 +111,7 @@ public final class CatalogueNodeStart {
                 boolean mayCreate = options.seeds().getFirst().equals(options.address());
                 for (String seed : seeds) {
                     try {
-                        return Optional.of(nodes.enrol(seed));
+                        return Optional.of(nodes.enrol(seed, ""));
                     } catch (StatusRuntimeException e) {
                         mayCreate &= e.getStatus().getCode() == Status.Code.NOT_FOUND;
                         wait.failed(seed + ": " + e.getMessage());

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Optional;
+import org.springframework.util.FileSystemUtils;
 import tools.jackson.core.JacksonException;
 
 /** The folder {@code postgres/member}, with the id of this node, the last roster that it knew, and its log of Raft. */
@@ -47,7 +48,7 @@ public final class MemberFolder {
         } catch (NoSuchFileException _) {
             return Optional.empty();
         } catch (JacksonException e) {
-            throw new IOException(file + " is damaged: see docs/operations/availability.md", e);
+            throw new IOException(file + " is damaged: see \"In a cluster\" in docs/operations/recovery.md", e);
         }
     }
 
@@ -70,6 +71,18 @@ public final class MemberFolder {
         } else if (Files.notExists(log)) {
             throw new IOException("the log of Raft is missing: " + log);
         }
+    }
+
+    /** Begins anew with this id and roster, also if the files are damaged. */
+    void reset(Saved saved) throws IOException {
+        DurableFile.syncName(Files.createDirectories(root));
+        DurableFile.write(file, RosterJson.write(saved));
+        FileSystemUtils.deleteRecursively(raft());
+    }
+
+    /** Returns whether the node is known to use a catalogue of which it is not the single member. */
+    public boolean sharesCatalogue() throws IOException {
+        return read().filter(saved -> !saved.isSingle()).isPresent();
     }
 
     Path raft() {

@@ -38,7 +38,7 @@ public record MemberOptions(
                 .filter(member -> !member.equals(address))
                 .distinct()
                 .collect(Collectors.joining(","));
-        if (roster.hasFailover()) {
+        if (!others.isEmpty()) {
             PersistedStartOptions.read(folder)
                     .with(PersistedStartOptions.CATALOGUE, others)
                     .write(folder);

@@ -1,16 +1,19 @@
 package dev.anvil.standalone.node;
 
+import dev.anvil.cli.instance.InstanceVariableNames;
 import dev.anvil.runtime.channel.InProcessServerRegistry;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.credential.ClusterSecretProof;
 import dev.anvil.runtime.setting.HostPort;
+import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.runtime.tls.ClusterTls;
 import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.setting.UpSettings;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -33,6 +36,18 @@ public record NodeNetwork(
         InProcessServerRegistry local = new InProcessServerRegistry();
         return new NodeNetwork(
                 local, tls, new ServiceChannelFactory(credential, local, tls), new InterNodeGrpcServer(credential));
+    }
+
+    /** Returns the channels with which a command calls the nodes of a cluster. */
+    public static ServiceChannelFactory clientOf(Map<String, String> variables) {
+        String name = InstanceVariableNames.CLUSTER_SECRET;
+        String value = variables.getOrDefault(name, "");
+        InvalidSettingException.throwIf(value.isBlank(), name, "(not set)", "set it, so that the other nodes answer");
+        ClusterSecret secret = ClusterSecret.of(value);
+        return new ServiceChannelFactory(
+                new ClusterSecretProof(secret, InstantSource.system()),
+                new InProcessServerRegistry(),
+                ClusterTls.of(variables).or(() -> Optional.of(ClusterCertificates.issue(secret, Instant.now()))));
     }
 
     /** In a network, other nodes call the services of this one through a single port. */

@@ -1,5 +1,6 @@
 package dev.anvil.standalone.postgres;
 
+import dev.anvil.client.ClientFailure;
 import dev.anvil.model.DurableFile;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.InvalidSettingException;
@@ -80,6 +81,10 @@ public final class EmbeddedPostgres implements AutoCloseable {
             StandbySettings standbys)
             throws IOException, InterruptedException {
         PostgresFolder folder = new PostgresFolder(root);
+        if (Files.exists(folder.memberMark())) {
+            throw new ClientFailure("the catalogue in " + root + " is the copy of one member, and may be outdated: if"
+                    + " the other members are lost for good, run `anvil recover --sole-member`");
+        }
         Files.createDirectories(root);
         // Finding the file store reads the table of all mounts, so it is done once.
         DiskSpaceReserveFile reserve =

@@ -30,6 +30,7 @@ public final class MemberPostgres {
         DiskSpaceReserveFile reserve =
                 new DiskSpaceReserveFile(folder.reserve(), Files.getFileStore(folder.root())::getUsableSpace);
         reserve.prepareStart();
+        DurableFile.write(folder.memberMark(), "");
         DurableFile.write(folder.data().resolve("standby.signal"), "");
         // The slots of a former primary would keep its log for ever.
         Path slots = folder.data().resolve("pg_replslot");

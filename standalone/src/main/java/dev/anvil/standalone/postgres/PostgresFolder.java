@@ -47,6 +47,11 @@ public record PostgresFolder(Path root, Path log) {
         return root.resolve("restored");
     }
 
+    /** If it exists, other machines may have newer commits, and only an election may make this server a primary. */
+    public Path memberMark() {
+        return data().resolve("anvil.member");
+    }
+
     public Optional<ProcessHandle> process() throws IOException {
         return PostgresProcesses.in(data());
     }

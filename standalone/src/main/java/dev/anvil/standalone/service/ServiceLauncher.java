@@ -14,6 +14,7 @@ import dev.anvil.metadata.database.MovedDatabaseUrls;
 import dev.anvil.metadata.database.PrimaryWait;
 import dev.anvil.metadata.peer.MembershipRegistration;
 import dev.anvil.model.redundancy.RedundancyReport;
+import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.channel.InProcessServerRegistry;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.membership.ClusterView;
@@ -42,6 +43,7 @@ import dev.anvil.standalone.setting.UpSettings;
 import dev.anvil.storage.StorageNodeApplication;
 import io.grpc.BindableService;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -99,6 +101,8 @@ public final class ServiceLauncher implements AutoCloseable {
 
     private final InterNodeGrpcServer nodeServer;
     private final ServiceChannelFactory channels;
+    private final BackgroundTask metadataMemory;
+    private volatile Supplier<ClusterView> knownView = () -> ClusterView.EMPTY;
     private volatile boolean firstStartCompleted;
 
     ServiceLauncher(
@@ -116,6 +120,11 @@ public final class ServiceLauncher implements AutoCloseable {
         this.tls = network.tls();
         this.channels = network.channels();
         this.nodeServer = network.server();
+        this.metadataMemory = BackgroundTask.every(
+                Duration.ofMinutes(1),
+                "metadata-addresses",
+                () -> RemoteMetadataServices.remember(settings.folder(), knownView.get()));
+        local.addAlias(RemoteMetadataServices.ALIAS, () -> RemoteMetadataServices.current(settings, knownView.get()));
     }
 
     public static ServiceLauncher start(
@@ -129,6 +138,10 @@ public final class ServiceLauncher implements AutoCloseable {
         try (ExecutorService executor = Executors.newFixedThreadPool(STOP_ORDER.size())) {
             services.startAll(executor);
             services.nodeServer.markComplete();
+            services.knownView = services.view();
+            if (RemoteMetadataServices.areFollowedBy(settings)) {
+                services.metadataMemory.start();
+            }
             services.classes.clear();
             return services;
         } catch (CompletionException e) {
@@ -147,17 +160,19 @@ public final class ServiceLauncher implements AutoCloseable {
         CompletableFuture<RequiredServiceAddresses> allAddresses =
                 membership.thenCombine(metadata, this::requiredAddresses);
         CompletableFuture.allOf(
-                        metadata.thenAcceptBoth(membershipAddress, ServiceLauncher::registerMetadata),
+                        metadata.thenAcceptBoth(membershipAddress, this::registerMetadata),
                         startAfter(executor, membershipAddress, STORAGE, variables::storage),
                         startAfter(executor, allAddresses, GATEWAY, variables::gateway),
                         startAfter(executor, allAddresses, GC_WORKER, variables::worker))
                 .join();
     }
 
-    private static void registerMetadata(Optional<RunningService> metadata, RequiredServiceAddresses addresses) {
-        metadata.ifPresent(service -> service.context()
-                .getBean(MembershipRegistration.class)
-                .register(addresses.membership(), addresses.host()));
+    private void registerMetadata(Optional<RunningService> metadata, RequiredServiceAddresses addresses) {
+        metadata.ifPresent(service -> {
+            MembershipRegistration registration = service.context().getBean(MembershipRegistration.class);
+            settings.nodeAddress().ifPresent(registration::announce);
+            registration.register(addresses.membership(), addresses.host());
+        });
     }
 
     private CompletableFuture<Optional<RunningService>> startIfEnabled(
@@ -186,8 +201,7 @@ public final class ServiceLauncher implements AutoCloseable {
                 membership
                         .map(_ -> List.of(localAddress(MEMBERSHIP)))
                         .orElse(settings.roles().membership()),
-                metadata.map(_ -> List.of(localAddress(METADATA)))
-                        .orElse(settings.roles().metadata()),
+                metadata.map(_ -> List.of(localAddress(METADATA))).orElse(remoteMetadata()),
                 hostId());
     }
 
@@ -347,8 +361,12 @@ public final class ServiceLauncher implements AutoCloseable {
 
     /** The addresses of the catalogue; empty if this node does not need it. */
     public List<HostPort> metadata() {
-        return running.containsKey(METADATA)
-                ? List.of(localAddress(METADATA))
+        return running.containsKey(METADATA) ? List.of(localAddress(METADATA)) : remoteMetadata();
+    }
+
+    private List<HostPort> remoteMetadata() {
+        return RemoteMetadataServices.areFollowedBy(settings)
+                ? List.of(RemoteMetadataServices.ALIAS)
                 : settings.roles().metadata();
     }
 
@@ -420,6 +438,7 @@ public final class ServiceLauncher implements AutoCloseable {
 
     @Override
     public void close() {
+        metadataMemory.stop();
         try {
             nodeServer.close();
         } catch (InterruptedException _) {

@@ -26,6 +26,7 @@ public record PersistedStartOptions(Map<String, String> values) {
     static final String MANAGEMENT = "MANAGEMENT_BIND_ADDR";
     static final String CONSOLE = "CONSOLE_BIND_ADDR";
     static final String REGION = "REGION";
+    public static final String METADATA = "METADATA_ADDRS";
     public static final String ROLES = "ANVIL_ROLES";
     public static final String CATALOGUE = "ANVIL_CATALOGUE_ADDRS";
 
@@ -82,7 +83,7 @@ public record PersistedStartOptions(Map<String, String> values) {
     }
 
     /** Returns the environment with the stored values that it does not override. */
-    Map<String, String> addTo(Map<String, String> environment) {
+    public Map<String, String> addTo(Map<String, String> environment) {
         Map<String, String> all = new HashMap<>(environment);
         values.forEach((name, value) -> {
             if (isUnset(environment, name) && isUnset(environment, SYNONYMS.getOrDefault(name, name))) {

@@ -151,7 +151,7 @@ public final class CatalogueRecovery implements AutoCloseable {
                         these drives have no copy of the catalogue. Anvil creates copies only of the included \
                         PostgreSQL, on the drives of its own node that are on other disks. Keep the drives, and \
                         restore a backup: see docs/operations/backup.md"""));
-        if (!newest.postgres().equals(PostgresBinaries.MAJOR)) {
+        if (newest.describesCopies() && !newest.postgres().equals(PostgresBinaries.MAJOR)) {
             throw new ClientFailure("the copies were written by PostgreSQL " + newest.postgres()
                     + ", but this version of Anvil includes PostgreSQL " + PostgresBinaries.MAJOR
                     + ": recover with the version of Anvil that ran last");
@@ -163,12 +163,29 @@ public final class CatalogueRecovery implements AutoCloseable {
         return InstanceFiles.decrypt(record.files(), encryptionKey).isPresent();
     }
 
-    /** @param dryRun whether the result is discarded */
-    public Result run(String encryptionKey, boolean dryRun) throws IOException, InterruptedException {
-        InstanceFiles files = InstanceFiles.decrypt(record.files(), encryptionKey)
+    /** Returns false if the catalogue is on other nodes, so that only {@link #recoverNode} applies. */
+    public boolean hasCatalogue() {
+        return record.describesCopies();
+    }
+
+    /** Brings back the identity, the secrets and the settings. Any copies on the drives are outdated. */
+    public void recoverNode(String encryptionKey, boolean dryRun) throws IOException {
+        InstanceFiles files = decrypt(encryptionKey);
+        if (!dryRun) {
+            installFiles(files, replacedSuffix());
+        }
+    }
+
+    private InstanceFiles decrypt(String encryptionKey) {
+        return InstanceFiles.decrypt(record.files(), encryptionKey)
                 .orElseThrow(
                         () -> new ClientFailure("this is not the encryption key of these drives: give the value that "
                                 + InstanceVariableNames.SECRET_ENCRYPTION_KEY + " had at the last start"));
+    }
+
+    /** @param dryRun whether the result is discarded */
+    public Result run(String encryptionKey, boolean dryRun) throws IOException, InterruptedException {
+        InstanceFiles files = decrypt(encryptionKey);
         deleteWorkspace();
         FileSystemDriveDirectory.createFolder(workspace);
         // The servers of an instance that was killed would change the files while they are copied.
@@ -383,9 +400,7 @@ public final class CatalogueRecovery implements AutoCloseable {
     /** The drives reveal only a loss of more than an epoch. After a shorter one, the sweep would delete its shards. */
     private static void haltDeletions(PostgresTools tools, String password) throws IOException, InterruptedException {
         try {
-            var _ = start(tools, password).query(EmbeddedPostgres.REGIONAL, """
-                    update catalogue
-                    set halted_at = coalesce(halted_at, clock_timestamp()), seen_epoch = coalesce(seen_epoch, epoch)""");
+            haltDeletions(start(tools, password));
         } catch (SQLException e) {
             throw new IOException("cannot halt deletions in the recovered catalogue: " + FailureMessage.of(e), e);
         } finally {
@@ -393,21 +408,37 @@ public final class CatalogueRecovery implements AutoCloseable {
         }
     }
 
+    /** Waits for no standby. */
+    public static void haltDeletions(LocalServer primary) throws SQLException {
+        var _ = primary.query(EmbeddedPostgres.REGIONAL, """
+                    set synchronous_commit = local;
+                    update catalogue
+                    set halted_at = coalesce(halted_at, clock_timestamp()), seen_epoch = coalesce(seen_epoch, epoch)""");
+    }
+
     /** From the first step to the last, the folder has no catalogue, so an instance does not start with a mixture. */
     private void install(PostgresFolder recovered, InstanceFiles files) throws IOException {
-        String suffix = ".replaced-" + Instant.now().toEpochMilli();
+        String suffix = replacedSuffix();
         if (Files.exists(primary.data(), LinkOption.NOFOLLOW_LINKS)) {
             Path former = primary.root().resolve("data" + suffix);
             DurableFile.move(primary.data(), former);
             progress.print("the former catalogue is kept in " + former);
         }
+        installFiles(files, suffix);
+        PostgresConfigurationFiles.restore(files, recovered);
+        RestoreMarker.write(folder, progress::print);
+        DurableFile.move(recovered.data(), primary.data());
+    }
+
+    private static String replacedSuffix() {
+        return ".replaced-" + Instant.now().toEpochMilli();
+    }
+
+    private void installFiles(InstanceFiles files, String suffix) throws IOException {
         files.write(folder, suffix);
         linkNamedDrives();
         DurableFile.write(folder.drivesUsed(), "");
         DurableFile.write(folder.keyShown(), "");
-        PostgresConfigurationFiles.restore(files, recovered);
-        RestoreMarker.write(folder, progress::print);
-        DurableFile.move(recovered.data(), primary.data());
     }
 
     private void linkNamedDrives() throws IOException {

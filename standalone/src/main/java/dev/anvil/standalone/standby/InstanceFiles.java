@@ -31,6 +31,7 @@ public record InstanceFiles(Map<String, String> contents) {
     private static final String PURPOSE = "anvil-instance-files";
     private static final List<String> COPIED =
             List.of("settings.env", "postgres/port", "membership/host.key", "membership/intents", "membership/lost");
+    private static final String MEMBERS = "membership/members";
     private static final String SECRETS = "secrets.env";
 
     public InstanceFiles {
@@ -48,9 +49,18 @@ public record InstanceFiles(Map<String, String> contents) {
     }
 
     public static InstanceFiles readWithoutSecrets(DataFolder folder) throws IOException {
+        return readExisting(folder, COPIED);
+    }
+
+    /** Backups leave out the addresses of other nodes, so that a drill does not connect to them. */
+    static InstanceFiles readMembers(DataFolder folder) throws IOException {
+        return readExisting(folder, List.of(MEMBERS));
+    }
+
+    private static InstanceFiles readExisting(DataFolder folder, List<String> names) throws IOException {
         Base64.Encoder base64 = Base64.getEncoder();
         Map<String, String> contents = new HashMap<>();
-        for (String name : COPIED) {
+        for (String name : names) {
             Path file = folder.root().resolve(name);
             if (!Files.notExists(file)) {
                 contents.put(name, base64.encodeToString(Files.readAllBytes(file)));
@@ -89,7 +99,7 @@ public record InstanceFiles(Map<String, String> contents) {
 
     /** @param suffix is appended to the names of existing files that have another content */
     public void write(DataFolder folder, String suffix) throws IOException {
-        for (String name : Stream.concat(Stream.of(SECRETS), COPIED.stream())
+        for (String name : Stream.concat(Stream.of(SECRETS, MEMBERS), COPIED.stream())
                 .filter(contents::containsKey)
                 .toList()) {
             Path file = folder.root().resolve(name);

@@ -22,7 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param node the id of the node in the superblocks of its drives
  * @param generation increases when the data of the primary is replaced; older standbys cannot follow it
  * @param number increases with each record of a generation
- * @param postgres the major version
+ * @param postgres the major version, or empty if the catalogue is on other nodes
  * @param files the encrypted {@link InstanceFiles}
  */
 record RecoveryRecord(
@@ -35,6 +35,15 @@ record RecoveryRecord(
 
     static RecoveryRecord first(String node, long generation, Witnesses witnesses, String files) {
         return new RecoveryRecord(node, generation, 1, PostgresBinaries.MAJOR, Quorum.NONE, witnesses, files);
+    }
+
+    /** Returns the record of a node that gets the catalogue from other nodes. */
+    static RecoveryRecord withoutCatalogue(String node, long generation, String files) {
+        return new RecoveryRecord(node, generation, 1, "", Quorum.NONE, Witnesses.NONE, files);
+    }
+
+    boolean describesCopies() {
+        return !postgres.isEmpty();
     }
 
     RecoveryRecord successor(Quorum newQuorum, Witnesses newWitnesses, String newFiles) {

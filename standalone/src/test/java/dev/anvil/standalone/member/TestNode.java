@@ -46,12 +46,13 @@ import org.jspecify.annotations.Nullable;
 
 /** A node with PostgreSQL, Raft and its port for other nodes, but without the services. */
 final class TestNode implements AutoCloseable {
-    private static final String PASSWORD = "password";
+    static final String PASSWORD = "password";
     private static final ClusterSecretProof PROOF =
             new ClusterSecretProof(ClusterSecret.of("the secret of this cluster"), InstantSource.system());
 
     final DataFolder folder;
     final HostPort address;
+    volatile FailoverGrpcService service = new FailoverGrpcService();
     volatile NodeState state = NodeState.UP;
 
     private final List<TestNode> cluster;
@@ -66,7 +67,11 @@ final class TestNode implements AutoCloseable {
     }
 
     TestNode start() throws IOException, InterruptedException {
-        FailoverGrpcService service = new FailoverGrpcService();
+        return start(cluster.stream().map(other -> other.address.toString()).toList());
+    }
+
+    private TestNode start(List<String> seeds) throws IOException, InterruptedException {
+        service = new FailoverGrpcService();
         Server server = NettyServerBuilder.forAddress(new InetSocketAddress(address.host(), address.port()))
                 .addService(service)
                 .permitKeepAliveWithoutCalls(true)
@@ -74,18 +79,21 @@ final class TestNode implements AutoCloseable {
                 .build()
                 .start();
         started.push(() -> server.shutdownNow().awaitTermination());
-        MemberOptions options = new MemberOptions(
-                folder,
-                address.toString(),
-                "",
-                cluster.stream().map(other -> other.address.toString()).toList(),
-                System.getenv(),
-                new ServiceChannelFactory(PROOF, new InProcessServerRegistry(), Optional.empty()));
+        MemberOptions options = new MemberOptions(folder, address.toString(), "", seeds, System.getenv(), channels());
         node = new CatalogueNodeStart(options, service).start(PASSWORD, this::startSingle);
         started.push(node());
         node().watch(() ->
                 ClusterView.of(1, false, cluster.stream().map(TestNode::view).toList()));
         return this;
+    }
+
+    static ServiceChannelFactory channels() {
+        return new ServiceChannelFactory(PROOF, new InProcessServerRegistry(), Optional.empty());
+    }
+
+    /** Starts without seeds, as a node does that has never heard of the others. */
+    TestNode startAlone() throws IOException, InterruptedException {
+        return start(List.of());
     }
 
     private NodeView view() {

@@ -459,6 +459,36 @@ class ReplicatedPostgresIT {
     }
 
     @Test
+    void theDrivesOfAMemberBringBackItsIdentityButNoCatalogue() throws Exception {
+        List<Path> two = drives.subList(0, 2);
+        start(two, KEY);
+        stop();
+        Files.writeString(folder.settings(), "ANVIL_CATALOGUE_ADDRS=other:50051\n");
+        // The second drive is away, and keeps its copy with a record that calls it current.
+        NodeRecords.update(options(two.subList(0, 1), KEY), false);
+        assertThat(copies()).isEqualTo(two);
+        FileSystemUtils.deleteRecursively(folder.root());
+
+        try (CatalogueRecovery recovery = new CatalogueRecovery(folder, two, System.getenv(), progress)) {
+            assertThat(recovery.hasCatalogue()).isFalse();
+            recovery.recoverNode(KEY, false);
+        }
+
+        assertThat(folder.settings()).content().contains("other:50051");
+        assertThat(EnvFile.read(folder.secrets())).isEqualTo(secrets(KEY).toFile());
+        assertThat(primary().data()).doesNotExist();
+        RecoveryRecord record = recordOn(two.getFirst());
+        NodeRecords.update(options(two, KEY), true);
+        assertThat(copies()).isEmpty();
+        assertThat(recordOn(two.getLast())).isEqualTo(record);
+
+        // As the sole member, it has copies on its drives again.
+        RestoreMarker.writeWithoutWitnesses(folder, progress::print);
+        start(two, KEY);
+        assertThat(recordOn(two.getFirst()).describesCopies()).isTrue();
+    }
+
+    @Test
     void aDriveOfAnotherNodeIsLeftAlone() throws Exception {
         SuperblockStore.in(drives.get(1)).write(Superblock.create(NodeId.create()));
 

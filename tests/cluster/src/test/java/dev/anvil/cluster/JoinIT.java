@@ -159,11 +159,8 @@ class JoinIT {
                                 .succeeded()
                                 .output())
                         .contains("connects to PostgreSQL itself");
-                anvil(machines, 1, "down").succeeded();
-                String[] withMetadata = {"up", "--detach", "--roles", "gateway,metadata,storage,membership,worker"};
-                assertThat(anvil(machines, 1, withMetadata).output()).contains("copy databases.env");
-                Files.copy(Path.of(data(0), "databases.env"), Path.of(data(1), "databases.env"));
-                anvil(machines, 1, withMetadata).succeeded();
+                assertThat(Path.of(data(1), "databases.env"))
+                        .hasSameTextualContentAs(Path.of(data(0), "databases.env"));
 
                 anvil(machines, 0, "down").succeeded();
                 anvil(machines, 1, "object", "put", object.toString(), "shared/object")

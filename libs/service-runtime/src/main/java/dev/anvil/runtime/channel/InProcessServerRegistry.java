@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -34,6 +35,7 @@ public final class InProcessServerRegistry {
             Map<String, ServerMethodDefinition<?, ?>> unaryMethods,
             Map<String, ServerMethodDefinition<?, ?>> streamingMethods) {}
 
+    private final Map<HostPort, Supplier<List<HostPort>>> aliases = new ConcurrentHashMap<>();
     private final Map<Integer, Server> byPort = new ConcurrentHashMap<>();
     private final Map<String, Map<String, ServerMethodDefinition<?, ?>>> streamingMethodsByServer =
             new ConcurrentHashMap<>();
@@ -62,6 +64,15 @@ public final class InProcessServerRegistry {
                 .filter(method -> method.getMethodDescriptor().getType() == type)
                 .collect(Collectors.toUnmodifiableMap(
                         method -> method.getMethodDescriptor().getFullMethodName(), method -> method));
+    }
+
+    /** Lets an address stand for a service that this process lacks, and that runs on changing nodes. */
+    public void addAlias(HostPort alias, Supplier<List<HostPort>> current) {
+        aliases.put(alias, current);
+    }
+
+    Optional<Supplier<List<HostPort>>> findAlias(HostPort address) {
+        return Optional.ofNullable(aliases.get(address));
     }
 
     Optional<Server> find(HostPort address) {

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Opens channels to other services. The caller closes them. */
@@ -123,11 +124,12 @@ public final class ServiceChannelFactory {
         }
         ChannelCredentials credentials =
                 tls.map(ClusterTls::clientCredentials).orElseGet(InsecureChannelCredentials::create);
-        NettyChannelBuilder builder = addresses.size() == 1
+        Optional<Supplier<List<HostPort>>> alias = local.findAlias(addresses.getFirst());
+        NettyChannelBuilder builder = addresses.size() == 1 && alias.isEmpty()
                 ? NettyChannelBuilder.forAddress(
                         addresses.getFirst().host(), addresses.getFirst().port(), credentials)
                 : NettyChannelBuilder.forTarget("anvil:///services", credentials)
-                        .nameResolverFactory(new FixedAddressesResolver.Factory(addresses));
+                        .nameResolverFactory(new AddressListResolver.Factory(alias.orElse(() -> addresses)));
         if (tls.isPresent()) {
             builder.overrideAuthority(ClusterTls.NAME);
         }

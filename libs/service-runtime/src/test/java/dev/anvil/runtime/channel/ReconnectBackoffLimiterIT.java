@@ -25,6 +25,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,9 +37,10 @@ class ReconnectBackoffLimiterIT {
 
     private static final Duration PERIOD = Duration.ofSeconds(30);
 
+    private final InProcessServerRegistry local = new InProcessServerRegistry();
     private final ServiceChannelFactory channels = new ServiceChannelFactory(
             new ClusterSecretProof(ClusterSecret.of("the secret of a test cluster"), InstantSource.system()),
-            new InProcessServerRegistry(),
+            local,
             Optional.empty());
 
     @ParameterizedTest
@@ -66,6 +68,25 @@ class ReconnectBackoffLimiterIT {
             }
         } finally {
             channel.shutdownNow();
+        }
+    }
+
+    @Test
+    void channelToAnAliasFollowsItsAddresses() throws Exception {
+        HostPort alias = new HostPort("alias", 1);
+        AtomicInteger port = new AtomicInteger(1);
+        local.addAlias(alias, () -> List.of(new HostPort("127.0.0.1", port.get())));
+        ManagedChannel channel = channels.open(alias);
+        Server server = serve(0);
+        try {
+            port.set(server.getPort());
+            await().atMost(PERIOD).until(() -> answers(channel));
+            // Its connection still looks healthy, as that of a machine does that has just died.
+            port.set(1);
+            await().atMost(PERIOD).until(() -> !answers(channel));
+        } finally {
+            channel.shutdownNow();
+            server.shutdownNow();
         }
     }
 

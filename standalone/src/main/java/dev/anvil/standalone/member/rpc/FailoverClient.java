@@ -15,6 +15,7 @@ import dev.anvil.failover.v1.TunnelMessage;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.standalone.member.tunnel.Pipe;
+import dev.anvil.standalone.setting.DatabaseUrls;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
@@ -25,6 +26,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -48,10 +50,24 @@ public final class FailoverClient implements AutoCloseable {
         this.channels = channels;
     }
 
-    /** @throws StatusRuntimeException with the codes that {@link FailoverGrpcService} explains */
-    public Enrolment enrol(String address) {
-        EnrolResponse response = stub(address).enrol(EnrolRequest.getDefaultInstance());
-        return new Enrolment(RosterJson.read(response.getRoster().toByteArray(), Roster.class), response.getPassword());
+    /**
+     * Asks a node about the catalogue.
+     *
+     * @param applicant the address of this node if it is about to start its first metadata service, or empty
+     * @throws StatusRuntimeException with the codes that {@link FailoverGrpcService} explains
+     */
+    public Enrolment enrol(String address, String applicant) throws CatalogueMovedException {
+        EnrolResponse response = stub(address)
+                .enrol(EnrolRequest.newBuilder().setApplicant(applicant).build());
+        Optional<DatabaseUrls> moved = DatabaseUrls.of(response.getMovedMap());
+        if (moved.isPresent()) {
+            throw new CatalogueMovedException(address, moved.get());
+        }
+        return new Enrolment(
+                RosterJson.read(response.getRoster().toByteArray(), Roster.class),
+                response.getPassword(),
+                response.getFromMember(),
+                response.getAdmitted());
     }
 
     public MemberStatus exchange(String address, MemberStatus own) throws IOException {

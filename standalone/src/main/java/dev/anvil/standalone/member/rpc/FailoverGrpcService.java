@@ -13,11 +13,13 @@ import dev.anvil.failover.v1.StatusMessage;
 import dev.anvil.failover.v1.TunnelMessage;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.standalone.member.tunnel.Pipe;
+import dev.anvil.standalone.setting.DatabaseUrls;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
+import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,7 +30,7 @@ public final class FailoverGrpcService extends FailoverServiceGrpc.FailoverServi
 
     /** The part of this node that knows the catalogue. */
     public interface Handler {
-        Enrolment enrol();
+        Enrolment enrol(String applicant);
 
         MemberStatus answer(MemberStatus caller);
 
@@ -44,6 +46,13 @@ public final class FailoverGrpcService extends FailoverServiceGrpc.FailoverServi
 
     private volatile Optional<Handler> handler = Optional.empty();
     private volatile Status refusal = Status.UNAVAILABLE.withDescription("the node is starting");
+    private volatile Map<String, String> moved = Map.of();
+
+    /** Nodes that were stopped during the move learn of it in this way. */
+    public void reportMove(DatabaseUrls urls) {
+        moved = urls.variables();
+        handler = Optional.empty();
+    }
 
     public void serve(Handler node) {
         handler = Optional.of(node);
@@ -56,11 +65,18 @@ public final class FailoverGrpcService extends FailoverServiceGrpc.FailoverServi
 
     @Override
     public void enrol(EnrolRequest request, StreamObserver<EnrolResponse> response) {
+        if (!moved.isEmpty()) {
+            response.onNext(EnrolResponse.newBuilder().putAllMoved(moved).build());
+            response.onCompleted();
+            return;
+        }
         answer(response, node -> {
-            Enrolment enrolment = node.enrol();
+            Enrolment enrolment = node.enrol(request.getApplicant());
             return EnrolResponse.newBuilder()
                     .setRoster(ByteString.copyFrom(RosterJson.write(enrolment.roster())))
                     .setPassword(enrolment.password())
+                    .setFromMember(enrolment.fromMember())
+                    .setAdmitted(enrolment.admitted())
                     .build();
         });
     }

@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.anvil.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class RosterTest {
+    private final Roster cluster =
+            single(10, 0).withLearners(List.of(member("b"), member("c"))).withFailover();
+
+    @Test
+    void aSingleMemberGivesWayToMembersThatItHasNotReplaced() {
+        assertThat(single(20, 0).givesWayTo(cluster)).isTrue();
+        assertThat(single(20, 10).givesWayTo(cluster)).isFalse();
+    }
+
+    @Test
+    void aReplacedMemberTakesNoNodeBackByStartingLater() {
+        assertThat(single(30, 0).supersedes(single(20, 10))).isFalse();
+        assertThat(single(30, 0).givesWayTo(single(20, 10))).isTrue();
+        assertThat(single(20, 10).givesWayTo(single(30, 0))).isFalse();
+    }
+
+    @Test
+    void ofTwoReplacementsTheFirstStays() {
+        assertThat(single(30, 10).givesWayTo(single(20, 10))).isTrue();
+        assertThat(single(20, 10).givesWayTo(single(30, 10))).isFalse();
+    }
+
+    private static Roster single(long generation, long replaces) {
+        return Roster.single(member("a"), 1, generation, replaces);
+    }
+
+    private static CatalogueMember member(String id) {
+        return new CatalogueMember(id, id, id);
+    }
+}

@@ -1,0 +1,255 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.anvil.standalone.member;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.metadata.database.Schema;
+import dev.anvil.standalone.database.DatabaseMove;
+import dev.anvil.standalone.database.MoveWatcher;
+import dev.anvil.standalone.database.PostgresServerUrl;
+import dev.anvil.standalone.database.PostgresSession;
+import dev.anvil.standalone.output.StartupProgress;
+import dev.anvil.standalone.postgres.EmbeddedPostgres;
+import dev.anvil.standalone.setting.DatabaseUrls;
+import dev.anvil.standalone.setting.PersistedStartOptions;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.util.FileSystemUtils;
+
+/** Recoveries, moves and upgrades of nodes with real servers and real Raft. */
+@RunsIn(Level.DATABASES)
+@Timeout(900)
+class MemberOperationsIT {
+    private static final Duration LIMIT = Duration.ofMinutes(3);
+    private static final String ROLES = "gateway,storage,membership,worker";
+
+    @TempDir
+    private Path root;
+
+    private final StartupProgress progress = new StartupProgress(System.out);
+    private final List<TestNode> nodes = new CopyOnWriteArrayList<>();
+    private final Map<TestNode, MoveWatcher> watchers = new HashMap<>();
+    private final Map<TestNode, DatabaseUrls> switched = new ConcurrentHashMap<>();
+
+    @AfterEach
+    void stopAll() throws Exception {
+        for (TestNode node : nodes) {
+            stop(node);
+        }
+    }
+
+    @Test
+    void theLastMemberContinuesOnlyByDecisionAndTheOthersGiveWay() throws Exception {
+        join().sql("create table catalogue as select 1 as epoch, 1 as seen_epoch, null::timestamptz as halted_at");
+        TestNode survivor = join();
+        join();
+        awaitThreeMembers();
+        survivor.close();
+        assertThatThrownBy(() -> takeover(survivor)).hasMessageContaining("runs and has the catalogue");
+        assertThatThrownBy(() -> startServer(survivor.folder.postgres())).hasMessageContaining("copy of one member");
+
+        stopAll();
+        takeover(survivor).promote(TestNode.PASSWORD, System.getenv(), progress::print);
+
+        // Against the advice, the former members run first.
+        nodes.getFirst().start();
+        nodes.getLast().start();
+        awaitAnswer(nodes.getFirst(), "select halted_at is null from catalogue", "t");
+        survivor.start();
+        for (TestNode node : nodes) {
+            awaitAnswer(node, "select halted_at is null from catalogue", "f");
+        }
+        awaitThreeMembers();
+        assertThat(nodes.getFirst().folder.postgres()).isDirectoryContaining("glob:**/data.before-*");
+    }
+
+    @Test
+    void aCatalogueThatKnowsNothingOfTheMembersGivesWay() throws Exception {
+        TestNode first = join();
+        first.sql("create table written as select 'by the cluster'");
+        join();
+        join();
+        awaitThreeMembers();
+        first.close();
+        FileSystemUtils.deleteRecursively(first.folder.postgres());
+
+        first.startAlone();
+
+        awaitAnswer(first, "table written", "by the cluster");
+        assertThat(first.folder.postgres()).isDirectoryContaining("glob:**/data.before-*");
+    }
+
+    @Test
+    void theSecondNodeFollowsARecoveredFirstOne() throws Exception {
+        TestNode first = join();
+        TestNode second = join();
+        awaitAnswer(second, "select 1", "1");
+        first.close();
+        FileSystemUtils.deleteRecursively(first.folder.postgres().resolve("member"));
+        assertThatThrownBy(first::start).hasMessageContaining("had the only catalogue");
+        first.close();
+
+        first.startAlone().sql("create table written as select 'afterwards'");
+
+        awaitAnswer(second, "table written", "afterwards");
+    }
+
+    @Test
+    void nodesOfAnEarlierVersionGetTheRoleWhileThereAreConnections() throws Exception {
+        String first = join().address.toString();
+        Map<String, String> earlier = Map.of("METADATA_ADDRS", first, "ANVIL_ROLES", ROLES);
+        PersistedStartOptions chosen = new PersistedStartOptions(earlier).with(PersistedStartOptions.CATALOGUE, first);
+        PersistedStartOptions converted = chosen.with("ANVIL_ROLES", ROLES + ",metadata");
+        assertThat(updateRoles(1, chosen)).isEqualTo(chosen);
+        for (int number = 2; number <= MetadataNodes.MAX; number++) {
+            assertThat(updateRoles(number, new PersistedStartOptions(earlier))).isEqualTo(converted);
+        }
+        assertThat(updateRoles(20, converted).values()).containsAllEntriesOf(earlier);
+    }
+
+    private PersistedStartOptions updateRoles(int number, PersistedStartOptions before) throws Exception {
+        DataFolder folder = new DataFolder(root.resolve("joined" + number));
+        before.write(folder);
+        new JoinedNodeRoles(folder, "192.0.2." + number + ":50051", TestNode::channels, progress::print).update();
+        return PersistedStartOptions.read(folder);
+    }
+
+    @Test
+    void aFailoverUndoesAMoveAndEveryNodeFollowsTheNextOne() throws Exception {
+        TestNode first = join();
+        for (Schema schema : Schema.values()) {
+            schema.migrate(PostgresSession.dataSource(first.node().urls().of(schema)));
+        }
+        join();
+        join();
+        awaitThreeMembers();
+        nodes.forEach(this::watch);
+        TestNode failing = primary();
+        TestNode other = nodes.get(failing.equals(first) ? 1 : 0);
+        try (EmbeddedPostgres target = startServer(root.resolve("target"))) {
+            failInThePause(failing, target);
+            awaitAnswer(other, "select count(*) from pg_namespace where nspname = 'anvil_change_log'", "0");
+            assertThat(switched).isEmpty();
+            other.sql("update catalogue set epoch = 77");
+
+            try (PostgresSession global = PostgresSession.open(target.urls().global());
+                    PostgresSession regional =
+                            PostgresSession.open(target.urls().regional())) {
+                FutureTask<Duration> move = startMove(other, target, progress);
+                await().atMost(LIMIT).until(() -> switched.size() == 2 || move.isDone());
+                // No metadata service connects to the new server, for which the command would wait.
+                if (!move.cancel(true)) {
+                    Duration _ = move.get();
+                }
+                assertThat(regional.number("select epoch from catalogue")).isEqualTo(77);
+                assertThat(global.isTrue("to_regnamespace('anvil_move') is null"))
+                        .isTrue();
+            }
+            switched.forEach((node, urls) -> node.service.reportMove(urls));
+
+            watch(failing.start());
+            await().atMost(LIMIT).until(() -> target.urls().equals(switched.get(failing)));
+        }
+    }
+
+    /** The machine with the primary and the command dies while the databases are closed. */
+    private void failInThePause(TestNode node, EmbeddedPostgres target) throws Exception {
+        try (PostgresSession blocker = PostgresSession.open(target.urls().regional())) {
+            PrintStream steps = new PrintStream(System.out, true, StandardCharsets.UTF_8) {
+                @Override
+                public void write(byte[] bytes, int offset, int length) {
+                    if (new String(bytes, offset, length, StandardCharsets.UTF_8).contains("latest changes")) {
+                        // Only the removal of the temporary indexes conflicts with this.
+                        assertThatCode(() -> blocker.execute("begin; lock table catalogue in access share mode"))
+                                .doesNotThrowAnyException();
+                    }
+                }
+            };
+            FutureTask<Duration> move = startMove(node, target, new StartupProgress(steps));
+            await().atMost(LIMIT)
+                    .until(
+                            () -> move.isDone()
+                                    || blocker.isTrue(
+                                            "exists (select from pg_locks where not granted and relation = to_regclass('catalogue'))"));
+            assertThat(move).isNotDone();
+            stop(node);
+            blocker.execute("rollback");
+            assertThatThrownBy(move::get).hasMessageContaining("were not moved");
+        }
+    }
+
+    private static FutureTask<Duration> startMove(TestNode node, EmbeddedPostgres target, StartupProgress steps) {
+        PostgresServerUrl server = PostgresServerUrl.parse(target.urls().global());
+        FutureTask<Duration> move =
+                new FutureTask<>(new DatabaseMove(node.node().urls(), server, "anvil", steps)::run);
+        Thread.startVirtualThread(move);
+        return move;
+    }
+
+    private void watch(TestNode node) {
+        watchers.put(
+                node,
+                new MoveWatcher(
+                        node.node().urls(),
+                        node.address.toString(),
+                        node.node()::findMove,
+                        urls -> switched.put(node, urls)));
+    }
+
+    private void stop(TestNode node) throws Exception {
+        Optional.ofNullable(watchers.remove(node)).ifPresent(MoveWatcher::close);
+        node.close();
+    }
+
+    private EmbeddedPostgres startServer(Path folder) throws IOException, InterruptedException {
+        return EmbeddedPostgres.start(folder, TestNode.PASSWORD, System.getenv(), progress);
+    }
+
+    private CatalogueTakeover takeover(TestNode node) throws IOException {
+        return CatalogueTakeover.check(node.folder, List.of(), TestNode::channels, progress::print);
+    }
+
+    private TestNode join() throws IOException, InterruptedException {
+        return new TestNode(root.resolve("node" + nodes.size()), nodes).start();
+    }
+
+    private TestNode primary() {
+        String address =
+                nodes.getFirst().node().roster().primary().orElseThrow().address();
+        return nodes.stream()
+                .filter(node -> node.address.toString().equals(address))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private void awaitThreeMembers() {
+        nodes.forEach(node -> awaitAnswer(node, "show synchronous_standby_names", "ANY 2 (member)"));
+    }
+
+    private static void awaitAnswer(TestNode node, String query, String answer) {
+        await().atMost(LIMIT)
+                .pollInterval(Duration.ofMillis(500))
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(node.sql(query)).containsExactly(answer));
+    }
+}
