@@ -1,5 +1,9 @@
 package dev.anvil.cli.admin;
 
+import java.util.HashSet;
+import java.util.Collections;
+import java.util.Set;
+import dev.anvil.model.redundancy.CatalogueMembers;
 import dev.anvil.cli.output.HumanReadableBytes;
 import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.cli.output.Table;
@@ -33,6 +37,12 @@ import picocli.CommandLine.Parameters;
 final class NodeCommands {
     private static final String NODE_ID = "The id or name of the node from `anvil admin nodes list`.";
     private static final long POLL_INTERVAL_MILLIS = 2_000;
+
+    /** The primary chooses a successor within seconds, if there is one. */
+    private static final int POLLS_WITHOUT_SUCCESSOR = 15;
+
+    private static final String NO_SUCCESSOR = "no other node can take its place among the members of the catalogue."
+            + " Without it, the cluster survives no further failure: join another machine, which then takes over";
     private static final int MAX_DRAIN_TASKS = 1_000;
 
     @Command(
@@ -127,7 +137,8 @@ final class NodeCommands {
             @Option(
                             names = "--wait",
                             description =
-                                    "Return when the node has no shards left, or fail if the other drives cannot take them.")
+                                    "Return when the node has no shards left and is no member of the catalogue,"
+ + " or fail if the other nodes cannot take over.")
                     boolean wait)
             throws InterruptedException {
         return admin.run(
@@ -146,6 +157,9 @@ final class NodeCommands {
                     warnOfCatalogue(server, node);
                     if (wait) {
                         awaitDrain(server, drained);
+if (!awaitSuccessor(server, drained.nodeId())) {
+throw new ClientFailure("node " + node + " has no shards left, but " + NO_SUCCESSOR);
+}
                         System.err.println("Redundancy now: "
                                 + HumanReadableText.escaped(server.redundancy().text()));
                     }
@@ -191,6 +205,58 @@ final class NodeCommands {
         }
     }
 
+    /** Returns when the node is not a member of the catalogue, or with false if no replacement begins. */
+    private static boolean awaitSuccessor(AdminServiceClient server, String nodeId) throws InterruptedException {
+        Optional<String> reported = Optional.empty();
+        int idlePolls = 0;
+        while (true) {
+            RedundancyReport report = server.redundancy();
+            // The catalogue does not answer while its primary hands over.
+            boolean unknown = report.catalogue().isEmpty() && report.scheme() != null;
+            CatalogueMembers members = CatalogueMembers.of(report.catalogue());
+            if (!unknown && Collections.disjoint(members.addresses(), ownAddresses(server, nodeId))) {
+                return true;
+            }
+            idlePolls = members.replacement().isPresent() ? 0 : idlePolls + 1;
+            if (idlePolls > POLLS_WITHOUT_SUCCESSOR) {
+                if (unknown) {
+                    throw new ClientFailure("the catalogue does not say whether it needs the node: see `anvil status`");
+                }
+                return false;
+            }
+            if (!members.replacement().equals(reported)) {
+                reported = members.replacement();
+                reported.ifPresent(step -> System.err.println("The members of the catalogue change: " + HumanReadableText.escaped(step)));
+            }
+            Thread.sleep(POLL_INTERVAL_MILLIS);
+        }
+    }
+
+    /** Leaves out an address that a new node has taken over. */
+    private static Set<String> ownAddresses(AdminServiceClient server, String nodeId) {
+        Set<String> own = new HashSet<>();
+        Set<String> others = new HashSet<>();
+        for (RegisteredService service : server.clusterView().services()) {
+            if (service.host().equals(nodeId)) {
+                own.add(service.address());
+            } else if (service.state().equals("up")) {
+                others.add(service.address());
+            }
+        }
+        own.removeAll(others);
+        return own;
+    }
+
+    private static void reportCatalogue(AdminServiceClient server, String removed) throws InterruptedException {
+        for (NodeInfo node : matching(server, removed)) {
+            if (awaitSuccessor(server, node.nodeId())) {
+                warnOfCatalogue(server, node.nodeId());
+            } else {
+                System.err.println("WARNING: The node is removed, but " + NO_SUCCESSOR + ".");
+            }
+        }
+    }
+
     private static void warnOfCatalogue(AdminServiceClient server, String id) {
         RedundancyReport redundancy = server.redundancy();
         matching(server, id).stream()
@@ -206,7 +272,8 @@ final class NodeCommands {
 
     @Command(
             name = "decommission",
-            description = "Remove a node permanently. Refused while objects have shards on it.",
+            description = "Remove a node permanently. Refused while objects have shards on it, or the catalogue"
+ + " needs it.",
             mixinStandardHelpOptions = true)
     int decommission(
             @Mixin AdminCommandMixin admin,
@@ -216,22 +283,22 @@ final class NodeCommands {
                             description = "Remove it even if it has shards: they count as lost and are reconstructed"
                                     + " from the other drives. If locked data exists, this needs --data DIR or"
                                     + " ANVIL_CLUSTER_SECRET.")
-                    boolean acceptLoss) {
+                    boolean acceptLoss) throws InterruptedException {
         return setState(admin, node, "decommissioned", acceptLoss);
     }
 
     @Command(name = "activate", description = "Return a drained node to service.", mixinStandardHelpOptions = true)
-    int activate(@Mixin AdminCommandMixin admin, @Parameters(paramLabel = "NODE", description = NODE_ID) String node) {
+    int activate(@Mixin AdminCommandMixin admin, @Parameters(paramLabel = "NODE", description = NODE_ID) String node) throws InterruptedException {
         return setState(admin, node, "up", false);
     }
 
-    private static int setState(AdminCommandMixin admin, String node, String state, boolean acceptLoss) {
+    private static int setState(AdminCommandMixin admin, String node, String state, boolean acceptLoss) throws InterruptedException {
         return admin.run(
                 server -> {
                     ClusterInfo view =
                             server.setNodeState(node, state, acceptLoss, acceptLoss ? admin.confirmLoss(node) : "");
                     if (state.equals("decommissioned")) {
-                        warnOfCatalogue(server, node);
+                        reportCatalogue(server, node);
                     }
                     return view.nodes();
                 },

@@ -111,7 +111,7 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
         this.inviter = inviter;
         this.redundancy = redundancy;
         this.targetPreparer = targetPreparer;
-        this.nodes = new NodeDrainAndRemovalHandler(backends, lockedData);
+        this.nodes = new NodeDrainAndRemovalHandler(backends, lockedData, redundancy);
         this.lockedData = lockedData;
         this.backends = backends;
         this.changes = changes;

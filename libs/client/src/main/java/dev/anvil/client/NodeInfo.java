@@ -1,5 +1,6 @@
 package dev.anvil.client;
 
+import dev.anvil.model.redundancy.CatalogueMembers;
 import dev.anvil.model.redundancy.RedundancyReport;
 import java.time.Instant;
 import java.util.Collection;
@@ -170,7 +171,12 @@ public record NodeInfo(
 
     /** Returns why the node must not be switched off even without shards, if it runs the included PostgreSQL. */
     public Optional<String> catalogueWarning(RedundancyReport redundancy) {
+        if (CatalogueMembers.of(redundancy.catalogue()).addresses().contains(address)) {
+            return Optional.of("This node is a member of the catalogue. A drain passes its place to another node with"
+                    + " drives and the role metadata, if there is one. Do not stop it before that.");
+        }
         return redundancy.catalogue().stream()
+                .filter(server -> !server.hasFailover())
                 .filter(server -> !server.isExternal() && server.host().equals(name) && roles.contains("metadata"))
                 .findFirst()
                 .map(server -> "The catalogue is in " + server.place() + ", and a drain does not move it. No object can"
