@@ -1,5 +1,6 @@
 package dev.anvil.cli.admin;
 
+import dev.anvil.client.RegisteredService;
 import java.util.HashSet;
 import java.util.Collections;
 import java.util.Set;

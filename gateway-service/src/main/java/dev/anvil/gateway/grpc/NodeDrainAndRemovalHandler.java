@@ -122,10 +122,10 @@ requireDispensable(services, request);
                 .filter(other -> !nodeId(other).equals(nodeId(services.getFirst())))
                 .filter(other -> other.getState() == NodeState.NODE_STATE_UP || other.getState() == NodeState.NODE_STATE_DRAINING)
                 .filter(other -> other.getDrivesCount() > 0)
-                .map(Node::getAddress)
+                .map(Node::getGrpcAddress)
                 .collect(Collectors.toSet());
         for (Node service : services) {
-            members.obstacleToRemoval(service.getAddress(), staying, request.getAcceptLoss()).ifPresent(obstacle -> {
+            members.obstacleToRemoval(service.getGrpcAddress(), staying, request.getAcceptLoss()).ifPresent(obstacle -> {
                 throw new ServiceFailure(Kind.PRECONDITION, "CATALOGUE_MEMBER", "node " + request.getNodeId() + " stays, because " + obstacle);
             });
         }

@@ -144,7 +144,7 @@ final class MoveSource implements AutoCloseable {
 
     /** Takes the lock from a command that hangs, so that it can no longer commit. */
     void endCommandIfPausedFor(Duration limit) throws SQLException {
-        if (session.isTrue("paused < now() - interval '" + limit + "' from database_move")) {
+        if (session.isTrue("exists (select from database_move where paused < now() - interval '" + limit + "')")) {
             endCommands("datname = current_database()");
         }
     }
