@@ -116,7 +116,7 @@ final class NodeStateChangeLogger {
             case UP -> change.before() == null ? "joined" : "reachable again";
             case JOINING -> "starting, and not connected to the other members yet";
             case SUSPECT ->
-                "no heartbeat for " + suspectAfter.toSeconds() + " s, or connection lost: it receives no new shards";
+                "no heartbeat for " + suspectAfter.toSeconds() + " s, or connection lost: requests wait less for it";
             case DOWN ->
                 change.before() == NodeState.SUSPECT
                         ? "still no heartbeat: its drives count as unreachable"
