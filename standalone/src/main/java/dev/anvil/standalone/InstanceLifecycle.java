@@ -19,6 +19,7 @@ import dev.anvil.standalone.output.ReadyMessage;
 import dev.anvil.standalone.output.StartupProgress;
 import dev.anvil.standalone.peer.InitialBucketCreator;
 import dev.anvil.standalone.peer.InitialTenantCreator;
+import dev.anvil.standalone.postgres.EmbeddedPostgres;
 import dev.anvil.standalone.process.ConsoleProcessSupervisor;
 import dev.anvil.standalone.process.HangWatchdogScript;
 import dev.anvil.standalone.process.SelfLauncher;
@@ -103,6 +104,7 @@ final class InstanceLifecycle {
         if (InstanceDatabases.wouldBeCreated(requestedSettings)) {
             new DriveFolders(folder, requestedSettings.drives()).requireUnused();
         }
+        EmbeddedPostgres.makeRoomForStart(folder.postgres());
         requestedSettings.remembered().write(folder);
         removeReadyFiles();
         UpSettings settings = requestedSettings.withFreePorts(progress::print);

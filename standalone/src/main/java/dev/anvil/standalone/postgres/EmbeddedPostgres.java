@@ -104,6 +104,11 @@ public final class EmbeddedPostgres implements AutoCloseable {
         return new EmbeddedPostgres(tools, port, password, reserve, settings, full);
     }
 
+    /** On a full disk, gives up the reserve, so that the start of the instance can write its files. */
+    public static void makeRoomForStart(Path root) throws IOException {
+        new DiskSpaceReserveFile(new PostgresFolder(root).reserve(), root.toFile()::getUsableSpace).prepareStart();
+    }
+
     public static boolean hasDatabases(Path root) {
         return Files.exists(new PostgresFolder(root).data());
     }
