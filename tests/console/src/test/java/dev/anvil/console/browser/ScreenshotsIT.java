@@ -72,7 +72,7 @@ class ScreenshotsIT {
         try (BrowserContext context = context(ColorScheme.LIGHT, false)) {
             Page page = context.newPage();
             document("objects-selected", page, 680, "console-objects.png");
-            document("cluster", page, 680, "console-cluster.png");
+            document("cluster", page, 840, "console-cluster.png");
         }
     }
 
