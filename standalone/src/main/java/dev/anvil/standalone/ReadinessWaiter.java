@@ -76,7 +76,7 @@ final class ReadinessWaiter {
         return writable >= expected
                 ? Optional.empty()
                 : Optional.of("WARNING: only " + writable + " of " + expected
-                        + " drives accept data; the others are full or broken, see anvil.log");
+                        + " drives accept data; the others are missing, full or broken, see anvil.log");
     }
 
     private static String reason(UpSettings settings) {

@@ -249,7 +249,7 @@ public final class BackupCommands {
                 throw new ClientFailure("""
                         a restore undoes every change since the backup, in all buckets, and replaces the copies of the \
                         catalogue on the drives.
-                          - If a disk has died, `anvil recover` brings the latest catalogue back from the drives.
+                          - If the system disk has died, `anvil recover` gets the latest catalogue from the drives.
                           - For a mistake in one bucket, try `anvil bucket restore` first.
                           - To restore the backup, repeat the command with --yes""");
             }
