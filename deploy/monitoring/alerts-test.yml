@@ -149,6 +149,16 @@ tests:
         exp_samples:
           - labels: 'ALERTS{alertname="AnvilBackupFailing",alertstate="firing",severity="warning"}'
             value: 1
+  - name: AnvilDeletionsHalted
+    interval: 1m
+    input_series:
+      - { series: 'anvil_deletions_halted', values: "1x90" }
+    promql_expr_test:
+      - expr: ALERTS{alertname="AnvilDeletionsHalted",alertstate="firing"}
+        eval_time: 70m
+        exp_samples:
+          - labels: 'ALERTS{alertname="AnvilDeletionsHalted",alertstate="firing",severity="warning"}'
+            value: 1
   - name: AnvilDriveFailed
     interval: 1m
     input_series:

@@ -107,6 +107,14 @@ groups:
           summary: "The last backup of the catalogue has failed, or the scheduled one is overdue"
           description: "`anvil status` has the reason and the time of the last backup."
           runbook: docs/operations/monitoring.md#anvilbackupfailing
+      - alert: AnvilDeletionsHalted
+        expr: max(anvil_deletions_halted) == 1
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: "The deletion of shards is halted after a restore or a recovery"
+          description: "No space is freed until an administrator resumes it."
+          runbook: docs/operations/monitoring.md#anvildeletionshalted
       - alert: AnvilDriveFailed
         expr: anvil_storage_drive_failed == 1
         for: 0m

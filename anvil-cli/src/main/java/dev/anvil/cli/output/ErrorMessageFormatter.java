@@ -28,6 +28,9 @@ public final class ErrorMessageFormatter {
                 grpc.getStatus().getDescription() + " with --keep-encryption";
             case StatusRuntimeException grpc -> ofStatus(grpc.getStatus());
             case InterruptedException _ -> "interrupted";
+            case FileSystemException file
+            when "Input/output error".equals(file.getReason()) ->
+                FailureMessage.of(file) + ". Its disk may have failed: see docs/operations/disks.md";
             case FileSystemException _, UnknownHostException _ -> FailureMessage.of(failure);
             // The messages of commands are complete, and may have several lines.
             default -> hasOwnMessage(failure) ? String.valueOf(failure.getMessage()) : FailureMessage.of(failure);

@@ -63,6 +63,10 @@ class RestoredCatalogueIT {
                 S3Client s3 = suite.client();
                 DriveStates states = states(suite)) {
             Waiting.until("deletions are halted", NOTICED, () -> status(suite).contains("\"halted\": true"));
+            try (Meters meters = new Meters(suite)) {
+                Duration limit = Duration.ofMinutes(1);
+                Waiting.until("the metric shows it", limit, () -> meters.sum("anvil_deletions_halted", "") == 1);
+            }
             objects.readBack(s3, "before", "after the restore");
             long live = states.liveBytes();
             s3.deleteObject(b -> b.bucket("restored").key("deleted"));
