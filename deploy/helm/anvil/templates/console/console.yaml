@@ -20,6 +20,8 @@ spec:
     spec:
       serviceAccountName: {{ include "anvil.name" $c }}
       automountServiceAccountToken: false
+      # Kubernetes would set ANVIL_CONSOLE_PORT to the URL of the Service anvil-console.
+      enableServiceLinks: false
       securityContext: {{- include "anvil.podSecurity" . | nindent 8 }}
       {{- with .Values.image.pullSecrets }}
       imagePullSecrets: {{- toYaml . | nindent 8 }}

@@ -788,6 +788,8 @@ spec:
     spec:
       serviceAccountName: anvil-console
       automountServiceAccountToken: false
+      # Kubernetes would set ANVIL_CONSOLE_PORT to the URL of the Service anvil-console.
+      enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
         runAsUser: 10001
