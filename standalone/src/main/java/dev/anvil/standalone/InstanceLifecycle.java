@@ -20,6 +20,7 @@ import dev.anvil.standalone.output.ReadyMessage;
 import dev.anvil.standalone.output.StartupProgress;
 import dev.anvil.standalone.peer.InitialBucketCreator;
 import dev.anvil.standalone.peer.InitialTenantCreator;
+import dev.anvil.standalone.postgres.EmbeddedPostgres;
 import dev.anvil.standalone.process.ConsoleProcessSupervisor;
 import dev.anvil.standalone.process.HangWatchdogScript;
 import dev.anvil.standalone.process.SelfLauncher;
@@ -104,6 +105,7 @@ final class InstanceLifecycle {
         if (InstanceDatabases.wouldBeCreated(requestedSettings)) {
             requireUnusedDrives();
         }
+        EmbeddedPostgres.makeRoomForStart(folder.postgres());
         requestedSettings.remembered().write(folder);
         removeReadyFiles();
         UpSettings settings = requestedSettings.withFreePorts(progress::print);
