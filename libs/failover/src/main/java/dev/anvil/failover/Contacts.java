@@ -65,6 +65,11 @@ final class Contacts {
         return clock.getAsLong() - contact.heardAt() < Failover.LEASE_MILLIS;
     }
 
+    boolean wasCopying(String id) {
+        Contact contact = byId.get(id);
+        return contact != null && contact.status().phase() == ServerPhase.COPYING;
+    }
+
     long sinceHeard(String id) {
         return since(id, Contact::heardAt);
     }

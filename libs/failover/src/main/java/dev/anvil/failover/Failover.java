@@ -40,6 +40,9 @@ public final class Failover {
     /** Connections with a node end when it has been silent for this long. */
     private static final long MAX_SILENCE_MILLIS = 5_000;
 
+    /** A copy can take hours, and would have to begin again. */
+    private static final long MAX_SILENCE_IN_COPY_MILLIS = 60_000;
+
     /** If the primary has not answered for this long, a node calls the other members too. */
     private static final long DOUBT_MILLIS = 1_000;
 
@@ -235,7 +238,9 @@ public final class Failover {
     }
 
     private String failure() {
-        return Stream.of(serverFailure, raftFailure, full ? "the disk of its data folder is nearly full" : "")
+        // The reason of an earlier attempt must not make the primary give up a copy that makes progress.
+        boolean recovers = state.phase == ServerPhase.COPYING && since(failedAt) > STUCK_MILLIS;
+        return Stream.of(recovers ? "" : serverFailure, raftFailure, full ? "the disk of its data folder is nearly full" : "")
                 .filter(reason -> !reason.isEmpty())
                 .findFirst()
                 .orElse("");
@@ -595,6 +600,13 @@ public final class Failover {
     /** Returns whether a connection with a node, which began in this term, is still of use. */
     public synchronized boolean isConnected(String id, int term) {
         return term == roster.term().number() && (id.equals(self.id()) || contacts.sinceHeard(id) < MAX_SILENCE_MILLIS);
+    }
+
+    /** The same for a connection that carries the log or a copy. */
+    public synchronized boolean isConnectedForReplication(String id, int term) {
+        boolean copies = state.phase == ServerPhase.COPYING || contacts.wasCopying(id);
+        return isConnected(id, term)
+                || (copies && term == roster.term().number() && contacts.sinceHeard(id) < MAX_SILENCE_IN_COPY_MILLIS);
     }
 
     // What people are told

@@ -94,7 +94,7 @@ final class PrimaryConnections {
     void accept(TunnelRequest request, Pipe caller) throws IOException {
         Failover failover = current.get();
         int term = request.term();
-        BooleanSupplier connected = () -> failover.isConnected(request.caller(), term);
+        BooleanSupplier connected = () -> isConnected(failover, request.purpose(), request.caller(), term);
         if (request.purpose() == TunnelRequest.Purpose.REPLICATION) {
             BooleanSupplier permitted = () -> connected.getAsBoolean() && failover.replicatesTo(request.caller(), term);
             if (permitted.getAsBoolean()) {
@@ -125,8 +125,14 @@ final class PrimaryConnections {
                 nodes.connect(
                         route.via().address(),
                         new TunnelRequest(purpose, failover.self().id(), route.term())),
-                () -> failover.isConnected(route.via().id(), route.term()) && permitted.getAsBoolean());
+                () -> isConnected(failover, purpose, route.via().id(), route.term()) && permitted.getAsBoolean());
         onChange.run();
+    }
+
+    private static boolean isConnected(Failover failover, TunnelRequest.Purpose purpose, String id, int term) {
+        return purpose == TunnelRequest.Purpose.REPLICATION
+                ? failover.isConnectedForReplication(id, term)
+                : failover.isConnected(id, term);
     }
 
     /** Sessions of a node that has died end soon, because their transactions may hold locks. */
