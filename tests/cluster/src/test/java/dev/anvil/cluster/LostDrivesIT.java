@@ -7,6 +7,7 @@ import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Seed;
+import dev.anvil.testkit.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -54,6 +56,15 @@ class LostDrivesIT {
                 }
             }
         }
+        new Tool(folder, Map.of()).run("mv", "data", "original").succeeded();
+    }
+
+    /** Repairs move shards to the empty replacement drives at once, so removing those would be a further loss. */
+    @BeforeEach
+    void resetData() {
+        Tool tool = new Tool(folder, Map.of());
+        tool.run("rm", "-rf", "data").succeeded();
+        tool.run("cp", "-a", "original", "data").succeeded();
     }
 
     @AfterAll
@@ -69,14 +80,13 @@ class LostDrivesIT {
                     Instance suite = up();
                     S3Client s3 = suite.client()) {
                 allReadBack(s3, "without drives " + missing.drives);
-                // This object is not kept, because some of its shards are on the empty replacement drives, which are
-                // removed afterwards.
                 byte[] meanwhile = RandomBytes.of(pair.hashCode(), 100_000);
                 s3.putObject(b -> b.bucket("kept").key("meanwhile"), RequestBody.fromBytes(meanwhile));
                 assertThat(s3.getObjectAsBytes(b -> b.bucket("kept").key("meanwhile"))
                                 .asByteArray())
                         .isEqualTo(meanwhile);
             }
+            resetData();
         }
     }
 
@@ -85,7 +95,7 @@ class LostDrivesIT {
     void anyTwoDrivesMayBeLostWhileRunning() throws IOException {
         try (Instance suite = up();
                 S3Client s3 = suite.client()) {
-            allReadBack(s3, "with all drives again");
+            allReadBack(s3, "with all drives");
             try (Missing missing = new Missing(List.of(2, 5))) {
                 allReadBack(s3, "while these drives were removed: " + missing.drives);
             }
