@@ -220,7 +220,8 @@ class WiperTest {
         new SuperblockStore(disk).write(superblock);
         AtomicReference<Instant> now = new AtomicReference<>(on.now);
         Shards shards = new Shards(Seed.random());
-        List<Shard> written = List.of(shards.shard(300_001), shards.shard(200_001), shards.shard(100_001));
+        // So little is deleted that the segment is not compacted, however full the disk of this machine is.
+        List<Shard> written = List.of(shards.shard(600_001), shards.shard(40_001), shards.shard(300_001));
         try (Drive drive = Drive.open(disk, superblock, settings, ScrubSettings.DEFAULTS, now::get, Seed.random())) {
             written.forEach(shard -> Shards.write(drive, shard, false).join());
             drive.delete(List.of(written.get(1).id())).join();
