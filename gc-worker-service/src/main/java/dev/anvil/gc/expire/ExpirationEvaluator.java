@@ -122,7 +122,7 @@ final class ExpirationEvaluator {
     private static DeletionRequest deletion(ObjectSummary version, @Nullable VersionId versionId) {
         ETag etag = version.etag();
         WritePreconditions unchanged =
-                new WritePreconditions(etag == null ? null : etag.value(), null, null, version.modified(), null);
+                WritePreconditions.unchanged(etag == null ? null : etag.value(), version.modified());
         return new DeletionRequest(version.key(), versionId, unchanged);
     }
 }

@@ -28,4 +28,13 @@ public record WritePreconditions(
     public static WritePreconditions onTag(@Nullable String ifMatch, @Nullable String ifNoneMatch) {
         return new WritePreconditions(ifMatch, ifNoneMatch, null, null, null);
     }
+
+    /**
+     * Requires that a version is still the one that a listing has returned. The catalogue takes a whole second for the
+     * time of a client, which would also match later versions of that second.
+     */
+    public static WritePreconditions unchanged(@Nullable String etag, Instant modified) {
+        Instant time = modified.getNano() == 0 ? modified.plusMillis(1) : modified;
+        return new WritePreconditions(etag, null, null, time, null);
+    }
 }

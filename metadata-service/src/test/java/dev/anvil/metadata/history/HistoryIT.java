@@ -3,6 +3,7 @@ package dev.anvil.metadata.history;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.awaitility.Awaitility.await;
 
 import dev.anvil.catalogue.DeletionRequest;
 import dev.anvil.catalogue.ObjectVersion;
@@ -298,7 +299,7 @@ class HistoryIT {
         BucketId branch = HISTORY.branch(bucket);
         // As the lifecycle worker sends them.
         WritePreconditions unchanged =
-                new WritePreconditions(listed.etag().value(), null, null, listed.modified(), null);
+                WritePreconditions.unchanged(listed.etag().value(), listed.modified());
         DeletionRequest expiration = new DeletionRequest(new ObjectKey("k"), null, unchanged);
 
         CATALOGUE.deletions.delete(bucket, expiration);
@@ -319,6 +320,20 @@ class HistoryIT {
         HISTORY.advanceWhile(RestoreOrMergeJob.State.APPLYING, bucket, change);
         refused(RefusalReason.PRECONDITION_FAILED, () -> CATALOGUE.deletions.delete(bucket, expiration));
         assertThat(HISTORY.sizes(bucket)).isEqualTo(Map.of("k", 7L));
+    }
+
+    @Test
+    void theExpirationOfAVersionFromAWholeSecondSparesALaterOneOfThatSecond() {
+        Instant modified = await().until(this::putAndReadTime, time -> time.getNano() > 1_000_000);
+        WritePreconditions earlier = WritePreconditions.unchanged(null, modified.truncatedTo(ChronoUnit.SECONDS));
+        DeletionRequest expiration = new DeletionRequest(new ObjectKey("k"), null, earlier);
+
+        refused(RefusalReason.PRECONDITION_FAILED, () -> CATALOGUE.deletions.delete(bucket, expiration));
+    }
+
+    private Instant putAndReadTime() {
+        CATALOGUE.put(bucket, "k", 1);
+        return CATALOGUE.get(bucket, "k").modified().truncatedTo(ChronoUnit.MILLIS);
     }
 
     @Test
