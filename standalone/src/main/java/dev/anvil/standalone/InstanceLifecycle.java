@@ -143,9 +143,9 @@ final class InstanceLifecycle {
                     settings.localHost(settings.api()), settings.api().port());
             accessKey.ifPresent(key -> new InitialBucketCreator(gateway, key).create(settings.buckets()));
         }
+        databases.join().awaitMembers(services.view());
         services.firstStartCompleted();
         ReadinessWaiter.await(settings, services, progress);
-        databases.join().awaitMembers(services.view());
         setReadyFiles(new ReadyInstanceEnvFiles(
                 settings,
                 secrets,
