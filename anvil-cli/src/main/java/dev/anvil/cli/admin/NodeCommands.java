@@ -1,10 +1,5 @@
 package dev.anvil.cli.admin;
 
-import dev.anvil.client.RegisteredService;
-import java.util.HashSet;
-import java.util.Collections;
-import java.util.Set;
-import dev.anvil.model.redundancy.CatalogueMembers;
 import dev.anvil.cli.output.HumanReadableBytes;
 import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.cli.output.Table;
@@ -15,10 +10,15 @@ import dev.anvil.client.DrainFeasibility;
 import dev.anvil.client.DriveShardCount;
 import dev.anvil.client.DriveSpace;
 import dev.anvil.client.NodeInfo;
+import dev.anvil.client.RegisteredService;
 import dev.anvil.client.TaskInfo;
+import dev.anvil.model.redundancy.CatalogueMembers;
 import dev.anvil.model.redundancy.RedundancyReport;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -137,9 +137,8 @@ final class NodeCommands {
             @Parameters(paramLabel = "NODE", description = NODE_ID) String node,
             @Option(
                             names = "--wait",
-                            description =
-                                    "Return when the node has no shards left and is no member of the catalogue,"
- + " or fail if the other nodes cannot take over.")
+                            description = "Return when the node has no shards left and is no member of the catalogue,"
+                                    + " or fail if the other nodes cannot take over.")
                     boolean wait)
             throws InterruptedException {
         return admin.run(
@@ -158,9 +157,9 @@ final class NodeCommands {
                     warnOfCatalogue(server, node);
                     if (wait) {
                         awaitDrain(server, drained);
-if (!awaitSuccessor(server, drained.nodeId())) {
-throw new ClientFailure("node " + node + " has no shards left, but " + NO_SUCCESSOR);
-}
+                        if (!awaitSuccessor(server, drained.nodeId())) {
+                            throw new ClientFailure("node " + node + " has no shards left, but " + NO_SUCCESSOR);
+                        }
                         System.err.println("Redundancy now: "
                                 + HumanReadableText.escaped(server.redundancy().text()));
                     }
@@ -227,7 +226,8 @@ throw new ClientFailure("node " + node + " has no shards left, but " + NO_SUCCES
             }
             if (!members.replacement().equals(reported)) {
                 reported = members.replacement();
-                reported.ifPresent(step -> System.err.println("The members of the catalogue change: " + HumanReadableText.escaped(step)));
+                reported.ifPresent(step ->
+                        System.err.println("The members of the catalogue change: " + HumanReadableText.escaped(step)));
             }
             Thread.sleep(POLL_INTERVAL_MILLIS);
         }
@@ -274,7 +274,7 @@ throw new ClientFailure("node " + node + " has no shards left, but " + NO_SUCCES
     @Command(
             name = "decommission",
             description = "Remove a node permanently. Refused while objects have shards on it, or the catalogue"
- + " needs it.",
+                    + " needs it.",
             mixinStandardHelpOptions = true)
     int decommission(
             @Mixin AdminCommandMixin admin,
@@ -284,16 +284,19 @@ throw new ClientFailure("node " + node + " has no shards left, but " + NO_SUCCES
                             description = "Remove it even if it has shards: they count as lost and are reconstructed"
                                     + " from the other drives. If locked data exists, this needs --data DIR or"
                                     + " ANVIL_CLUSTER_SECRET.")
-                    boolean acceptLoss) throws InterruptedException {
+                    boolean acceptLoss)
+            throws InterruptedException {
         return setState(admin, node, "decommissioned", acceptLoss);
     }
 
     @Command(name = "activate", description = "Return a drained node to service.", mixinStandardHelpOptions = true)
-    int activate(@Mixin AdminCommandMixin admin, @Parameters(paramLabel = "NODE", description = NODE_ID) String node) throws InterruptedException {
+    int activate(@Mixin AdminCommandMixin admin, @Parameters(paramLabel = "NODE", description = NODE_ID) String node)
+            throws InterruptedException {
         return setState(admin, node, "up", false);
     }
 
-    private static int setState(AdminCommandMixin admin, String node, String state, boolean acceptLoss) throws InterruptedException {
+    private static int setState(AdminCommandMixin admin, String node, String state, boolean acceptLoss)
+            throws InterruptedException {
         return admin.run(
                 server -> {
                     ClusterInfo view =

@@ -1,10 +1,5 @@
 package dev.anvil.gateway.grpc;
 
-import dev.anvil.model.redundancy.RedundancyReport;
-import java.util.stream.Collectors;
-import java.util.function.Supplier;
-import java.util.Set;
-import dev.anvil.model.redundancy.CatalogueMembers;
 import dev.anvil.admin.v1.CountNodeShardsResponse;
 import dev.anvil.admin.v1.DriveShards;
 import dev.anvil.membership.v1.ClusterView;
@@ -16,18 +11,24 @@ import dev.anvil.membership.v1.SetNodeStateRequest;
 import dev.anvil.metadata.v1.CountShardsRequest;
 import dev.anvil.metadata.v1.NoteChangeRequest;
 import dev.anvil.metadata.v1.NoteChangeResponse;
+import dev.anvil.model.redundancy.CatalogueMembers;
+import dev.anvil.model.redundancy.RedundancyReport;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.runtime.failure.ServiceFailure.Kind;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Counts the shards on the drives of a node, and prevents the removal of a node that the cluster still needs. */
 final class NodeDrainAndRemovalHandler {
     private final AdminBackendClients backends;
     private final LockedDataGuard lockedData;
-private final Supplier<RedundancyReport> redundancy;
+    private final Supplier<RedundancyReport> redundancy;
 
-    NodeDrainAndRemovalHandler(AdminBackendClients backends, LockedDataGuard lockedData, Supplier<RedundancyReport> redundancy) {
-this.redundancy = redundancy;
+    NodeDrainAndRemovalHandler(
+            AdminBackendClients backends, LockedDataGuard lockedData, Supplier<RedundancyReport> redundancy) {
+        this.redundancy = redundancy;
         this.backends = backends;
         this.lockedData = lockedData;
     }
@@ -105,9 +106,9 @@ this.redundancy = redundancy;
                                 + " from the other drives");
             }
         }
-if (removal) {
-requireDispensable(services, request);
-}
+        if (removal) {
+            requireDispensable(services, request);
+        }
         recordChange(request, services.getFirst().getName());
         return backends.membership().setNodeState(request);
     }
@@ -115,19 +116,27 @@ requireDispensable(services, request);
     private void requireDispensable(List<Node> services, SetNodeStateRequest request) {
         RedundancyReport report = redundancy.get();
         if (report.catalogue().isEmpty() && report.scheme() != null) {
-            throw new ServiceFailure(Kind.UNAVAILABLE, "MEMBERS_UNKNOWN", "the catalogue does not say whether it needs this node: try again");
+            throw new ServiceFailure(
+                    Kind.UNAVAILABLE,
+                    "MEMBERS_UNKNOWN",
+                    "the catalogue does not say whether it needs this node: try again");
         }
         CatalogueMembers members = CatalogueMembers.of(report.catalogue());
         Set<String> staying = backends.membership().getView(GetViewRequest.getDefaultInstance()).getNodesList().stream()
                 .filter(other -> !nodeId(other).equals(nodeId(services.getFirst())))
-                .filter(other -> other.getState() == NodeState.NODE_STATE_UP || other.getState() == NodeState.NODE_STATE_DRAINING)
+                .filter(other -> other.getState() == NodeState.NODE_STATE_UP
+                        || other.getState() == NodeState.NODE_STATE_DRAINING)
                 .filter(other -> other.getDrivesCount() > 0)
                 .map(Node::getGrpcAddress)
                 .collect(Collectors.toSet());
         for (Node service : services) {
-            members.obstacleToRemoval(service.getGrpcAddress(), staying, request.getAcceptLoss()).ifPresent(obstacle -> {
-                throw new ServiceFailure(Kind.PRECONDITION, "CATALOGUE_MEMBER", "node " + request.getNodeId() + " stays, because " + obstacle);
-            });
+            members.obstacleToRemoval(service.getGrpcAddress(), staying, request.getAcceptLoss())
+                    .ifPresent(obstacle -> {
+                        throw new ServiceFailure(
+                                Kind.PRECONDITION,
+                                "CATALOGUE_MEMBER",
+                                "node " + request.getNodeId() + " stays, because " + obstacle);
+                    });
         }
     }
 

@@ -240,7 +240,10 @@ public final class Failover {
     private String failure() {
         // The reason of an earlier attempt must not make the primary give up a copy that makes progress.
         boolean recovers = state.phase == ServerPhase.COPYING && since(failedAt) > STUCK_MILLIS;
-        return Stream.of(recovers ? "" : serverFailure, raftFailure, full ? "the disk of its data folder is nearly full" : "")
+        return Stream.of(
+                        recovers ? "" : serverFailure,
+                        raftFailure,
+                        full ? "the disk of its data folder is nearly full" : "")
                 .filter(reason -> !reason.isEmpty())
                 .findFirst()
                 .orElse("");

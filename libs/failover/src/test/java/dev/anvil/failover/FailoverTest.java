@@ -173,7 +173,10 @@ class FailoverTest {
 
         damaged.setRaftFailure("its log is damaged");
 
-        cluster.runUntil(() -> cluster.isHealthy() && !cluster.roster().isMember(damaged.self().id()), 2 * MINUTE);
+        cluster.runUntil(
+                () -> cluster.isHealthy()
+                        && !cluster.roster().isMember(damaged.self().id()),
+                2 * MINUTE);
     }
 
     @Test

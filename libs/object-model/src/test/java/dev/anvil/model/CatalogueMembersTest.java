@@ -2,22 +2,30 @@
 package dev.anvil.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.anvil.model.redundancy.CatalogueMembers;
+import dev.anvil.model.redundancy.CatalogueServer;
+import dev.anvil.model.redundancy.CatalogueServer.Standby;
+import dev.anvil.model.redundancy.CatalogueServer.Standby.Role;
+import dev.anvil.model.redundancy.CatalogueServer.Standby.State;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import dev.anvil.model.redundancy.CatalogueMembers;
-import dev.anvil.model.redundancy.CatalogueServer;
-import dev.anvil.model.redundancy.CatalogueServer.Standby.Role;
-import dev.anvil.model.redundancy.CatalogueServer.Standby.State;
-import dev.anvil.model.redundancy.CatalogueServer.Standby;
+
 class CatalogueMembersTest {
     @Test
     void aMemberIsRemovedOnlyOnPurposeAndNeverWithTheMajority() {
         CatalogueMembers healthy = members(standby("c", State.SYNCHRONOUS, Role.VOTER));
         assertThat(healthy.obstacleToRemoval("d", Set.of("a", "b", "c"), false)).isEmpty();
-        assertThat(healthy.obstacleToRemoval("a", Set.of("b", "c"), false)).get().asString().contains("drain it");
+        assertThat(healthy.obstacleToRemoval("a", Set.of("b", "c"), false))
+                .get()
+                .asString()
+                .contains("drain it");
         assertThat(healthy.obstacleToRemoval("a", Set.of("b", "c"), true)).isEmpty();
-        assertThat(healthy.obstacleToRemoval("b", Set.of("c"), true)).get().asString().contains("fewer than two");
+        assertThat(healthy.obstacleToRemoval("b", Set.of("c"), true))
+                .get()
+                .asString()
+                .contains("fewer than two");
 
         CatalogueMembers degraded = members(standby("c", State.FAILED, Role.VOTER));
         assertThat(degraded.obstacleToRemoval("b", Set.of("a", "c"), true)).isPresent();
@@ -26,7 +34,8 @@ class CatalogueMembersTest {
 
     @Test
     void aLeavingMemberIsStillOneAndALearnerNotYet() {
-        assertThat(members(standby("c", State.FAILED, Role.LEAVING)).addresses()).contains("c");
+        assertThat(members(standby("c", State.FAILED, Role.LEAVING)).addresses())
+                .contains("c");
         CatalogueMembers learning = members(standby("c", State.BEHIND, Role.LEARNER));
         assertThat(learning.addresses()).doesNotContain("c");
         assertThat(learning.replacement()).isPresent();

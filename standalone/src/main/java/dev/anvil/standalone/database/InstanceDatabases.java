@@ -1,6 +1,5 @@
 package dev.anvil.standalone.database;
 
-import dev.anvil.standalone.standby.NodeRecords;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.client.ClientFailure;
@@ -29,6 +28,7 @@ import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.setting.ServiceRole;
 import dev.anvil.standalone.setting.UpSettings;
 import dev.anvil.standalone.standby.LocalServer;
+import dev.anvil.standalone.standby.NodeRecords;
 import dev.anvil.standalone.standby.ReplicatedPostgres;
 import dev.anvil.standalone.standby.StandbyOptions;
 import java.io.IOException;

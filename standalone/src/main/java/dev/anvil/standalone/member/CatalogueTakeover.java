@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.standalone.member;
 
-import dev.anvil.standalone.standby.RestoreMarker;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.client.ClientFailure;
@@ -19,6 +18,7 @@ import dev.anvil.standalone.postgres.PostgresFolder;
 import dev.anvil.standalone.setting.PersistedStartOptions;
 import dev.anvil.standalone.standby.CatalogueRecovery;
 import dev.anvil.standalone.standby.LocalServer;
+import dev.anvil.standalone.standby.RestoreMarker;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package dev.anvil.standalone.member;
 
-import java.nio.file.FileStore;
 import dev.anvil.failover.CatalogueMember;
 import dev.anvil.failover.FailoverStep;
 import dev.anvil.failover.LogPosition;
@@ -15,6 +14,7 @@ import dev.anvil.standalone.standby.BaseBackup;
 import dev.anvil.standalone.standby.LocalServer;
 import dev.anvil.storage.engine.disk.FileSystemDriveDirectory;
 import java.io.IOException;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;

@@ -84,8 +84,10 @@ final class MemberSession implements AutoCloseable {
     }
 
     long databaseBytes() {
-return jdbc.sql("select sum(pg_database_size(oid))::bigint from pg_database").query(Long.class).single();
-}
+        return jdbc.sql("select sum(pg_database_size(oid))::bigint from pg_database")
+                .query(Long.class)
+                .single();
+    }
 
     String synchronousNames() {
         return jdbc.sql("show synchronous_standby_names").query(String.class).single();

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.model.redundancy;
 
-import java.util.HashSet;
-import java.util.Optional;
-import java.util.List;
-import java.util.Set;
-import java.util.Objects;
 import dev.anvil.model.redundancy.CatalogueServer.Standby;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
 /**
  * What the removal of a node must know about the members of the catalogue. There are none without a failover.
  *
@@ -21,7 +22,8 @@ public record CatalogueMembers(Set<String> addresses, Set<String> working, Optio
         Set<String> addresses = new HashSet<>();
         Set<String> working = new HashSet<>();
         Optional<String> replacement = Optional.empty();
-        for (CatalogueServer server : servers.stream().filter(CatalogueServer::hasFailover).toList()) {
+        for (CatalogueServer server :
+                servers.stream().filter(CatalogueServer::hasFailover).toList()) {
             addresses.add(server.address());
             working.add(server.address());
             for (Standby standby : server.members()) {
@@ -55,7 +57,8 @@ public record CatalogueMembers(Set<String> addresses, Set<String> working, Optio
             return Optional.of("it is a member of the catalogue, and fewer than two working members would remain, so"
                     + " every request would fail: first add a node, or bring back the missing member");
         }
-        return acceptLoss ? Optional.empty()
+        return acceptLoss
+                ? Optional.empty()
                 : Optional.of("it is a member of the catalogue: drain it with --wait, so that another node takes its"
                         + " place, or accept the loss; the cluster then survives no further failure until one has");
     }
