@@ -44,7 +44,7 @@ class ComposeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"all-in-one.yml", "cluster.yml", "node.yml"})
+    @ValueSource(strings = {"all-in-one.yml", "cluster.yml", "node.yml", "three-nodes.yml"})
     void everyReferencedNameExists(String file) {
         JsonNode compose = compose(file);
         List<String> services = names(compose.path("services"));
@@ -66,7 +66,7 @@ class ComposeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"all-in-one.yml", "cluster.yml", "node.yml"})
+    @ValueSource(strings = {"all-in-one.yml", "cluster.yml", "node.yml", "three-nodes.yml"})
     void everySettingIsDocumented(String file) {
         String documented = DeployFolder.read(DeployFolder.root().resolveSibling("docs/operations/settings.md"));
         compose(file)
@@ -79,7 +79,7 @@ class ComposeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"all-in-one.yml", "cluster.yml", "node.yml"})
+    @ValueSource(strings = {"all-in-one.yml", "cluster.yml", "node.yml", "three-nodes.yml"})
     void containersRunWithoutPrivileges(String file) {
         List<JsonNode> ours = new ArrayList<>();
         compose(file).path("services").forEach(service -> {
