@@ -13,6 +13,23 @@ image:
   pullPolicy: IfNotPresent
   pullSecrets: []
 
+# Three pods, each with all services, the console and the included PostgreSQL, instead of pods for each service. It
+# cannot be changed after the installation (docs/operations/kubernetes.md).
+compact:
+  enabled: false
+  # The volume of each pod for the catalogue and the logs.
+  data: { size: 10Gi, className: "" }
+  # The drives of each pod. With two, objects are stored as 4+2.
+  drives: { count: 2, size: 100Gi, className: "" }
+  javaOptions: -XX:MaxRAMPercentage=30 -XX:MaxDirectMemorySize=128m
+  resources:
+    requests: { cpu: 500m, memory: 1280Mi }
+    limits: { memory: 1280Mi }
+  # Never runs two pods on one machine, whose loss would stop the store. Set false to try it on one machine.
+  separateMachines: true
+  nodeSelector: {}
+  tolerations: []
+
 secrets:
   # The name of a Secret with the keys cluster-secret, jwt-secret, encryption-key, admin-client-id and
   # admin-client-secret. Empty: the chart generates a Secret, which is kept after an uninstall and never changed. Argo
@@ -222,6 +239,7 @@ ingress:
   # S3 and gRPC need different host names, because ingress-nginx uses one protocol per backend.
   host: s3.example.com
   grpcHost: ""
+  consoleHost: ""
   tlsSecret: ""
   annotations: {}
 

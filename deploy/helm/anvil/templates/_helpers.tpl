@@ -25,7 +25,7 @@ helm.sh/chart: {{ .root.Chart.Name }}-{{ .root.Chart.Version }}
 {{- if not .registry }}
 {{- fail "image.registry is empty: set it to ghcr.io/OWNER for the images of a release. Or build and push them with `deploy/images/build REGISTRY/anvil`, then set image.registry=REGISTRY (localhost for images that were built on the nodes)" }}
 {{- end -}}
-{{ .registry }}/{{ .repository }}/{{ $.service }}:{{ .tag | default $.root.Chart.AppVersion }}
+{{ .registry }}/{{ .repository }}{{ with $.service }}/{{ . }}{{ end }}:{{ .tag | default $.root.Chart.AppVersion }}
 {{- end -}}
 {{- end -}}
 
@@ -35,9 +35,12 @@ helm.sh/chart: {{ .root.Chart.Name }}-{{ .root.Chart.Version }}
 
 {{- define "anvil.podSecurity" -}}
 runAsNonRoot: true
+{{- /* OpenShift assigns the ids itself, and refuses others. */}}
+{{- if not (.Capabilities.APIVersions.Has "security.openshift.io/v1") }}
 runAsUser: 10001
 runAsGroup: 10001
 fsGroup: 10001
+{{- end }}
 fsGroupChangePolicy: OnRootMismatch
 seccompProfile:
   type: RuntimeDefault

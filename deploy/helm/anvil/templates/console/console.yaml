@@ -1,4 +1,4 @@
-{{- if .Values.console.enabled }}
+{{- if and .Values.console.enabled (not .Values.compact.enabled) }}
 {{- $c := dict "root" . "component" "console" "service" "console-service" "values" .Values.console }}
 {{- $v := .Values.console }}
 {{- $prefix := printf "%s://%s" (ternary "https" "http" (not (empty .Values.tls.clients))) (include "anvil.fullname" .) }}

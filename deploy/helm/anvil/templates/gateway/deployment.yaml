@@ -1,3 +1,4 @@
+{{- if not .Values.compact.enabled }}
 {{- if and .Values.adminGateway.enabled .Values.gateway.adminApi }}
 {{- fail "gateway.adminApi and adminGateway.enabled are both true: set gateway.adminApi=false, so that the gateways for clients refuse administration" }}
 {{- end }}
@@ -117,4 +118,5 @@ spec:
         - name: trusted-authorities
           configMap: { name: {{ . }} }
         {{- end }}
+{{- end }}
 {{- end }}

@@ -1,3 +1,4 @@
+{{- if not .Values.compact.enabled }}
 {{- $c := dict "root" . "component" "gc-worker" "service" "gc-worker-service" "values" .Values.gcWorker }}
 {{- $v := .Values.gcWorker }}
 apiVersion: apps/v1
@@ -49,3 +50,4 @@ spec:
         - name: tmp
           emptyDir: { sizeLimit: 256Mi }
         {{- with include "anvil.tlsVolumes" . | trim }}{{ . | nindent 8 }}{{ end }}
+{{- end }}

@@ -1,3 +1,4 @@
+{{- if not .Values.compact.enabled }}
 {{- $c := dict "root" . "component" "gc-worker" }}
 # Only for metrics. Workers have no gRPC services.
 apiVersion: v1
@@ -13,3 +14,4 @@ spec:
   selector: {{- include "anvil.selector" $c | nindent 4 }}
   ports:
     - { name: management, port: 20092, targetPort: management }
+{{- end }}

@@ -1,3 +1,4 @@
+{{- if not .Values.compact.enabled }}
 {{- $c := dict "root" . "component" "membership" }}
 apiVersion: v1
 kind: Service
@@ -15,3 +16,4 @@ spec:
     - { name: grpc, port: 50081, targetPort: grpc }
     - { name: management, port: 20082, targetPort: management }
     - { name: gossip, port: 7443, targetPort: gossip, protocol: UDP }
+{{- end }}

@@ -1,3 +1,4 @@
+{{- if not .Values.compact.enabled }}
 {{- $c := dict "root" . "component" "membership" "service" "membership-service" "values" .Values.membership }}
 {{- $v := .Values.membership }}
 apiVersion: apps/v1
@@ -68,3 +69,4 @@ spec:
         {{- end }}
         resources:
           requests: { storage: {{ $v.storage.size }} }
+{{- end }}

@@ -1,3 +1,4 @@
+{{- if not .Values.compact.enabled }}
 {{- $c := dict "root" . "component" "metadata" "service" "metadata-service" "values" .Values.metadata }}
 {{- $v := .Values.metadata }}
 apiVersion: apps/v1
@@ -66,3 +67,4 @@ spec:
         - name: tmp
           emptyDir: { sizeLimit: 256Mi }
         {{- with include "anvil.tlsVolumes" . | trim }}{{ . | nindent 8 }}{{ end }}
+{{- end }}

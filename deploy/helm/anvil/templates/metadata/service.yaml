@@ -1,3 +1,4 @@
+{{- if not .Values.compact.enabled }}
 {{- $c := dict "root" . "component" "metadata" }}
 # Headless, because gRPC clients keep their connections: they resolve all pods and balance the calls themselves.
 apiVersion: v1
@@ -13,3 +14,4 @@ spec:
   ports:
     - { name: grpc, port: 50061, targetPort: grpc }
     - { name: management, port: 20062, targetPort: management }
+{{- end }}

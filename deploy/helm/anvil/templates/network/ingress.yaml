@@ -37,6 +37,43 @@ spec:
               service:
                 name: {{ include "anvil.name" $c }}
                 port: { name: s3 }
+{{- if $v.consoleHost }}
+{{- if not (or .Values.console.enabled .Values.compact.enabled) }}
+{{- fail "ingress.consoleHost is set, but there is no console: set console.enabled=true" }}
+{{- end }}
+{{- $console := dict "root" . "component" "console" }}
+---
+apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata:
+  name: {{ include "anvil.name" $console }}
+  labels: {{- include "anvil.labels" $console | nindent 4 }}
+  annotations:
+    # Uploads and downloads pass through the console.
+    nginx.ingress.kubernetes.io/proxy-body-size: "0"
+    nginx.ingress.kubernetes.io/proxy-request-buffering: "off"
+    nginx.ingress.kubernetes.io/proxy-buffering: "off"
+    {{- with $v.annotations }}
+    {{- toYaml . | nindent 4 }}
+    {{- end }}
+spec:
+  ingressClassName: {{ $v.className }}
+  {{- with $v.tlsSecret }}
+  tls:
+    - hosts: [{{ $v.consoleHost }}]
+      secretName: {{ . }}
+  {{- end }}
+  rules:
+    - host: {{ $v.consoleHost }}
+      http:
+        paths:
+          - path: /
+            pathType: Prefix
+            backend:
+              service:
+                name: {{ include "anvil.name" $console }}
+                port: { name: http }
+{{- end }}
 {{- if $v.grpcHost }}
 ---
 apiVersion: networking.k8s.io/v1

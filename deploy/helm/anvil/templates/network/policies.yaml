@@ -1,4 +1,4 @@
-{{- if .Values.networkPolicy.enabled }}
+{{- if and .Values.networkPolicy.enabled (not .Values.compact.enabled) }}
 {{- $monitoring := .Values.networkPolicy.monitoringFrom }}
 {{- $gateways := include "anvil.gateways" . | splitList "," }}
 {{- $callers := dict

@@ -1,4 +1,4 @@
-{{- if eq .Values.postgresql.mode "bundled" }}
+{{- if and (eq .Values.postgresql.mode "bundled") (not .Values.compact.enabled) }}
 {{- $c := dict "root" . "component" "postgres" }}
 {{- $v := .Values.postgresql.bundled }}
 {{- $name := include "anvil.name" $c }}

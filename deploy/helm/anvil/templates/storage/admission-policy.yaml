@@ -1,4 +1,4 @@
-{{- if .Values.storage.admissionPolicy }}
+{{- if and .Values.storage.admissionPolicy (not .Values.compact.enabled) }}
 {{- $c := dict "root" . "component" "storage" }}
 {{- $name := printf "%s.%s" (include "anvil.name" $c) .Release.Namespace }}
 apiVersion: admissionregistration.k8s.io/v1

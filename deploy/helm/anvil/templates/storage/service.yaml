@@ -1,3 +1,4 @@
+{{- if not .Values.compact.enabled }}
 {{- $c := dict "root" . "component" "storage" }}
 apiVersion: v1
 kind: Service
@@ -14,3 +15,4 @@ spec:
   ports:
     - { name: grpc, port: 50071, targetPort: grpc }
     - { name: management, port: 20072, targetPort: management }
+{{- end }}

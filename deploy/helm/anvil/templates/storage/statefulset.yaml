@@ -1,3 +1,4 @@
+{{- if not .Values.compact.enabled }}
 {{- $c := dict "root" . "component" "storage" "service" "storage-node-service" "values" .Values.storage }}
 {{- $v := .Values.storage }}
 {{- $sets := list (dict "suffix" "" "zone" "" "replicas" $v.replicas) }}
@@ -125,4 +126,5 @@ spec:
         resources:
           requests: { storage: {{ $v.drives.size }} }
     {{- end }}
+{{- end }}
 {{- end }}

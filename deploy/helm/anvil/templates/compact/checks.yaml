@@ -1,0 +1,20 @@
+{{- $full := include "anvil.fullname" . }}
+{{- $ofOtherMode := ternary (printf "%s-membership" $full) $full .Values.compact.enabled }}
+{{- range (lookup "apps/v1" "StatefulSet" .Release.Namespace "").items }}
+{{- if eq .metadata.name $ofOtherMode }}
+{{- fail "compact.enabled cannot be changed, because the store would start empty: install a second release, and copy the buckets (docs/operations/kubernetes.md)" }}
+{{- end }}
+{{- end }}
+{{- if .Values.compact.enabled }}
+{{- range $name, $isSet := dict
+    "adminGateway.enabled" .Values.adminGateway.enabled
+    "backup.to" .Values.backup.to
+    "postgresql.mode" (ne .Values.postgresql.mode "bundled")
+    "sharedCache.mode" (ne .Values.sharedCache.mode "none")
+    "tls.clients" .Values.tls.clients
+    "tls.services" .Values.tls.services }}
+{{- if $isSet }}
+{{- fail (printf "%s does not apply with compact.enabled: remove it, and see \"Three pods\" in docs/operations/kubernetes.md" $name) }}
+{{- end }}
+{{- end }}
+{{- end }}

@@ -1,0 +1,131 @@
+{{- if .Values.compact.enabled }}
+{{- /* The pods have the labels of gateways, so that the Services, routes and monitors of the other mode lead to them. */}}
+{{- $v := .Values.compact }}
+{{- $c := dict "root" . "component" "gateway" "values" $v }}
+{{- $full := include "anvil.fullname" . }}
+{{- $domain := printf "%s-nodes.%s.svc" $full .Release.Namespace }}
+{{- $catalogue := list }}
+{{- $gossip := list }}
+{{- range $i := until 3 }}
+{{- $catalogue = append $catalogue (printf "%s-%d.%s:50051" $full $i $domain) }}
+{{- $gossip = append $gossip (printf "/dns4/%s-%d.%s/udp/7443/quic-v1" $full $i $domain) }}
+{{- end }}
+{{- $claims := dict "data" $v.data }}
+{{- range $i := until (int $v.drives.count) }}
+{{- $_ := set $claims (printf "drive-%d" (add1 $i)) $v.drives }}
+{{- end }}
+{{ include "anvil.serviceAccount" $c }}
+---
+{{ include "anvil.disruptionBudget" (dict "root" . "component" "gateway" "values" (dict "disruptionBudget" (dict "maxUnavailable" 1))) }}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: {{ $full }}
+  labels: {{- include "anvil.labels" $c | nindent 4 }}
+spec:
+  replicas: 3
+  serviceName: {{ $full }}-nodes
+  # No pod becomes ready alone.
+  podManagementPolicy: Parallel
+  persistentVolumeClaimRetentionPolicy: { whenDeleted: Retain, whenScaled: Retain }
+  selector:
+    matchLabels: {{- include "anvil.selector" $c | nindent 6 }}
+  template:
+    metadata:
+      labels: {{- include "anvil.selector" $c | nindent 8 }}
+    spec:
+      serviceAccountName: {{ include "anvil.name" $c }}
+      automountServiceAccountToken: false
+      # Their variables, such as ANVIL_CONSOLE_PORT, would be taken for settings.
+      enableServiceLinks: false
+      # The pause container then removes ended processes of PostgreSQL, which could not be started again beside them.
+      shareProcessNamespace: true
+      terminationGracePeriodSeconds: 120
+      securityContext: {{- omit (include "anvil.podSecurity" . | fromYaml) "runAsUser" "runAsGroup" | toYaml | nindent 8 }}
+      {{- with .Values.image.pullSecrets }}
+      imagePullSecrets: {{- toYaml . | nindent 8 }}
+      {{- end }}
+      {{- include "anvil.spread" $c | nindent 6 }}
+      {{- include "anvil.scheduling" $v | nindent 6 }}
+      containers:
+        - name: anvil
+          image: {{ include "anvil.image" $c }}
+          imagePullPolicy: {{ .Values.image.pullPolicy }}
+          securityContext: {{- include "anvil.containerSecurity" . | nindent 12 }}
+          args: [up]
+          env:
+            {{- include "anvil.env" (dict "root" . "javaOptions" $v.javaOptions "drainDelay" .Values.gateway.drainDelay) | nindent 12 }}
+            {{- include "anvil.zone" . | nindent 12 }}
+            {{- range $name, $value := dict
+                "ANVIL_NETWORK" (printf "$(POD_NAME).%s" $domain)
+                "ANVIL_CATALOGUE_ADDRS" (join "," $catalogue)
+                "BOOTSTRAP_ADDRS" (join "," $gossip)
+                "ENABLE_MDNS" false
+                "MANAGEMENT_BIND_ADDR" "0.0.0.0:20052"
+                "ANVIL_DRIVES" $v.drives.count
+                "ANVIL_S3_DOMAIN" .Values.gateway.s3Domain
+                "ANVIL_MAX_REQUESTS" .Values.gateway.maxRequests
+                "ANVIL_APP_REQUESTS_PER_SECOND" .Values.gateway.appRequestsPerSecond
+                "ANVIL_TRUSTED_PROXIES" (join "," .Values.gateway.trustedProxies)
+                "ANVIL_SIGV2" .Values.gateway.sigV2
+                "ANVIL_CONSOLE_PUBLIC_S3_ENDPOINT" (.Values.console.publicS3Endpoint | default (printf "http://%s-gateway:9000" $full)) }}
+            - name: {{ $name }}
+              value: {{ $value | quote }}
+            {{- end }}
+            {{- range $name, $key := dict "JWT_SECRET" "jwt-secret" "ANVIL_SECRET_ENCRYPTION_KEY" "encryption-key" "ANVIL_ADMIN_CLIENT_ID" "admin-client-id" "ANVIL_ADMIN_CLIENT_SECRET" "admin-client-secret" }}
+            - name: {{ $name }}
+              valueFrom:
+                secretKeyRef: { name: {{ include "anvil.secretName" $ }}, key: {{ $key }} }
+            {{- end }}
+            {{- if .Values.tls.trustedAuthorities }}
+            {{- range list "ANVIL_IDENTITY_CA" "ANVIL_EVENTS_CA" "ANVIL_REPLICATION_CA" }}
+            - name: {{ . }}
+              value: /etc/anvil/trusted-authorities/ca.crt
+            {{- end }}
+            {{- end }}
+          ports:
+            - { name: api, containerPort: 50051 }
+            - { name: s3, containerPort: 9000 }
+            - { name: console, containerPort: 9001 }
+            - { name: management, containerPort: 20052 }
+            - { name: gossip, containerPort: 7443, protocol: UDP }
+          # No HTTP port answers before there is a primary, so a pod may wait a day for the others. It writes anvil.env
+          # after the wait for its copy of the catalogue, and only then may an upgrade replace the next pod.
+          startupProbe:
+            exec:
+              command: [sh, -c, 'curl -fsS -o /dev/null "$HEALTH_URL" && test -e /data/anvil.env']
+            periodSeconds: 3
+            timeoutSeconds: 3
+            failureThreshold: 28800
+          {{- omit (include "anvil.probes" . | fromYaml) "startupProbe" | toYaml | nindent 10 }}
+          resources: {{- toYaml $v.resources | nindent 12 }}
+          volumeMounts:
+            - { name: tmp, mountPath: /tmp }
+            # Subfolders, because the root of a volume may contain lost+found.
+            {{- range $name, $_ := $claims }}
+            - { name: {{ $name }}, mountPath: /data{{ if ne $name "data" }}/drives/{{ $name }}{{ end }}, subPath: anvil }
+            {{- end }}
+            {{- if .Values.tls.trustedAuthorities }}
+            - { name: trusted-authorities, mountPath: /etc/anvil/trusted-authorities, readOnly: true }
+            {{- end }}
+      volumes:
+        - name: tmp
+          emptyDir: { sizeLimit: 256Mi }
+        {{- with .Values.tls.trustedAuthorities }}
+        - name: trusted-authorities
+          configMap: { name: {{ . }} }
+        {{- end }}
+  volumeClaimTemplates:
+    {{- range $name, $claim := $claims }}
+    - metadata:
+        name: {{ $name }}
+      spec:
+        accessModes: [ReadWriteOnce]
+        {{- with $claim.className }}
+        storageClassName: {{ . }}
+        {{- end }}
+        resources:
+          requests: { storage: {{ $claim.size }} }
+    {{- end }}
+{{- end }}
