@@ -15,18 +15,25 @@ import java.util.stream.Collectors;
 
 /** A snapshot of the drives of one region, and the placement decisions that follow from it. */
 public final class PlacementView {
+    /** Four times the widest scheme, so that a write finds enough drives even if most of them fail. */
+    static final int MAX_CANDIDATES = 48;
+
     private final List<PlacementDrive> drives;
     private final Map<DriveId, PlacementDrive> byId;
-    private final Rendezvous writable;
+    private final DriveTree writable;
+    private final int drivesInService;
 
     public PlacementView(List<PlacementDrive> drives) {
         this.drives = List.copyOf(drives);
+        this.drivesInService = (int) drives.stream()
+                .filter(drive -> drive.state() != DriveState.DECOMMISSIONED)
+                .count();
         this.byId = drives.stream()
                 .collect(Collectors.toUnmodifiableMap(PlacementDrive::id, Function.identity(), (a, b) -> {
                     throw new IllegalArgumentException("drive " + a.id() + " occurs twice in the view, on the nodes "
                             + a.node() + " and " + b.node());
                 }));
-        this.writable = new Rendezvous(
+        this.writable = new DriveTree(
                 drives.stream().filter(PlacementDrive::takesNewShards).toList());
     }
 
@@ -39,11 +46,11 @@ public final class PlacementView {
     }
 
     /**
-     * Returns all drives that take new shards, best first. A blob with n shards uses the first n; the others replace
-     * drives that fail during the write.
+     * Returns up to {@value #MAX_CANDIDATES} drives that take new shards, best first. A blob with n shards uses the
+     * first n; the others replace drives that fail during the write.
      */
     public List<DriveId> drivesFor(BlobId blob) {
-        return writable.rank(blob);
+        return writable.first(MAX_CANDIDATES, blob);
     }
 
     /**
@@ -60,7 +67,7 @@ public final class PlacementView {
                 perNode.merge(held.node(), 1L, Long::sum);
             });
         }
-        // The sort is stable, so drives that are equally good keep the order of the hash.
+        // The sort is stable, so drives that are equally good keep their random order.
         return drivesFor(blob).stream()
                 .filter(id -> !others.contains(id))
                 .map(byId::get)
@@ -98,9 +105,6 @@ public final class PlacementView {
      * outage does not reduce the redundancy of new blobs.
      */
     public Optional<RedundancyScheme> defaultScheme() {
-        int count = (int) drives.stream()
-                .filter(drive -> drive.state() != DriveState.DECOMMISSIONED)
-                .count();
-        return count == 0 ? Optional.empty() : Optional.of(RedundancyScheme.forDrives(count));
+        return drivesInService == 0 ? Optional.empty() : Optional.of(RedundancyScheme.forDrives(drivesInService));
     }
 }

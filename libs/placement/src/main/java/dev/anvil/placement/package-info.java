@@ -1,5 +1,5 @@
 /**
- * Decides which drives hold the shards of a blob: weighted rendezvous hashing, spread over zones, then nodes, then
+ * Decides which drives hold the shards of a blob: weighted random sampling, spread over zones, then nodes, then
  * drives. Placement is a pure function: the same view and blob give the same answer on every machine, and two shards of
  * a blob never share a drive.
  *

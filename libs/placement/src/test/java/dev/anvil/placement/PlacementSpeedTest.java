@@ -18,12 +18,12 @@ import org.junit.jupiter.api.Test;
 @RunsIn(Level.BY_HAND)
 class PlacementSpeedTest {
     private static final int DRIVES_PER_NODE = 12;
-    private static final int DRIVES_PER_ROUND = 1_200_000;
+    private static final int BLOBS_PER_ROUND = 10_000;
     private static final int ROUNDS = 4;
 
     @Test
     void costByNodes() {
-        for (int nodes : List.of(3, 10, 100)) {
+        for (int nodes : List.of(3, 10, 100, 1_000)) {
             List<PlacementDrive> drives = new ArrayList<>();
             for (int i = 0; i < nodes; i++) {
                 NodeId node = NodeId.create();
@@ -33,7 +33,7 @@ class PlacementSpeedTest {
             }
             PlacementView view = new PlacementView(drives);
             List<BlobId> blobs = Stream.generate(() -> BlobId.create(Instant.EPOCH))
-                    .limit(DRIVES_PER_ROUND / drives.size())
+                    .limit(BLOBS_PER_ROUND)
                     .toList();
             long fastest = Long.MAX_VALUE;
             for (int round = 0; round < ROUNDS; round++) {
@@ -43,7 +43,8 @@ class PlacementSpeedTest {
                     ranked += view.drivesFor(blob).size();
                 }
                 fastest = Math.min(fastest, cpuNanos() - began);
-                assertThat(ranked).isEqualTo((long) blobs.size() * drives.size());
+                assertThat(ranked)
+                        .isEqualTo((long) blobs.size() * Math.min(drives.size(), PlacementView.MAX_CANDIDATES));
             }
             System.out.printf("%d nodes, %d drives: %d us%n", nodes, drives.size(), fastest / blobs.size() / 1_000);
         }

@@ -12,8 +12,11 @@ import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Seed;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +25,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 final class PlacementTest {
@@ -132,38 +136,92 @@ final class PlacementTest {
     }
 
     @Test
-    void addingADriveMovesOnlyShardsToIt() {
-        for (List<PlacementDrive> before : List.of(cluster(1, 30, 1), cluster(1, 8, 4), cluster(3, 3, 4))) {
-            List<PlacementDrive> after = new ArrayList<>(before);
-            PlacementDrive added = new PlacementDrive(
-                    drive(), before.getFirst().node(), before.getFirst().zone(), TERABYTE, DriveState.UP);
-            after.add(added);
-            assertMovesOnly(added, new PlacementView(before), new PlacementView(after));
+    void everyPositionHasTheDistributionOfARaceOfAllDrives() {
+        List<PlacementDrive> drives = unevenCluster(14, 5, 2);
+        PlacementView view = new PlacementView(drives);
+        int samples = 10_000;
+        Map<List<Object>, Integer> differences = new HashMap<>();
+        for (BlobId blob : blobs(samples)) {
+            List<DriveId> drawn = view.drivesFor(blob);
+            List<PlacementDrive> raced = race(drives);
+            for (int i = 0; i < drives.size(); i++) {
+                differences.merge(List.of(i, drawn.get(i)), 1, Integer::sum);
+                differences.merge(List.of(i, raced.get(i).id()), -1, Integer::sum);
+            }
+        }
+        // The limit is at least seven standard deviations.
+        assertThat(differences.values()).allMatch(difference -> Math.abs(difference) < 7 * Math.sqrt(samples / 2.0));
+    }
+
+    /** The definition of the order, which draws a time for every drive. */
+    private List<PlacementDrive> race(List<PlacementDrive> drives) {
+        Map<PlacementDrive, Double> times = new IdentityHashMap<>();
+        drives.forEach(drive -> times.put(drive, random.nextExponential() / drive.weight()));
+        List<PlacementDrive> order = new ArrayList<>(drives);
+        order.sort(Comparator.comparing(times::get));
+        for (var domain : List.<Function<PlacementDrive, Object>>of(PlacementDrive::node, PlacementDrive::zone)) {
+            Map<Object, Integer> counts = new HashMap<>();
+            Map<PlacementDrive, Integer> rounds = new IdentityHashMap<>();
+            order.forEach(drive -> rounds.put(drive, counts.merge(domain.apply(drive), 1, Integer::sum)));
+            order.sort(
+                    Comparator.<PlacementDrive, Integer>comparing(rounds::get).thenComparing(times::get));
+        }
+        return order;
+    }
+
+    @Test
+    void largeClusterOffersALimitedNumberOfDrivesOnDifferentNodes() {
+        PlacementView view = new PlacementView(cluster(4, 25, 12));
+        for (BlobId blob : blobs(100)) {
+            assertThat(view.drivesFor(blob))
+                    .extracting(id -> view.drive(id).orElseThrow().node())
+                    .hasSize(PlacementView.MAX_CANDIDATES)
+                    .doesNotHaveDuplicates();
         }
     }
 
     @Test
-    void removingADriveMovesOnlyItsShards() {
-        for (List<PlacementDrive> before : List.of(cluster(1, 30, 1), cluster(1, 8, 4), cluster(3, 3, 4))) {
-            PlacementDrive removed = before.get(random.nextInt(before.size()));
-            List<PlacementDrive> after =
-                    before.stream().filter(drive -> !drive.equals(removed)).toList();
-            assertMovesOnly(removed, new PlacementView(after), new PlacementView(before));
+    void repairFindsTheLeastUsedZoneAndNodeAmongTheLimitedCandidates() {
+        for (BlobId blob : blobs(100)) {
+            List<PlacementDrive> drives = unevenCluster(150, 1 + random.nextInt(60), 1 + random.nextInt(6));
+            List<PlacementDrive> holders = drives.subList(0, 11);
+            Comparator<PlacementDrive> byUse = Comparator.comparingLong((PlacementDrive drive) -> holders.stream()
+                            .filter(held -> held.zone().equals(drive.zone()))
+                            .count())
+                    .thenComparingLong(drive -> holders.stream()
+                            .filter(held -> held.node().equals(drive.node()))
+                            .count());
+            PlacementView view = new PlacementView(drives);
+
+            DriveId best = view.drivesForAdditionalShard(
+                            blob, holders.stream().map(PlacementDrive::id).toList())
+                    .getFirst();
+
+            assertThat(view.drive(best).orElseThrow())
+                    .usingComparator(byUse)
+                    .isEqualTo(Collections.min(drives.subList(holders.size(), drives.size()), byUse));
         }
     }
 
-    private void assertMovesOnly(PlacementDrive extra, PlacementView without, PlacementView with) {
-        int held = 0;
-        int moved = 0;
-        for (BlobId blob : blobs(10_000)) {
-            Set<DriveId> smaller = Set.copyOf(without.drivesFor(blob).subList(0, SHARDS));
-            Set<DriveId> larger = Set.copyOf(with.drivesFor(blob).subList(0, SHARDS));
-            held += larger.contains(extra.id()) ? 1 : 0;
-            moved += (int)
-                    larger.stream().filter(drive -> !smaller.contains(drive)).count();
+    @Test
+    void acceptsTheLargestAndTheSmallestWeightsTogether() {
+        List<PlacementDrive> drives = LongStream.of(Long.MAX_VALUE, Long.MAX_VALUE, 1, 1)
+                .mapToObj(weight -> new PlacementDrive(drive(), node(), "", weight, DriveState.UP))
+                .toList();
+        assertThat(new PlacementView(drives).drivesFor(BlobId.create(BIRTH)))
+                .hasSize(4)
+                .doesNotHaveDuplicates();
+    }
+
+    private List<PlacementDrive> unevenCluster(int size, int nodes, int zones) {
+        List<PlacementDrive> drives = new ArrayList<>();
+        for (int i = 0; i < size; i++) {
+            int node = random.nextInt(1 + random.nextInt(nodes));
+            long weight = TERABYTE << random.nextInt(5);
+            drives.add(new PlacementDrive(
+                    drive(), new NodeId(new UUID(1, node)), "zone-" + node % zones, weight, DriveState.UP));
         }
-        assertThat(held).isPositive();
-        assertThat((double) moved).isLessThanOrEqualTo(1.1 * held);
+        return drives;
     }
 
     @Test
