@@ -1,59 +1,34 @@
 package dev.anvil.libp2p.hostkey;
 
-import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
-import java.security.PrivateKey;
-import java.security.Signature;
-import java.security.spec.EdECPrivateKeySpec;
-import java.security.spec.NamedParameterSpec;
-import java.util.HexFormat;
+import org.bouncycastle.crypto.CipherParameters;
+import org.bouncycastle.crypto.params.Ed25519PrivateKeyParameters;
+import org.bouncycastle.crypto.params.Ed25519PublicKeyParameters;
+import org.bouncycastle.crypto.signers.Ed25519Signer;
 
-/** Ed25519 with the JDK, using the raw keys that libp2p stores. */
+/**
+ * Ed25519 with the raw keys that libp2p stores. Every gossip message is signed and verified, so this uses Bouncy
+ * Castle, which multiplies with precomputed tables.
+ */
 final class Ed25519 {
     static final int KEY_BYTES = 32;
 
-    private static final String NAME = "Ed25519";
-    /** The bytes before the 32 raw bytes in a SubjectPublicKeyInfo (RFC 8410). */
-    private static final byte[] KEY_INFO_PREFIX = HexFormat.of().parseHex("302a300506032b6570032100");
-
     private Ed25519() {}
 
-    /** Derives the public key from the seed. The JDK has no method for it. */
-    static byte[] publicKey(byte[] seed) {
-        byte[] raw = new byte[KEY_BYTES];
-        org.bouncycastle.math.ec.rfc8032.Ed25519.generatePublicKey(seed, 0, raw, 0);
-        return raw;
+    static byte[] sign(Ed25519PrivateKeyParameters key, byte[][] parts) {
+        return signer(true, key, parts).generateSignature();
     }
 
-    static PrivateKey privateKey(byte[] seed) {
-        try {
-            return KeyFactory.getInstance(NAME)
-                    .generatePrivate(new EdECPrivateKeySpec(NamedParameterSpec.ED25519, seed));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("The JDK does not support Ed25519", e);
-        }
+    /** @throws IllegalArgumentException if the bytes are not a public key */
+    static boolean verify(byte[] raw, byte[] signature, byte[][] parts) {
+        return signer(false, new Ed25519PublicKeyParameters(raw), parts).verifySignature(signature);
     }
 
-    static byte[] sign(PrivateKey key, byte[][] parts) {
-        try {
-            Signature signer = Signature.getInstance(NAME);
-            signer.initSign(key);
-            for (byte[] part : parts) {
-                signer.update(part);
-            }
-            return signer.sign();
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("Cannot sign with the Ed25519 key", e);
+    private static Ed25519Signer signer(boolean forSigning, CipherParameters key, byte[][] parts) {
+        Ed25519Signer signer = new Ed25519Signer();
+        signer.init(forSigning, key);
+        for (byte[] part : parts) {
+            signer.update(part, 0, part.length);
         }
-    }
-
-    static boolean verify(byte[] raw, byte[] signature, byte[][] parts) throws GeneralSecurityException {
-        if (raw.length != KEY_BYTES) {
-            return false;
-        }
-        byte[] keyInfo = new byte[KEY_INFO_PREFIX.length + KEY_BYTES];
-        System.arraycopy(KEY_INFO_PREFIX, 0, keyInfo, 0, KEY_INFO_PREFIX.length);
-        System.arraycopy(raw, 0, keyInfo, KEY_INFO_PREFIX.length, KEY_BYTES);
-        return JcaVerifier.verify(NAME, NAME, keyInfo, signature, parts);
+        return signer;
     }
 }

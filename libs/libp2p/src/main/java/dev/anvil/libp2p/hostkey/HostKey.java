@@ -4,9 +4,9 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.anvil.libp2p.wire.pb.KeyType;
 import dev.anvil.libp2p.wire.pb.PrivateKeyMessage;
-import java.security.PrivateKey;
 import java.security.SecureRandom;
 import java.util.Arrays;
+import org.bouncycastle.crypto.params.Ed25519PrivateKeyParameters;
 
 /**
  * The key pair of this host, always Ed25519. Encoded in libp2p's format, so that the Go, Rust and JavaScript
@@ -14,15 +14,15 @@ import java.util.Arrays;
  */
 public final class HostKey {
     private final byte[] seed;
-    private final PrivateKey privateKey;
+    private final Ed25519PrivateKeyParameters privateKey;
     private final byte[] rawPublicKey;
     private final PublicKey publicKey;
     private final PeerId peerId;
 
     private HostKey(byte[] seed) {
         this.seed = seed;
-        this.privateKey = Ed25519.privateKey(seed);
-        this.rawPublicKey = Ed25519.publicKey(seed);
+        this.privateKey = new Ed25519PrivateKeyParameters(seed);
+        this.rawPublicKey = privateKey.generatePublicKey().getEncoded();
         this.publicKey = PublicKey.ofEd25519(rawPublicKey);
         this.peerId = publicKey.peerId();
     }
