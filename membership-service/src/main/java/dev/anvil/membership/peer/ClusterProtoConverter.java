@@ -14,7 +14,11 @@ import dev.anvil.runtime.membership.NodeRole;
 import dev.anvil.runtime.membership.NodeState;
 import dev.anvil.runtime.membership.peer.MembershipProtoConverter;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Converts between protobuf messages and domain types. */
@@ -49,6 +53,27 @@ public final class ClusterProtoConverter {
                 .setSettling(view.settling())
                 .addAllNodes(
                         view.members().stream().map(ClusterProtoConverter::node).toList())
+                .build();
+    }
+
+    /** Returns the message for a service that has the previous view. */
+    public static ClusterView changes(
+            MembershipView previous, MembershipView view, Function<MembershipView, ClusterView> toMessage) {
+        Map<NodeId, NodeEntry> removed = new HashMap<>();
+        List<NodeEntry> changed = new ArrayList<>();
+        if (view.version() != previous.version()) {
+            previous.members()
+                    .forEach(member -> removed.put(member.announcement().node(), member));
+            for (NodeEntry member : view.members()) {
+                if (!member.equals(removed.remove(member.announcement().node()))) {
+                    changed.add(member);
+                }
+            }
+        }
+        return toMessage.apply(new MembershipView(view.version(), changed, view.settling(), view.givenUp())).toBuilder()
+                .setChangesOnly(true)
+                .addAllRemovedNodeIds(
+                        removed.keySet().stream().map(NodeId::toString).toList())
                 .build();
     }
 

@@ -51,6 +51,7 @@ final class RegistrationStreamHandler implements StreamObserver<Announcement> {
     private final Condition signal = lock.newCondition();
     private boolean ended;
     private @Nullable NodeId node;
+    private volatile boolean acceptsChanges;
 
     RegistrationStreamHandler(
             ThreadSafeNodeRoster roster,
@@ -77,6 +78,7 @@ final class RegistrationStreamHandler implements StreamObserver<Announcement> {
         try {
             dev.anvil.membership.view.Announcement announcement = read(message, ClusterProtoConverter::announcement);
             requireSameNode(announcement.node());
+            acceptsChanges = message.getAcceptsChanges();
             registration.announce(announcement);
             wake();
         } catch (RuntimeException e) {
@@ -115,13 +117,13 @@ final class RegistrationStreamHandler implements StreamObserver<Announcement> {
     private void sendViews() {
         try {
             awaitFirstAnnouncement();
-            long lastSentVersion = -1;
+            MembershipView previous = null;
             while (true) {
-                MembershipView view = roster.awaitNewer(lastSentVersion, RESEND_INTERVAL);
-                if (!awaitReady() || !send(view)) {
+                MembershipView view = roster.awaitNewer(previous == null ? -1 : previous.version(), RESEND_INTERVAL);
+                if (!awaitReady() || !send(previous, view)) {
                     return;
                 }
-                lastSentVersion = view.version();
+                previous = view;
                 Thread.sleep(MIN_SEND_INTERVAL);
             }
         } catch (InterruptedException _) {
@@ -160,8 +162,10 @@ final class RegistrationStreamHandler implements StreamObserver<Announcement> {
         }
     }
 
-    private boolean send(MembershipView view) {
-        ClusterView message = toMessage.apply(view);
+    private boolean send(@Nullable MembershipView previous, MembershipView view) {
+        ClusterView message = previous != null && acceptsChanges
+                ? ClusterProtoConverter.changes(previous, view, toMessage)
+                : toMessage.apply(view);
         lock.lock();
         try {
             if (!ended) {

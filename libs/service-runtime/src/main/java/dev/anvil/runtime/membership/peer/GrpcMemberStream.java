@@ -70,6 +70,7 @@ final class GrpcMemberStream implements MemberStream {
             implements ClientResponseObserver<Announcement, dev.anvil.membership.v1.ClusterView> {
         private final ReentrantLock lock = new ReentrantLock();
         private final Condition changed = lock.newCondition();
+        private final ViewAssembler assembler = new ViewAssembler();
         private @Nullable ClientCallStreamObserver<Announcement> call;
         private @Nullable Announcement unsent;
         private @Nullable ClusterView view;
@@ -83,7 +84,7 @@ final class GrpcMemberStream implements MemberStream {
 
         @Override
         public void onNext(dev.anvil.membership.v1.ClusterView message) {
-            ClusterView converted = MembershipProtoConverter.view(message);
+            ClusterView converted = assembler.apply(message);
             signal(() -> view = converted);
         }
 

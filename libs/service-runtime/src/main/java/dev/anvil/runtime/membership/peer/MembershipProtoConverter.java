@@ -32,6 +32,7 @@ public final class MembershipProtoConverter {
                 .setZone(self.zone())
                 .setProcessNodeId(processNodeId)
                 .setName(nodeName)
+                .setAcceptsChanges(true)
                 .addAllDrives(self.drives().stream()
                         .map(MembershipProtoConverter::drive)
                         .toList())
