@@ -5,11 +5,17 @@ import dev.anvil.runtime.membership.NodeState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of all other members as seen by one member. It follows <a
@@ -29,28 +35,56 @@ import java.util.random.RandomGenerator;
  * <p>A heartbeat counts only if its (incarnation, sequence) is higher than that of the last one. Another process with
  * the same key is accepted only if the known one is silent or has the same address; otherwise both would be accepted
  * alternately.
+ *
+ * <p>In a large cluster heartbeats are too rare to reveal a failure. The members form a ring in the order of their ids,
+ * and each one pings the next three healthy ones. The others adopt the suspicions that these watchers publish. A member
+ * that starts fetches the heartbeats from another one. See docs/adr/0009-membership-by-gossip.md.
  */
 public final class FailureDetector {
-    /** Limits the memory. Far above the number of members for which gossip to all members is suitable. */
+    /** Limits the memory. */
     public static final int MAX_PEERS = 1_000;
 
     private static final int MAX_HELPERS = 3;
 
-    /** Changes within this time are published together. */
-    private static final Duration MIN_HEARTBEAT_INTERVAL = Duration.ofMillis(100);
+    /** Up to this size, all members are connected to each other and publish once per {@code gossipEvery}. */
+    static final int MAX_SMALL_CLUSTER = 32;
+
+    /** How many heartbeats all members of a large cluster together publish per {@code gossipEvery}. */
+    private static final int HEARTBEATS_PER_INTERVAL = 16;
+
+    private static final int WATCHED_PEERS = 3;
+
+    /** Connections across the ring, with which a message reaches all members in a logarithmic number of hops. */
+    private static final int DISTANT_NEIGHBOURS = 3;
+
+    /** A member that reports more failures was probably cut off itself. */
+    private static final int MAX_CREDIBLE_REPORTS = 8;
+
+    private static final int FETCH_BACKOFF = 4;
+
+    private static final Duration ROUND_TRIP_INTERVAL = Duration.ofSeconds(15);
 
     private final MemberId self;
     private final long instance;
     private final GossipTimings timings;
     private final RandomGenerator random;
-    private final Map<MemberId, TrackedPeer> peers = new TreeMap<>();
+    private final NavigableMap<MemberId, TrackedPeer> peers = new TreeMap<>();
     private SelfReportedStatus status;
     private long incarnation;
     private long sequence;
     private long joins;
     private long leaves;
-    private boolean urgent = true;
-    private Instant publishedAt;
+    private final HeartbeatSchedule schedule;
+    private @Nullable MemberHeartbeat ownHeartbeat;
+    private int intervalFactor = 1;
+    private long revision;
+    private long reviewedRevision;
+    /** The peers that every tick checks. The others are checked only by {@link #review}. */
+    private List<TrackedPeer> checked = List.of();
+
+    private Duration fetchPause = Duration.ZERO;
+    private Instant fetchedAt;
+    private Instant reviewedAt;
     private Instant tickedAt;
     private Instant pingedAt;
 
@@ -63,7 +97,9 @@ public final class FailureDetector {
         this.instance = random.nextLong();
         // The current time as start value ensures that incarnations increase over restarts.
         this.incarnation = now.toEpochMilli();
-        this.publishedAt = now.minus(timings.gossipEvery());
+        this.schedule = new HeartbeatSchedule(timings.gossipEvery(), now, random);
+        this.fetchedAt = now;
+        this.reviewedAt = now;
         this.tickedAt = now;
         this.pingedAt = now;
     }
@@ -74,21 +110,63 @@ public final class FailureDetector {
         if (dropReason.isPresent()) {
             return dropReason;
         }
+        TrackedPeer sender = peers.get(heartbeat.peer());
+        boolean wasHealthy = sender != null && !sender.isUnhealthy();
+        boolean reportsFew = heartbeat.failureReports().size() <= MAX_CREDIBLE_REPORTS;
+        accept(heartbeat, now);
+        for (FailureReport report : heartbeat.failureReports()) {
+            processReport(report, wasHealthy && (reportsFew || !report.down()), now);
+        }
+        return Optional.empty();
+    }
+
+    /** Processes a heartbeat from {@link #heartbeatsAfter} of another member, which may be minutes old. */
+    public void receiveFetched(MemberHeartbeat heartbeat, Instant now) {
+        if (heartbeat.peer().equals(self) && heartbeat.instance() != instance) {
+            // The clock may have been set back since the last start.
+            refute(heartbeat.incarnation());
+        } else if (validateSender(heartbeat, now).isEmpty()) {
+            accept(heartbeat, now);
+        }
+    }
+
+    /** Returns the last heartbeats of the healthy members with a greater id, including this one, ordered by id. */
+    public List<MemberHeartbeat> heartbeatsAfter(String id) {
+        return Stream.concat(
+                        peers.values().stream()
+                                .filter(peer -> !peer.isUnhealthy())
+                                .map(TrackedPeer::lastHeartbeat),
+                        Stream.ofNullable(ownHeartbeat))
+                .filter(heartbeat -> heartbeat.peer().value().compareTo(id) > 0)
+                .sorted(Comparator.comparing(MemberHeartbeat::peer))
+                .toList();
+    }
+
+    private void accept(MemberHeartbeat received, Instant now) {
+        // These lists are the same for all members, and the roster keeps them once.
+        MemberHeartbeat heartbeat =
+                received.intents().isEmpty() && received.lost().isEmpty()
+                        ? received
+                        : received.with(List.of(), List.of());
         TrackedPeer peer = peers.get(heartbeat.peer());
-        if (peer == null) {
-            if (heartbeat.status() == SelfReportedStatus.LEAVING) {
-                return Optional.empty();
+        if (peer != null) {
+            NodeState before = peer.state();
+            MemberHeartbeat last = peer.lastHeartbeat();
+            peer.receive(heartbeat, now);
+            countJoinsAndLeaves(before == NodeState.DOWN, peer.isDown());
+            if (peer.state() != before
+                    || heartbeat.status() != last.status()
+                    || (heartbeat.intervalFactor() == 0) != (last.intervalFactor() == 0)
+                    || !heartbeat.addresses().equals(last.addresses())
+                    || !NodeEntry.differOnlyInUse(heartbeat.services(), last.services())) {
+                revision++;
             }
+        } else if (heartbeat.status() != SelfReportedStatus.LEAVING) {
             peers.put(heartbeat.peer(), new TrackedPeer(heartbeat, now));
             joins++;
-            urgent = true;
-        } else {
-            boolean wasDown = peer.isDown();
-            peer.receive(heartbeat, now);
-            countJoinsAndLeaves(wasDown, peer.isDown());
+            revision++;
+            publishSoonIfSmall();
         }
-        heartbeat.failureReports().forEach(report -> processReport(report, now));
-        return Optional.empty();
     }
 
     private Optional<MessageDropReason> validate(MemberHeartbeat heartbeat, Instant now) {
@@ -99,6 +177,10 @@ public final class FailureDetector {
         if (age.negated().compareTo(timings.tolerance()) > 0) {
             return Optional.of(MessageDropReason.FUTURE);
         }
+        return validateSender(heartbeat, now);
+    }
+
+    private Optional<MessageDropReason> validateSender(MemberHeartbeat heartbeat, Instant now) {
         if (heartbeat.peer().equals(self)) {
             return Optional.of(
                     heartbeat.instance() == instance ? MessageDropReason.REPLAYED : MessageDropReason.CLAIMED_TWICE);
@@ -114,7 +196,9 @@ public final class FailureDetector {
         MemberHeartbeat last = known.lastHeartbeat();
         boolean otherInstance = heartbeat.instance() != last.instance();
         boolean otherAddresses = !heartbeat.addresses().equals(last.addresses());
-        if (otherInstance && otherAddresses && known.isLive(now, timings)) {
+        if (otherInstance
+                && otherAddresses
+                && (publishesRarely(known) ? !known.isUnhealthy() : known.isLive(now, timings))) {
             return Optional.of(MessageDropReason.CLAIMED_TWICE);
         }
         if (heartbeat.incarnation() < last.incarnation()) {
@@ -126,22 +210,46 @@ public final class FailureDetector {
         return Optional.empty();
     }
 
-    private void processReport(FailureReport report, Instant now) {
+    private void processReport(FailureReport report, boolean credible, Instant now) {
         if (report.peer().equals(self)) {
-            if (report.incarnation() >= incarnation && status != SelfReportedStatus.LEAVING) {
-                incarnation = report.incarnation() + 1;
-                urgent = true;
-            }
+            refute(report.incarnation());
             return;
         }
         TrackedPeer peer = peers.get(report.peer());
-        if (peer != null
-                && report.down()
-                && peer.state() == NodeState.SUSPECT
-                && report.incarnation() >= peer.lastHeartbeat().incarnation()) {
-            peer.markUnhealthy(NodeState.DOWN, now);
-            countJoinsAndLeaves(false, true);
+        if (peer == null || report.incarnation() < peer.lastHeartbeat().incarnation()) {
+            return;
         }
+        if (publishesRarely(peer)) {
+            // Reports alone never shorten the time in which the peer can refute them.
+            if (credible && !peer.isUnhealthy()) {
+                peer.suspectByReport(now);
+                revision++;
+            }
+        } else if (report.down() && peer.state() == NodeState.SUSPECT) {
+            markDown(peer, now);
+        }
+    }
+
+    private void refute(long reportedIncarnation) {
+        if (reportedIncarnation >= incarnation && status != SelfReportedStatus.LEAVING) {
+            incarnation = reportedIncarnation + 1;
+            publishSoon();
+        }
+    }
+
+    private void markDown(TrackedPeer peer, Instant now) {
+        peer.markUnhealthy(NodeState.DOWN, now);
+        countJoinsAndLeaves(false, true);
+        revision++;
+    }
+
+    /** Members may disagree about the size of the cluster for a moment, so the longer interval counts. */
+    private int intervalFactorOf(TrackedPeer peer) {
+        return Math.max(intervalFactor, peer.lastHeartbeat().intervalFactor());
+    }
+
+    private boolean publishesRarely(TrackedPeer peer) {
+        return intervalFactorOf(peer) > 1;
     }
 
     /** Records the response of a member to a ping, either direct or through a helper. */
@@ -149,6 +257,10 @@ public final class FailureDetector {
         TrackedPeer peer = peers.get(member);
         if (peer != null) {
             peer.recordPingResponse(now);
+            if (peer.isUnhealthy() && peer.isWatched()) {
+                // The peer is back, and needs the report in order to refute it.
+                publishSoon();
+            }
         }
     }
 
@@ -156,20 +268,96 @@ public final class FailureDetector {
     public List<FailureDetectorAction> tick(Instant now) {
         excludePause(now);
         List<FailureDetectorAction> actions = new ArrayList<>();
-        peers.values().removeIf(peer -> peer.heartbeatAge(now).compareTo(timings.pruneAfter()) >= 0);
-        for (TrackedPeer peer : peers.values()) {
-            peer.pruneMissingServices(now, timings.pruneAfter());
-            checkPeer(peer, now, actions);
+        if (intervalFactor == 1
+                || revision != reviewedRevision
+                || !now.isBefore(reviewedAt.plus(timings.gossipEvery().multipliedBy(intervalFactor)))) {
+            review(now);
         }
-        pingHealthyPeer(now, actions);
+        boolean watchesPeers = false;
+        for (TrackedPeer peer : checked) {
+            checkPeer(peer, now, actions);
+            watchesPeers |= publishesRarely(peer);
+        }
+        if (watchesPeers) {
+            fetchIfDue(now, actions);
+        } else {
+            fetchPause = Duration.ZERO;
+            pingHealthyPeer(now, actions);
+        }
         if (status == SelfReportedStatus.JOINING && !peers.isEmpty()) {
             completeJoin();
         }
-        Duration sinceLastHeartbeat = Duration.between(publishedAt, now);
-        if (sinceLastHeartbeat.compareTo(urgent ? MIN_HEARTBEAT_INTERVAL : timings.gossipEvery()) >= 0) {
+        if (schedule.isDue(now)) {
             actions.add(new FailureDetectorAction.PublishHeartbeat());
         }
         return actions;
+    }
+
+    /** Does the work that grows with the cluster: forgets peers, and chooses those to watch and to check. */
+    private void review(Instant now) {
+        if (peers.values().removeIf(peer -> peer.heartbeatAge(now).compareTo(timings.pruneAfter()) >= 0)) {
+            revision++;
+        }
+        int factor = chooseIntervalFactor();
+        if ((factor == 1) != (intervalFactor == 1)) {
+            revision++;
+            publishSoon();
+        }
+        intervalFactor = factor;
+        checked = new ArrayList<>();
+        int healthy = 0;
+        for (TrackedPeer peer : ring()) {
+            if (peer.pruneMissingServices(now, timings.pruneAfter())) {
+                revision++;
+            }
+            boolean watched = healthy < WATCHED_PEERS && publishesRarely(peer);
+            if (watched != peer.isWatched()) {
+                peer.setWatched(watched, now);
+                revision++;
+            }
+            healthy += peer.isUnhealthy() ? 0 : 1;
+            if (intervalFactor == 1 || peer.isWatched() || peer.state() == NodeState.SUSPECT || isOverdue(peer, now)) {
+                checked.add(peer);
+            }
+        }
+        reviewedRevision = revision;
+        reviewedAt = now;
+    }
+
+    /** Returns the peers in the order of the ring, from the successor of this member to its predecessor. */
+    private List<TrackedPeer> ring() {
+        List<TrackedPeer> ring = new ArrayList<>(peers.size());
+        peers.tailMap(self).forEach((_, peer) -> ring.add(peer));
+        peers.headMap(self).forEach((_, peer) -> ring.add(peer));
+        return ring;
+    }
+
+    private int chooseIntervalFactor() {
+        int members = peers.size() + 1;
+        if (members <= MAX_SMALL_CLUSTER
+                || peers.values().stream().anyMatch(peer -> peer.lastHeartbeat().intervalFactor() == 0)) {
+            return 1;
+        }
+        // A healthy member must not be forgotten between two heartbeats.
+        long limit = timings.pruneAfter().dividedBy(timings.downAfter());
+        return (int) Math.min(Math.ceilDiv(members, HEARTBEATS_PER_INTERVAL), limit);
+    }
+
+    /** Detects a failure whose reports this member has missed, and a peer that answers pings but does not publish. */
+    private boolean isOverdue(TrackedPeer peer, Instant now) {
+        long limit = timings.suspectAfter().toMillis() * intervalFactorOf(peer)
+                + timings.downAfter().toMillis();
+        return !peer.isUnhealthy() && peer.heartbeatAge(now).toMillis() >= limit;
+    }
+
+    /** A fetch may fail, or reach a member that has just started too, so it is repeated after growing pauses. */
+    private void fetchIfDue(Instant now, List<FailureDetectorAction> actions) {
+        if (!now.isBefore(fetchedAt.plus(fetchPause))) {
+            fetchedAt = now;
+            Duration next = fetchPause.isZero() ? timings.gossipEvery() : fetchPause.multipliedBy(FETCH_BACKOFF);
+            fetchPause = next.compareTo(timings.pruneAfter()) < 0 ? next : timings.pruneAfter();
+            actions.add(new FailureDetectorAction.FetchMembers());
+        }
     }
 
     /**
@@ -181,7 +369,8 @@ public final class FailureDetector {
         Duration gap = Duration.between(tickedAt, now);
         tickedAt = now;
         if (gap.isNegative()) {
-            publishedAt = earlier(publishedAt, now);
+            fetchedAt = earlier(fetchedAt, now);
+            reviewedAt = earlier(reviewedAt, now);
             pingedAt = earlier(pingedAt, now);
             peers.values().forEach(peer -> peer.limitTimesTo(now));
         } else if (gap.compareTo(timings.gossipEvery()) > 0) {
@@ -194,20 +383,17 @@ public final class FailureDetector {
     }
 
     private void checkPeer(TrackedPeer peer, Instant now, List<FailureDetectorAction> actions) {
-        Duration silence = peer.silence(now, timings);
-        if (peer.isDown()) {
-            return;
-        }
-        if (peer.state() == NodeState.SUSPECT) {
-            if (peer.timeInState(now).compareTo(timings.grace()) >= 0) {
-                peer.markUnhealthy(NodeState.DOWN, now);
-                countJoinsAndLeaves(false, true);
-                urgent = true;
-            }
-        } else if (silence.compareTo(timings.suspectAfter()) >= 0) {
+        Duration silence = publishesRarely(peer) ? peer.silenceWhileWatched(now) : peer.silence(now, timings);
+        if (peer.state() == NodeState.SUSPECT && peer.timeInState(now).compareTo(timings.grace()) >= 0) {
+            markDown(peer, now);
+            publishSoonIfSmall();
+        } else if (peer.isUnhealthy()) {
+            pingIfWatched(peer, now, actions);
+        } else if (silence.compareTo(timings.suspectAfter()) >= 0 || isOverdue(peer, now)) {
             peer.markUnhealthy(NodeState.SUSPECT, now);
-            urgent = true;
-        } else if (silence.multipliedBy(2).compareTo(timings.suspectAfter()) >= 0
+            revision++;
+            publishSoon();
+        } else if (silence.plus(silence).compareTo(timings.suspectAfter()) >= 0
                 && peer.isPingDue(now, timings.gossipEvery().dividedBy(2))) {
             actions.add(new FailureDetectorAction.Ping(peer.lastHeartbeat().peer()));
             List<MemberId> helpers = helpersFor(peer);
@@ -215,12 +401,20 @@ public final class FailureDetector {
                 actions.add(new FailureDetectorAction.PingThrough(
                         peer.lastHeartbeat().peer(), helpers));
             }
+        } else {
+            pingIfWatched(peer, now, actions);
+        }
+    }
+
+    private void pingIfWatched(TrackedPeer peer, Instant now, List<FailureDetectorAction> actions) {
+        if (peer.isWatched() && peer.isPingDue(now, timings.gossipEvery())) {
+            actions.add(new FailureDetectorAction.Ping(peer.lastHeartbeat().peer()));
         }
     }
 
     /** Pings healthy members from time to time to measure the round-trip time. */
     private void pingHealthyPeer(Instant now, List<FailureDetectorAction> actions) {
-        if (Duration.between(pingedAt, now).compareTo(timings.gossipEvery()) < 0) {
+        if (Duration.between(pingedAt, now).compareTo(ROUND_TRIP_INTERVAL) < 0) {
             return;
         }
         pingedAt = now;
@@ -240,8 +434,9 @@ public final class FailureDetector {
         return helpers;
     }
 
+    /** In a large cluster these are the watched peers, which are also connected to each other. */
     private List<MemberId> healthyPeers() {
-        return peers.values().stream()
+        return checked.stream()
                 .filter(peer -> !peer.isUnhealthy())
                 .map(peer -> peer.lastHeartbeat().peer())
                 .toList();
@@ -250,10 +445,9 @@ public final class FailureDetector {
     /** Creates the next heartbeat. */
     public MemberHeartbeat nextHeartbeat(
             List<String> addresses, String publicAddress, List<NodeEntry> services, Instant now) {
-        publishedAt = now;
-        urgent = false;
+        schedule.published(intervalFactor, now);
         sequence++;
-        return new MemberHeartbeat(
+        ownHeartbeat = new MemberHeartbeat(
                 self,
                 addresses.stream().limit(MemberHeartbeat.MAX_ADDRESSES).toList(),
                 publicAddress,
@@ -265,7 +459,9 @@ public final class FailureDetector {
                 services.stream().limit(MemberHeartbeat.MAX_SERVICES).toList(),
                 failureReports(),
                 List.of(),
-                List.of());
+                List.of(),
+                intervalFactor);
+        return ownHeartbeat;
     }
 
     /** Suspects come first, because they can still refute the report. */
@@ -274,6 +470,7 @@ public final class FailureDetector {
         for (boolean down : new boolean[] {false, true}) {
             peers.values().stream()
                     .filter(peer -> peer.isUnhealthy() && peer.isDown() == down)
+                    .filter(peer -> intervalFactor == 1 || !peer.isHearsay())
                     .limit(MemberHeartbeat.MAX_FAILURE_REPORTS - all.size())
                     .forEach(peer -> all.add(peer.failureReport()));
         }
@@ -282,20 +479,38 @@ public final class FailureDetector {
 
     /** Requests that the next heartbeat is published soon. */
     public void publishSoon() {
-        urgent = true;
+        schedule.publishSoon();
+    }
+
+    /** For events that many members see at the same time. A large cluster would be flooded if they all published. */
+    public void publishSoonIfSmall() {
+        if (intervalFactor == 1) {
+            publishSoon();
+        }
+    }
+
+    /** Increases when {@link #members} or {@link #neighbours} change in more than the usage of drives. */
+    public long revision() {
+        return revision;
     }
 
     /** Stops waiting for configured members that do not answer; this member may be the whole cluster. */
     public void completeJoin() {
         if (status == SelfReportedStatus.JOINING) {
             status = SelfReportedStatus.UP;
-            urgent = true;
+            revision++;
+            publishSoon();
         }
     }
 
     /** Makes the next heartbeat the last one. */
     public void leave() {
         status = SelfReportedStatus.LEAVING;
+    }
+
+    public boolean isHealthyInLargeCluster(MemberId member) {
+        TrackedPeer peer = peers.get(member);
+        return intervalFactor > 1 && peer != null && !peer.isUnhealthy();
     }
 
     public boolean isJoining() {
@@ -312,16 +527,33 @@ public final class FailureDetector {
         return peers.values().stream().flatMap(peer -> peer.services().stream()).toList();
     }
 
-    /** Returns the known members and their announced addresses. */
-    public Map<MemberId, List<String>> addresses() {
+    /** Returns the members to which this one keeps connections, and their announced addresses. */
+    public Map<MemberId, List<String>> neighbours() {
+        // Ranking by a hash keeps the choice stable while other members come and go.
+        NavigableMap<Long, TrackedPeer> distant = new TreeMap<>();
         Map<MemberId, List<String>> addresses = new TreeMap<>();
-        peers.forEach(
-                (member, peer) -> addresses.put(member, peer.lastHeartbeat().addresses()));
+        int watchers = 0;
+        for (TrackedPeer peer : ring().reversed()) {
+            MemberId member = peer.lastHeartbeat().peer();
+            // A member also dials its watchers, because they may be unable to dial it.
+            if (intervalFactor == 1 || peer.isWatched() || watchers < WATCHED_PEERS) {
+                watchers += peer.isUnhealthy() ? 0 : 1;
+                addresses.put(member, peer.lastHeartbeat().addresses());
+            } else if (!peer.isDown()) {
+                distant.put(new SplittableRandom(instance ^ member.value().hashCode()).nextLong(), peer);
+                if (distant.size() > DISTANT_NEIGHBOURS) {
+                    distant.pollLastEntry();
+                }
+            }
+        }
+        distant.values()
+                .forEach(peer -> addresses.put(
+                        peer.lastHeartbeat().peer(), peer.lastHeartbeat().addresses()));
         return addresses;
     }
 
     public Map<MemberId, NodeState> states() {
-        Map<MemberId, NodeState> states = new TreeMap<>();
+        Map<MemberId, NodeState> states = LinkedHashMap.newLinkedHashMap(peers.size());
         peers.forEach((member, peer) -> states.put(member, peer.state()));
         return states;
     }

@@ -7,6 +7,9 @@ public sealed interface FailureDetectorAction {
     /** Publish the next heartbeat. */
     record PublishHeartbeat() implements FailureDetectorAction {}
 
+    /** Ask any connected member for the heartbeats that it knows. */
+    record FetchMembers() implements FailureDetectorAction {}
+
     /** Ping a member directly. */
     record Ping(MemberId peer) implements FailureDetectorAction {}
 

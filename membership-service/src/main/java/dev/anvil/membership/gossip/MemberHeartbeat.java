@@ -18,6 +18,8 @@ import java.util.List;
  * @param failureReports the members that the sender considers suspect or down
  * @param intents the operators' requests for nodes that the sender knows
  * @param lost the lost nodes that the sender knows
+ * @param intervalFactor how many times less often than in a small cluster the sender publishes; 0 for an earlier
+ * release, which needs the heartbeats of all others at the full rate
  */
 public record MemberHeartbeat(
         MemberId peer,
@@ -31,7 +33,8 @@ public record MemberHeartbeat(
         List<NodeEntry> services,
         List<FailureReport> failureReports,
         List<RequestedNodeStateChange> intents,
-        List<NodeEntry> lost) {
+        List<NodeEntry> lost,
+        int intervalFactor) {
     static final int MAX_ADDRESSES = 16;
     static final int MAX_SERVICES = 10_000;
     static final int MAX_FAILURE_REPORTS = 256;
@@ -45,6 +48,9 @@ public record MemberHeartbeat(
         failureReports = List.copyOf(failureReports);
         intents = List.copyOf(intents);
         lost = List.copyOf(lost);
+        if (intervalFactor < 0 || intervalFactor > FailureDetector.MAX_PEERS) {
+            throw new IllegalArgumentException("a heartbeat cannot have the interval factor " + intervalFactor);
+        }
         if (intents.size() > MAX_INTENTS || lost.size() > MAX_INTENTS) {
             throw new IllegalArgumentException(
                     "a heartbeat has at most " + MAX_INTENTS + " node states and lost nodes");
@@ -74,6 +80,7 @@ public record MemberHeartbeat(
                 services,
                 failureReports,
                 currentIntents,
-                lostNodes);
+                lostNodes,
+                intervalFactor);
     }
 }

@@ -23,6 +23,11 @@ final class TrackedPeer {
     /** The incarnation that is considered suspect or down. Only a higher one counts as healthy again. */
     private long unhealthyIncarnation = -1;
 
+    /** Whether this member is one of those that ping the peer in a large cluster. */
+    private boolean watched;
+    /** Whether only the report of another member says that the peer is unhealthy. */
+    private boolean hearsay;
+
     private boolean left;
     /**
      * Services with drives that the member no longer announces. They are kept because a starting process does not
@@ -69,6 +74,8 @@ final class TrackedPeer {
     /** Processes a newer heartbeat. A suspect stays suspect until it refutes with a higher incarnation. */
     void receive(MemberHeartbeat heartbeat, Instant now) {
         keepMissingServices(heartbeat, now);
+        // If the peer stays unhealthy, it may have missed the report, so this member repeats it.
+        hearsay = heartbeat.status() == SelfReportedStatus.LEAVING;
         lastHeartbeat = heartbeat;
         receivedAt = now;
         if (heartbeat.status() == SelfReportedStatus.LEAVING) {
@@ -90,10 +97,12 @@ final class TrackedPeer {
         next.services().forEach(service -> missing.remove(service.announcement().node()));
     }
 
-    /** Removes services that have been missing for too long. */
-    void pruneMissingServices(Instant now, Duration pruneAfter) {
-        missing.values()
-                .removeIf(service -> Duration.between(service.since(), now).compareTo(pruneAfter) >= 0);
+    /** Removes services that have been missing for too long, and returns whether there were any. */
+    boolean pruneMissingServices(Instant now, Duration pruneAfter) {
+        return !missing.isEmpty()
+                && missing.values()
+                        .removeIf(service ->
+                                Duration.between(service.since(), now).compareTo(pruneAfter) >= 0);
     }
 
     void recordPingResponse(Instant now) {
@@ -108,6 +117,33 @@ final class TrackedPeer {
         Instant limit = receivedAt.plus(timings.grace());
         Instant response = answeredAt.isAfter(limit) ? limit : answeredAt;
         return Duration.between(response.isAfter(receivedAt) ? response : receivedAt, now);
+    }
+
+    /** Returns the time since the last heartbeat or response, or since this member began to watch the peer. */
+    Duration silenceWhileWatched(Instant now) {
+        return watched
+                ? Duration.between(answeredAt.isAfter(receivedAt) ? answeredAt : receivedAt, now)
+                : Duration.ZERO;
+    }
+
+    void setWatched(boolean next, Instant now) {
+        if (next) {
+            answeredAt = now;
+        }
+        watched = next;
+    }
+
+    boolean isWatched() {
+        return watched;
+    }
+
+    void suspectByReport(Instant now) {
+        hearsay = true;
+        markUnhealthy(NodeState.SUSPECT, now);
+    }
+
+    boolean isHearsay() {
+        return hearsay && !watched;
     }
 
     /** Returns the time since the last heartbeat, which decides when the member is forgotten. */

@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The connections that are kept open: to the configured members indefinitely, and to every other member until it is
- * forgotten. Used by one thread, except for {@link #tryOnce}.
+ * The connections that are kept open: to the configured members indefinitely, and to the neighbours, which in a small
+ * cluster are all other members. Used by one thread, except for {@link #tryOnce}.
  */
 final class ClusterConnections {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterConnections.class);
@@ -66,6 +66,16 @@ final class ClusterConnections {
             return outdated;
         });
         current.forEach(address -> members.computeIfAbsent(address, host::keepConnected));
+    }
+
+    /** Closes the connections that this member has dialed to other members than its neighbours. */
+    void releaseOthers(Set<MemberId> known, Set<MemberId> neighbours) {
+        for (PeerId peer : host.peers()) {
+            MemberId member = new MemberId(peer.toString());
+            if (known.contains(member) && !neighbours.contains(member)) {
+                host.release(peer);
+            }
+        }
     }
 
     private static List<Multiaddr> parse(String address, MemberId peer) {

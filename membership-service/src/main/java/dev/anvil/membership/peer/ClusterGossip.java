@@ -1,5 +1,6 @@
 package dev.anvil.membership.peer;
 
+import dev.anvil.libp2p.address.Multiaddr;
 import dev.anvil.libp2p.discovery.MdnsDiscovery;
 import dev.anvil.libp2p.gossip.Gossip;
 import dev.anvil.libp2p.gossip.GossipMessage;
@@ -35,6 +36,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -74,6 +76,7 @@ public final class ClusterGossip implements AutoCloseable {
     private final DroppedMessageCounts droppedMessages;
     private final GossipPeerAuthenticator admission;
     private final MemberPinger pings;
+    private final MemberFetcher fetcher;
     private final ClusterConnections connections;
     private final AnnouncedAddressMonitor reachability;
     private final FailureDetector failureDetector;
@@ -87,6 +90,10 @@ public final class ClusterGossip implements AutoCloseable {
     private List<NodeEntry> lastPublished = List.of();
     private List<RequestedNodeStateChange> lastIntents = List.of();
     private List<NodeEntry> lastLostNodes = List.of();
+    /** The requests of operators that another member has already published. */
+    private volatile List<RequestedNodeStateChange> receivedIntents = List.of();
+
+    private long appliedRevision = -1;
     private Instant startedAt = Instant.MAX;
 
     ClusterGossip(
@@ -114,7 +121,7 @@ public final class ClusterGossip implements AutoCloseable {
                 new LogRateLimiter(clock),
                 memory.openShare("gossip-unverified-connections", MemoryArea.DIRECT, 4),
                 settings.joinsExistingCluster(),
-                this::publishSoon);
+                this::publishSoonIfSmall);
         this.connections = new ClusterConnections(host);
         this.failureDetector = new FailureDetector(
                 new MemberId(host.peerId().toString()),
@@ -123,6 +130,8 @@ public final class ClusterGossip implements AutoCloseable {
                 clock.instant(),
                 RandomGenerator.getDefault());
         this.pings = new MemberPinger(host, admission::isMember, this::recordPingResponse, meters);
+        this.fetcher = new MemberFetcher(
+                host, admission::isMember, codec, id -> locked(() -> failureDetector.heartbeatsAfter(id)));
         this.reachability = new AnnouncedAddressMonitor(
                 this::servedAddresses,
                 () -> host.peers().stream().filter(admission::isMember).toList(),
@@ -152,9 +161,17 @@ public final class ClusterGossip implements AutoCloseable {
         startedAt = clock.instant();
         connections.keepConnected(settings.bootstrapAddresses());
         if (settings.mdns()) {
-            discovery = MdnsDiscovery.start(host, connections::tryOnce);
+            discovery = MdnsDiscovery.start(host, this::dialDiscovered);
         }
         task.start();
+    }
+
+    /** Discovery reports every member again and again, but a large cluster connects only neighbours. */
+    private void dialDiscovered(Multiaddr address) {
+        Optional<MemberId> member = address.expectedPeer().map(peer -> new MemberId(peer.toString()));
+        if (member.isEmpty() || !locked(() -> failureDetector.isHealthyInLargeCluster(member.get()))) {
+            connections.tryOnce(address);
+        }
     }
 
     /** Sends and evaluates heartbeats. */
@@ -213,9 +230,9 @@ public final class ClusterGossip implements AutoCloseable {
         withLock(() -> failureDetector.recordPingResponse(peer, clock.instant()));
     }
 
-    private void publishSoon() {
+    private void publishSoonIfSmall() {
         withLock(() -> {
-            failureDetector.publishSoon();
+            failureDetector.publishSoonIfSmall();
             publishRequested.signal();
         });
     }
@@ -241,11 +258,18 @@ public final class ClusterGossip implements AutoCloseable {
                 droppedMessages.count(dropped.get(), message.from());
             } else {
                 heartbeat.intents().forEach(roster::addIntent);
+                if (heartbeat.intents().equals(roster.intents())) {
+                    receivedIntents = heartbeat.intents();
+                }
                 roster.addLost(heartbeat.lost());
             }
         } catch (RejectedMessageException dropped) {
             droppedMessages.count(dropped.reason(), message.from());
         }
+    }
+
+    private void receiveFetched(List<MemberHeartbeat> heartbeats) {
+        withLock(() -> heartbeats.forEach(heartbeat -> failureDetector.receiveFetched(heartbeat, clock.instant())));
     }
 
     /** Waits for the next step. Steps are less frequent while no other member is known. */
@@ -264,7 +288,7 @@ public final class ClusterGossip implements AutoCloseable {
     private void step() throws InterruptedException {
         List<NodeEntry> localNodes = roster.localNodes();
         if (!NodeEntry.differOnlyInUse(localNodes, lastPublished)) {
-            publishSoon();
+            withLock(failureDetector::publishSoon);
         }
         saveIntents(roster.intents());
         saveLostNodes(roster.lost());
@@ -277,12 +301,22 @@ public final class ClusterGossip implements AutoCloseable {
             withLock(failureDetector::completeJoin);
         }
         List<FailureDetectorAction> actions = locked(() -> failureDetector.tick(now));
-        List<NodeEntry> remoteNodes = locked(failureDetector::members);
-        roster.updateRemoteNodes(remoteNodes, locked(failureDetector::isJoining));
-        connections.updateMembers(locked(failureDetector::addresses));
+        long revision = locked(failureDetector::revision);
+        // The usage of the other members' drives is passed on as often as that of this member is published.
+        if (revision != appliedRevision || actions.contains(new FailureDetectorAction.PublishHeartbeat())) {
+            roster.updateRemoteNodes(locked(failureDetector::members), locked(failureDetector::isJoining));
+            Set<MemberId> known = states().keySet();
+            Map<MemberId, List<String>> neighbours = locked(failureDetector::neighbours);
+            if (revision != appliedRevision) {
+                connections.updateMembers(neighbours);
+            }
+            connections.releaseOthers(known, neighbours.keySet());
+            appliedRevision = revision;
+        }
         for (FailureDetectorAction action : actions) {
             switch (action) {
                 case FailureDetectorAction.PublishHeartbeat _ -> publishHeartbeat(localNodes);
+                case FailureDetectorAction.FetchMembers _ -> fetcher.fetch(this::receiveFetched);
                 case FailureDetectorAction.Ping ping -> pings.ping(ping.peer());
                 case FailureDetectorAction.PingThrough ping -> pings.pingThrough(ping.peer(), ping.helpers());
             }
@@ -293,7 +327,10 @@ public final class ClusterGossip implements AutoCloseable {
         if (!intents.equals(lastIntents)) {
             lastIntents = intents;
             operatorRequestsFile.write(intents);
-            publishSoon();
+            withLock(
+                    intents.equals(receivedIntents)
+                            ? failureDetector::publishSoonIfSmall
+                            : failureDetector::publishSoon);
         }
     }
 
@@ -301,7 +338,7 @@ public final class ClusterGossip implements AutoCloseable {
         if (!lost.equals(lastLostNodes)) {
             lastLostNodes = lost;
             lostNodesFile.write(lost);
-            publishSoon();
+            publishSoonIfSmall();
         }
     }
 

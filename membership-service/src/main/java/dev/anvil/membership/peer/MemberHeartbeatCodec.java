@@ -15,18 +15,18 @@ import java.security.MessageDigest;
 import java.time.Instant;
 
 /** Encodes heartbeats and signs them with the cluster secret. */
-final class MemberHeartbeatCodec {
+public final class MemberHeartbeatCodec {
     private static final String PURPOSE = "anvil-cluster-message-v1";
 
     private final ClusterSecret secret;
     private final String region;
 
-    MemberHeartbeatCodec(ClusterSecret secret, String region) {
+    public MemberHeartbeatCodec(ClusterSecret secret, String region) {
         this.secret = secret;
         this.region = region;
     }
 
-    byte[] encode(MemberHeartbeat heartbeat) {
+    public byte[] encode(MemberHeartbeat heartbeat) {
         ByteString statement = statement(heartbeat).toByteString();
         return ClusterMessage.newBuilder()
                 .setStatement(statement)
@@ -57,7 +57,7 @@ final class MemberHeartbeatCodec {
         }
     }
 
-    private ClusterStatement statement(MemberHeartbeat heartbeat) {
+    ClusterStatement statement(MemberHeartbeat heartbeat) {
         return ClusterStatement.newBuilder()
                 .setPeerId(heartbeat.peer().value())
                 .addAllP2PAddrs(heartbeat.addresses())
@@ -79,6 +79,7 @@ final class MemberHeartbeatCodec {
                         .map(MemberHeartbeatCodec::report)
                         .toList())
                 .setRegion(region)
+                .setIntervalFactor(heartbeat.intervalFactor())
                 .addAllIntents(heartbeat.intents().stream()
                         .map(ClusterProtoConverter::intent)
                         .toList())
@@ -96,7 +97,7 @@ final class MemberHeartbeatCodec {
                 .build();
     }
 
-    private static MemberHeartbeat heartbeat(ClusterStatement statement, MemberId author) {
+    static MemberHeartbeat heartbeat(ClusterStatement statement, MemberId author) {
         return new MemberHeartbeat(
                 author,
                 statement.getP2PAddrsList(),
@@ -126,6 +127,7 @@ final class MemberHeartbeatCodec {
                         .toList(),
                 statement.getLostList().stream()
                         .map(ClusterProtoConverter::nodeEntry)
-                        .toList());
+                        .toList(),
+                statement.getIntervalFactor());
     }
 }

@@ -29,14 +29,16 @@ final class LostNodes {
         return List.copyOf(nodes.values());
     }
 
+    boolean isNew(NodeEntry lost) {
+        NodeEntry known = nodes.get(lost.announcement().node().toString());
+        return known == null ? nodes.size() < MAX_NODES : lost.since().isAfter(known.since());
+    }
+
     /** Returns whether the entry was new. */
     boolean add(NodeEntry lost) {
-        String name = lost.announcement().node().toString();
-        NodeEntry known = nodes.get(name);
-        boolean isNewer =
-                known == null ? nodes.size() < MAX_NODES : lost.since().isAfter(known.since());
+        boolean isNewer = isNew(lost);
         if (isNewer) {
-            nodes.put(name, lost);
+            nodes.put(lost.announcement().node().toString(), lost);
         }
         return isNewer;
     }

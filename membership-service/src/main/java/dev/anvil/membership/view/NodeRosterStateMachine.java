@@ -40,6 +40,8 @@ final class NodeRosterStateMachine {
     /** Limits the size of the gossip messages. */
     static final int MAX_INTENTS = 1_000;
 
+    private static final int SERVICES_PER_USAGE_INTERVAL = 200;
+
     private final SilentNodeTimeouts timings;
     private Instant startedAt;
     private final Map<String, Entry> entries = new TreeMap<>();
@@ -160,6 +162,10 @@ final class NodeRosterStateMachine {
     }
 
     void addLost(List<NodeEntry> nodes, Instant now) {
+        // Nearly every heartbeat repeats what is known.
+        if (nodes.stream().noneMatch(lost::isNew)) {
+            return;
+        }
         Set<String> present = present();
         boolean changed = false;
         for (NodeEntry node : nodes) {
@@ -235,7 +241,7 @@ final class NodeRosterStateMachine {
         if (settled) {
             settling = false;
         }
-        boolean usageIsDue = usageChanged && !now.isBefore(publishedAt.plus(timings.useEvery()));
+        boolean usageIsDue = usageChanged && !now.isBefore(publishedAt.plus(usageInterval()));
         if (changed || settled || usageIsDue) {
             incrementVersion(now);
         }
@@ -247,9 +253,15 @@ final class NodeRosterStateMachine {
      */
     boolean isStableUntil(Instant time) {
         return !settling
-                && (!usageChanged || time.isBefore(publishedAt.plus(timings.useEvery())))
+                && (!usageChanged || time.isBefore(publishedAt.plus(usageInterval())))
                 && !entries.isEmpty()
                 && entries.values().stream().allMatch(entry -> isLive(entry, time));
+    }
+
+    /** The work for a view grows with the cluster, so a large one gets new usage less often. */
+    private Duration usageInterval() {
+        int factor = (entries.size() + remoteNodes.size()) / SERVICES_PER_USAGE_INTERVAL;
+        return factor > 1 ? timings.useEvery().multipliedBy(factor) : timings.useEvery();
     }
 
     /** After the clock was set back, all periods that are measured count from now. */

@@ -22,12 +22,15 @@ class ClusterSimulationTest {
     private static final Duration TO_FIND_DOWN = Duration.ofSeconds(14);
     private static final Duration TO_REFUTE = Duration.ofSeconds(6);
     private static final Duration TO_HEAL = Duration.ofSeconds(15);
+    private static final Duration TO_SETTLE = Duration.ofSeconds(21);
+    private static final Duration TO_REPEAT_REPORTS = Duration.ofSeconds(90);
+    private static final int LARGE = 48;
 
     private final long seed = Seed.value();
     private final int simulations = Integer.getInteger("anvil.simulations", 1);
 
     @ParameterizedTest
-    @CsvSource({"3, 0.0", "3, 0.2", "7, 0.1", "30, 0.2", "60, 0.05"})
+    @CsvSource({"3, 0.0", "3, 0.2", "7, 0.1", "30, 0.2"})
     void allMembersDetectFailuresAndAgree(int size, double loss) {
         for (int run = 0; run < simulations; run++) {
             SimulatedCluster cluster = new SimulatedCluster(size, loss, seed + run);
@@ -53,13 +56,95 @@ class ClusterSimulationTest {
     @RunsIn(Level.MODELS)
     @Test
     void twoHundredMembersAgree() {
-        SimulatedCluster cluster = new SimulatedCluster(200, 0.05, seed);
-        assertThat(cluster.runUntil(TO_MEET, SimulatedCluster::agrees)).isLessThan(TO_MEET);
-        for (int i = 0; i < 40; i++) {
-            cluster.machine(i).stopped = true;
+        assertLargeClusterAgrees(200, seed);
+    }
+
+    @Test
+    void largeClusterAgreesDespiteLostMessages() {
+        for (int run = 0; run < simulations; run++) {
+            assertLargeClusterAgrees(LARGE, seed + run);
         }
-        assertThat(cluster.runUntil(TO_FIND_DOWN, SimulatedCluster::agrees)).isLessThan(TO_FIND_DOWN);
-        assertOthersWereNeverDown(cluster, 40);
+    }
+
+    private static void assertLargeClusterAgrees(int size, long seed) {
+        SimulatedCluster cluster = new SimulatedCluster(size, 0.05, seed);
+        cluster.run(TO_SETTLE);
+        List<Machine> dead = cluster.machines().subList(0, size / 5);
+        dead.forEach(machine -> machine.stopped = true);
+        assertAgreesWithin(TO_REPEAT_REPORTS, cluster);
+        dead.forEach(cluster::restart);
+        assertAgreesWithin(TO_REPEAT_REPORTS, cluster);
+        assertOthersWereNeverDown(cluster, dead.size());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 3400", "32, 3400", "33, 3700", "70, 3700"})
+    void allMembersSuspectAFailedOneAfterThreeSeconds(int size, int millis) {
+        SimulatedCluster cluster = settled(size);
+        Machine failed = cluster.machine(0);
+        failed.stopped = true;
+        cluster.run(Duration.ofMillis(millis));
+        assertThat(failed.timesSuspect).isEqualTo(size - 1);
+        assertAgreesWithin(Duration.ofMillis(7_200), cluster);
+
+        cluster.restart(failed);
+        assertAgreesWithin(TO_MEET, cluster);
+        assertThat(cluster.machines().subList(1, size)).allMatch(machine -> machine.timesSuspect == 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 5", "1, 60", "16, 8", "24, 60"})
+    void partitionOfALargeClusterHeals(int cut, int seconds) {
+        for (int run = 0; run < simulations; run++) {
+            SimulatedCluster cluster = new SimulatedCluster(LARGE, 0, seed + run);
+            cluster.run(TO_SETTLE);
+            cluster.machines().subList(0, cut).forEach(machine -> machine.side = 1);
+            cluster.run(Duration.ofSeconds(seconds));
+            assertThat(cluster.agrees()).isFalse();
+            cluster.machines().forEach(machine -> machine.side = 0);
+            assertAgreesWithin(TO_HEAL, cluster);
+            assertThat(cluster.machines().subList(cut, LARGE))
+                    .as("only the other side considers a member down")
+                    .allMatch(machine -> machine.timesDown <= cut);
+        }
+    }
+
+    @Test
+    void largeClusterKeepsTheFullRateWhileAMemberHasAnEarlierRelease() {
+        SimulatedCluster cluster = new SimulatedCluster(LARGE, 0, seed);
+        Machine last = cluster.machine(0);
+        last.earlierRelease = true;
+        assertThat(heartbeatsPerSecond(cluster)).isGreaterThan(LARGE - 2);
+
+        last.earlierRelease = false;
+        cluster.restart(last);
+        assertThat(heartbeatsPerSecond(cluster)).isLessThan(22);
+        assertThat(cluster.machines())
+                .allMatch(machine -> machine.cluster.neighbours().size() == 9);
+
+        last.stopped = true;
+        cluster.run(TO_SETTLE);
+        last.earlierRelease = true;
+        cluster.restart(last);
+        assertThat(heartbeatsPerSecond(cluster)).as("after a downgrade").isGreaterThan(LARGE - 2);
+        assertOthersWereNeverDown(cluster, 1);
+    }
+
+    private static long heartbeatsPerSecond(SimulatedCluster cluster) {
+        cluster.run(TO_SETTLE);
+        long before = cluster.heartbeats;
+        cluster.run(Duration.ofSeconds(10));
+        return (cluster.heartbeats - before) / 10 / cluster.machines().size();
+    }
+
+    private SimulatedCluster settled(int size) {
+        SimulatedCluster cluster = new SimulatedCluster(size, 0, seed);
+        cluster.run(TO_SETTLE);
+        return cluster;
+    }
+
+    private static void assertAgreesWithin(Duration limit, SimulatedCluster cluster) {
+        assertThat(cluster.runUntil(limit, SimulatedCluster::agrees)).isLessThan(limit);
     }
 
     @ParameterizedTest

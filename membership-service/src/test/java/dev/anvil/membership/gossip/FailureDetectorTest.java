@@ -43,7 +43,7 @@ class FailureDetectorTest {
 
         assertThat(cluster.states()).containsEntry(OTHER, NodeState.UP);
         assertThat(cluster.members()).containsExactly(storage, gateway);
-        assertThat(cluster.addresses()).containsEntry(OTHER, List.of("at-other"));
+        assertThat(cluster.neighbours()).containsEntry(OTHER, List.of("at-other"));
     }
 
     @Test
@@ -151,7 +151,8 @@ class FailureDetectorTest {
                 List.of(),
                 List.of(),
                 List.of(),
-                List.of());
+                List.of(),
+                1);
         assertThat(cluster.receive(twin, at(1))).contains(MessageDropReason.CLAIMED_TWICE);
 
         tick(1, 5);
@@ -180,7 +181,8 @@ class FailureDetectorTest {
                 List.of(),
                 List.of(),
                 List.of(),
-                List.of());
+                List.of(),
+                1);
         cluster.receive(empty, at(1));
         assertThat(cluster.members()).containsExactly(new NodeEntry(storage.announcement(), NodeState.DOWN, at(1)));
 
@@ -257,7 +259,8 @@ class FailureDetectorTest {
                 List.of(storage, gateway),
                 List.of(),
                 List.of(),
-                List.of());
+                List.of(),
+                1);
     }
 
     private MemberHeartbeat heartbeat(
@@ -278,7 +281,8 @@ class FailureDetectorTest {
                 List.of(storage, gateway),
                 List.of(failureReports),
                 List.of(),
-                List.of());
+                List.of(),
+                1);
     }
 
     private Instant at(int second) {

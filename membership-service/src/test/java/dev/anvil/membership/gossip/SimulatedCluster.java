@@ -9,9 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Random;
+import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.function.Predicate;
 
-/** Members with different clocks in a network with loss, delay and partitions. The seed determines everything. */
+/**
+ * Members with different clocks in a network with loss, delay and partitions. The seed determines everything. Pings
+ * need a connection between neighbours. Gossipsub is not simulated: a heartbeat goes straight to every member.
+ */
 final class SimulatedCluster {
     static final GossipTimings TIMINGS = new GossipTimings(
             Duration.ofSeconds(1),
@@ -35,9 +40,17 @@ final class SimulatedCluster {
         /** How often a running member considered it down. */
         int timesDown;
 
+        int timesSuspect;
+        /** An earlier release announces no interval factor, ignores that of others, and cannot be asked for members. */
+        boolean earlierRelease;
+
+        private long observedRevision = -1;
+        private Set<MemberId> neighbours = Set.of();
+        private Map<MemberId, NodeState> notUp = Map.of();
+
         Machine(int number, Duration skew, FailureDetector cluster) {
             this.number = number;
-            this.name = new MemberId("peer-" + number);
+            this.name = nameOf(number);
             this.skew = skew;
             this.cluster = cluster;
         }
@@ -55,9 +68,13 @@ final class SimulatedCluster {
     private final double loss;
     private final List<Machine> machines = new ArrayList<>();
     private final PriorityQueue<Event> events = new PriorityQueue<>();
-    private final Map<List<Integer>, NodeState> seen = new HashMap<>();
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
     private long order;
+
+    /** What all members together have received. */
+    long heartbeats;
+
+    long pings;
 
     SimulatedCluster(int size, double loss, long seed) {
         this.random = new Random(seed);
@@ -68,9 +85,13 @@ final class SimulatedCluster {
         }
     }
 
+    /** Like real ids, the names have no relation to the order of the machines. */
+    private static MemberId nameOf(int number) {
+        return new MemberId("%08x-%d".formatted(new SplittableRandom(number).nextInt(), number));
+    }
+
     private FailureDetector fresh(int number, Duration skew) {
-        return new FailureDetector(
-                new MemberId("peer-" + number), false, TIMINGS, now.plus(skew), new Random(random.nextLong()));
+        return new FailureDetector(nameOf(number), false, TIMINGS, now.plus(skew), new Random(random.nextLong()));
     }
 
     Machine machine(int number) {
@@ -86,6 +107,8 @@ final class SimulatedCluster {
         machine.skew = Duration.ofMillis(random.nextInt(2 * MAX_SKEW_MILLIS) - MAX_SKEW_MILLIS);
         machine.cluster = fresh(machine.number, machine.skew);
         machine.stopped = false;
+        machine.observedRevision = -1;
+        observe(machine);
     }
 
     void run(Duration time) {
@@ -94,7 +117,6 @@ final class SimulatedCluster {
                 events.poll().what().run();
             }
             machines.stream().filter(machine -> !machine.stopped).forEach(this::tick);
-            count();
         }
     }
 
@@ -122,23 +144,70 @@ final class SimulatedCluster {
                 case FailureDetectorAction.Ping ping -> ping(machine, machine, find(ping.peer()));
                 case FailureDetectorAction.PingThrough through ->
                     through.helpers().forEach(helper -> ping(machine, find(helper), find(through.peer())));
+                case FailureDetectorAction.FetchMembers _ -> fetch(machine);
             }
         }
+        observe(machine);
     }
 
     private void publish(Machine from, MemberHeartbeat heartbeat) {
         for (Machine to : machines) {
             if (to != from && arrives(from, to)) {
-                later(to, () -> to.cluster.receive(heartbeat, clockOf(to)));
+                heartbeats++;
+                MemberHeartbeat read = from.earlierRelease || to.earlierRelease ? withoutFactor(heartbeat) : heartbeat;
+                later(to, () -> to.cluster.receive(read, clockOf(to)));
             }
         }
     }
 
+    private static MemberHeartbeat withoutFactor(MemberHeartbeat heartbeat) {
+        return new MemberHeartbeat(
+                heartbeat.peer(),
+                heartbeat.addresses(),
+                heartbeat.publicAddress(),
+                heartbeat.createdAt(),
+                heartbeat.instance(),
+                heartbeat.incarnation(),
+                heartbeat.sequence(),
+                heartbeat.status(),
+                heartbeat.services(),
+                heartbeat.failureReports(),
+                heartbeat.intents(),
+                heartbeat.lost(),
+                0);
+    }
+
+    private void fetch(Machine asking) {
+        List<Machine> connected = connectionsOf(asking);
+        if (connected.isEmpty()) {
+            return;
+        }
+        Machine source = connected.get(random.nextInt(connected.size()));
+        if (!source.earlierRelease && answers(asking, source)) {
+            List<MemberHeartbeat> all = source.cluster.heartbeatsAfter("");
+            later(asking, () -> all.forEach(heartbeat -> asking.cluster.receiveFetched(heartbeat, clockOf(asking))));
+        }
+    }
+
     private void ping(Machine asking, Machine through, Machine target) {
-        boolean there = asking == through || arrives(asking, through) && arrives(through, asking);
-        if (there && arrives(through, target) && arrives(target, through)) {
+        pings++;
+        if ((asking == through || answers(asking, through)) && answers(through, target)) {
             later(asking, () -> asking.cluster.recordPingResponse(target.name, clockOf(asking)));
         }
+    }
+
+    List<Machine> connectionsOf(Machine machine) {
+        return machines.stream()
+                .filter(other -> !other.stopped && areNeighbours(machine, other))
+                .toList();
+    }
+
+    private static boolean areNeighbours(Machine one, Machine other) {
+        return one.neighbours.contains(other.name) || other.neighbours.contains(one.name);
+    }
+
+    private boolean answers(Machine from, Machine to) {
+        return areNeighbours(from, to) && arrives(from, to) && arrives(to, from);
     }
 
     private boolean arrives(Machine from, Machine to) {
@@ -155,22 +224,28 @@ final class SimulatedCluster {
     }
 
     private Machine find(MemberId name) {
-        return machines.get(Integer.parseInt(name.value().substring("peer-".length())));
+        return machines.get(Integer.parseInt(name.value().substring(name.value().indexOf('-') + 1)));
     }
 
-    private void count() {
-        for (Machine observer : machines) {
-            if (observer.stopped) {
-                continue;
-            }
-            observer.cluster.states().forEach((peer, state) -> {
-                Machine subject = find(peer);
-                NodeState before = seen.put(List.of(observer.number, subject.number), state);
-                if (state == NodeState.DOWN && before != NodeState.DOWN) {
-                    subject.timesDown++;
-                }
-            });
+    /** Like a real member, it reads the state only after the revision has changed. */
+    private void observe(Machine observer) {
+        if (observer.observedRevision == observer.cluster.revision()) {
+            return;
         }
+        observer.observedRevision = observer.cluster.revision();
+        observer.neighbours = Set.copyOf(observer.cluster.neighbours().keySet());
+        Map<MemberId, NodeState> states = observer.cluster.states();
+        Map<MemberId, NodeState> notUp = new HashMap<>();
+        states.forEach((peer, state) -> {
+            if (state != NodeState.UP) {
+                notUp.put(peer, state);
+                if (observer.notUp.get(peer) != state) {
+                    find(peer).timesDown += state == NodeState.DOWN ? 1 : 0;
+                    find(peer).timesSuspect += state == NodeState.SUSPECT ? 1 : 0;
+                }
+            }
+        });
+        observer.notUp = notUp;
     }
 
     /** Returns whether all running members agree: running machines are up, stopped ones down. */

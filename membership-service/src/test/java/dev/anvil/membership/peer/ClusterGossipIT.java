@@ -1,9 +1,11 @@
 package dev.anvil.membership.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.anvil.libp2p.address.Multiaddr;
+import dev.anvil.libp2p.exchange.ExchangeException;
 import dev.anvil.libp2p.gossip.Gossip;
 import dev.anvil.libp2p.gossip.GossipMetric;
 import dev.anvil.libp2p.gossip.GossipSettings;
@@ -49,12 +51,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -69,6 +73,8 @@ class ClusterGossipIT {
     private static final Topic TOPIC = new Topic("anvil-cluster");
 
     private final List<AutoCloseable> open = new ArrayList<>();
+    private Duration gossipEvery = Duration.ofMillis(200);
+    private Duration suspectAfter = Duration.ofSeconds(3);
 
     @TempDir
     private Path folder;
@@ -102,9 +108,9 @@ class ClusterGossipIT {
                     false,
                     data.toString(),
                     "here",
-                    Duration.ofMillis(200),
-                    Duration.ofSeconds(3),
-                    Duration.ofSeconds(5),
+                    gossipEvery,
+                    suspectAfter,
+                    suspectAfter.plusSeconds(2),
                     Duration.ofMinutes(10),
                     Duration.ofMinutes(1),
                     Duration.ofSeconds(30));
@@ -184,6 +190,73 @@ class ClusterGossipIT {
                 .extracting(NodeEntry::announcement)
                 .extracting(Announcement::node)
                 .doesNotContain(third.node);
+    }
+
+    @RunsIn(Level.NODES)
+    @Test
+    void largeClusterNeedsFewConnectionsAndNoticesACrash() throws InterruptedException {
+        gossipEvery = Duration.ofSeconds(1);
+        suspectAfter = Duration.ofSeconds(10);
+        int size = 35;
+        List<Participant> all = new ArrayList<>(List.of(new Participant(OURS, "")));
+        while (all.size() < size) {
+            Participant next = new Participant(OURS, all.getLast().gossip.address());
+            all.add(next);
+            await().until(() -> next.upNodes() == all.size());
+        }
+        await().until(() -> all.stream().allMatch(member -> member.upNodes() == size));
+        await().until(() ->
+                all.stream().mapToInt(member -> member.gossip.connections()).sum() <= 14 * size);
+
+        Participant crashed = all.removeLast();
+        crashed.gossip.task().stop();
+        crashed.host.close();
+
+        await().until(() -> all.stream()
+                .allMatch(member -> member.upNodes() == size - 1
+                        && member.roster.view().count(NodeRole.GATEWAY, NodeState.DOWN) == 1));
+    }
+
+    @Test
+    void onlyMembersCanFetchTheHeartbeatsOfALargeCluster() throws Exception {
+        List<MemberHeartbeat> known = Stream.generate(
+                        () -> new MemberId(HostKey.generate().peerId().toString()))
+                .limit(300)
+                .sorted()
+                .map(id -> new MemberHeartbeat(
+                        id,
+                        Collections.nCopies(8, "a".repeat(200)),
+                        "",
+                        Instant.EPOCH,
+                        1,
+                        1,
+                        1,
+                        SelfReportedStatus.UP,
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        19))
+                .toList();
+        Host source = host(List.of(Multiaddr.parse("/ip4/127.0.0.1/udp/0/quic-v1")));
+        Host asking = host(List.of(Multiaddr.parse("/ip4/127.0.0.1/udp/0/quic-v1")));
+        open.addAll(List.of(source, asking));
+        MemberHeartbeatCodec codec = new MemberHeartbeatCodec(OURS, "here");
+        List<PeerId> members = new CopyOnWriteArrayList<>();
+        var _ = new MemberFetcher(
+                source,
+                members::contains,
+                codec,
+                after -> known.stream()
+                        .filter(heartbeat -> heartbeat.peer().value().compareTo(after) > 0)
+                        .toList());
+        MemberFetcher fetcher = new MemberFetcher(asking, _ -> true, codec, _ -> List.of());
+        asking.start().dial(source.start().addresses().getFirst());
+
+        assertThatThrownBy(() -> fetcher.fetchFrom(source.peerId())).isInstanceOf(ExchangeException.class);
+        members.add(asking.peerId());
+        await().ignoreException(ExchangeException.class)
+                .until(() -> fetcher.fetchFrom(source.peerId()).equals(known));
     }
 
     @Test
@@ -364,7 +437,8 @@ class ClusterGossipIT {
                 List.of(),
                 List.of(),
                 List.of(),
-                List.of());
+                List.of(),
+                1);
     }
 
     private static void throwDatagramsAt(Multiaddr target, Random random) throws IOException {

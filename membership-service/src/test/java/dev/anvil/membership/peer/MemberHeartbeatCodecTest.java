@@ -71,7 +71,8 @@ class MemberHeartbeatCodecTest {
                             "host",
                             "node-1"),
                     NodeState.LOST,
-                    Instant.parse("2026-01-01T00:00:00Z"))));
+                    Instant.parse("2026-01-01T00:00:00Z"))),
+            7);
 
     @Test
     void encodingIsReversible() throws RejectedMessageException {

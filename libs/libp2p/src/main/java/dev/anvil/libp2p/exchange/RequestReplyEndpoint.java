@@ -18,13 +18,19 @@ public final class RequestReplyEndpoint {
 
     private final Host host;
     private final String protocol;
-    private final int maxBytes;
+    private final int maxRequestBytes;
+    private final int maxReplyBytes;
 
     /** @param maxBytes the maximum size of a request and of a reply */
     public RequestReplyEndpoint(Host host, String protocol, int maxBytes) {
+        this(host, protocol, maxBytes, maxBytes);
+    }
+
+    public RequestReplyEndpoint(Host host, String protocol, int maxRequestBytes, int maxReplyBytes) {
         this.host = host;
         this.protocol = protocol;
-        this.maxBytes = maxBytes;
+        this.maxRequestBytes = maxRequestBytes;
+        this.maxReplyBytes = maxReplyBytes;
     }
 
     /** Registers the handler for requests of other hosts. */
@@ -34,23 +40,23 @@ public final class RequestReplyEndpoint {
                 MAX_STREAMS,
                 (connection, _, stream) -> stream.pipeline()
                         .addLast(
-                                new FrameDecoder(maxBytes),
-                                new ExchangeResponder(connection.peer(), handler, maxBytes)));
+                                new FrameDecoder(maxRequestBytes),
+                                new ExchangeResponder(connection.peer(), handler, maxReplyBytes)));
     }
 
     /** Sends a request to a connected peer and waits for the reply. */
     public byte[] request(PeerId peer, byte[] request, Duration timeout)
             throws ExchangeException, InterruptedException {
-        if (request.length > maxBytes) {
+        if (request.length > maxRequestBytes) {
             throw new IllegalArgumentException(
-                    "The request has " + request.length + " bytes; the limit is " + maxBytes);
+                    "The request has " + request.length + " bytes; the limit is " + maxRequestBytes);
         }
         Connection connection =
                 host.connectionTo(peer).orElseThrow(() -> new ExchangeException(peer + " is not connected", null));
         ExchangeReplyReader reader = new ExchangeReplyReader();
         connection
                 .openStream(List.of(protocol), (_, _, stream) -> {
-                    stream.pipeline().addLast(new FrameDecoder(maxBytes), reader);
+                    stream.pipeline().addLast(new FrameDecoder(maxReplyBytes), reader);
                     stream.eventLoop()
                             .execute(() -> stream.writeAndFlush(FrameEncoder.of(stream.alloc(), request))
                                     .addListener(_ -> stream.shutdownOutput()));

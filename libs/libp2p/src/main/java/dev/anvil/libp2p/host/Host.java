@@ -169,6 +169,15 @@ public final class Host implements AutoCloseable {
         connections.of(peer).forEach(connection -> connection.close(reason));
     }
 
+    /** Closes the connections to a peer that this host has dialed, unless it {@linkplain #keepConnected keeps} one. */
+    public void release(PeerId peer) {
+        if (persistentConnections.stream().noneMatch(kept -> kept.leadsTo(peer))) {
+            connections.of(peer).stream()
+                    .filter(Connection::dialed)
+                    .forEach(connection -> connection.close("no longer needed"));
+        }
+    }
+
     /** Closes every connection to a peer and rejects new ones for the given time. */
     public void refuse(PeerId peer, Duration time, String reason) {
         refusals.refuse(peer, time);

@@ -27,7 +27,7 @@ public final class PersistentConnection implements AutoCloseable {
     private final Duration stableAfter;
     private final Semaphore changes = new Semaphore(0);
     private final Thread thread;
-    private @Nullable PeerId peer;
+    private volatile @Nullable PeerId peer;
 
     PersistentConnection(Multiaddr target, Host host, Backoff backoff, Duration stableAfter) {
         this.target = target;
@@ -62,6 +62,10 @@ public final class PersistentConnection implements AutoCloseable {
         } catch (InterruptedException _) {
             log.trace("Stopped dialing {}", target);
         }
+    }
+
+    boolean leadsTo(PeerId other) {
+        return other.equals(peer);
     }
 
     private boolean isConnected() {
