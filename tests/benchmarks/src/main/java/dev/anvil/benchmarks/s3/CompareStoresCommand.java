@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
                     + " folders as drives. Measures their first minute, warms them up, loads all in turn, several"
                     + " times, and prints the medians and the ratios. Takes about five minutes for each store."
         },
-        footer = {"", "Example:", "  anvil bench compare --workload put,get"})
+        footer = {"", "Examples:", "  anvil bench compare --workload put,get", "  anvil bench compare --cluster"})
 public final class CompareStoresCommand implements Callable<Integer> {
     static final String BUCKET = "anvil-bench";
 
@@ -44,6 +44,7 @@ public final class CompareStoresCommand implements Callable<Integer> {
     private static final long IDLE_AFTER_MILLIS = 30_000;
 
     private static final long IDLE_MILLIS = 30_000;
+    private static final Duration NODE_LOSS_TIME = Duration.ofSeconds(30);
     private static final Pattern PROPORTIONAL_SIZE = Pattern.compile("^Pss: +([0-9]+) kB", Pattern.MULTILINE);
 
     /** Workloads that use the same objects. */
@@ -107,6 +108,13 @@ public final class CompareStoresCommand implements Callable<Integer> {
                             + " the first minute. Default: ${DEFAULT-VALUE}.")
     private int warmUpPasses = 6;
 
+    @Option(
+            names = "--cluster",
+            description =
+                    "Compare three nodes of Anvil, MinIO and Garage, with two drives each: first healthy, then with one"
+                            + " node killed. The nodes of Anvil listen on all interfaces.")
+    private boolean cluster;
+
     public CompareStoresCommand() {
         this(System.getenv().getOrDefault("PATH", ""), System.getenv().getOrDefault("ANVIL_COMMAND", "anvil"));
     }
@@ -122,6 +130,9 @@ public final class CompareStoresCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        if (cluster && !instances.isEmpty()) {
+            throw new ParameterException(commandLine(), "--cluster kills a node, so it starts its own: omit --data");
+        }
         Map<String, StoreProcess> stores = new LinkedHashMap<>();
         Path folder = Files.createTempDirectory(
                 (instances.isEmpty() ? Path.of("anvil-data") : instances.getFirst())
@@ -136,22 +147,36 @@ public final class CompareStoresCommand implements Callable<Integer> {
             }
             if (instances.isEmpty()) {
                 printProgress("starting anvil");
-                stores.put("anvil", AnvilProcess.start(anvil, folder.resolve("anvil")));
+                stores.put(
+                        "anvil",
+                        cluster
+                                ? AnvilProcess.startCluster(anvil, folder.resolve("anvil"))
+                                : AnvilProcess.start(anvil, folder.resolve("anvil")));
                 measureStart("anvil", stores.get("anvil"));
             }
-            for (String program : RivalStoreProcess.PROGRAMS) {
+            for (String program : cluster ? RivalStoreProcess.CLUSTER_PROGRAMS : RivalStoreProcess.PROGRAMS) {
                 if (RivalStoreProcess.isOnPath(program, path)) {
                     printProgress("starting " + program);
-                    stores.put(program, RivalStoreProcess.start(program, path, folder.resolve(program)));
+                    stores.put(
+                            program,
+                            cluster
+                                    ? RivalStoreProcess.startCluster(program, path, folder.resolve(program))
+                                    : RivalStoreProcess.start(program, path, folder.resolve(program)));
                     measureStart(program, stores.get(program));
                 }
             }
             for (Map.Entry<String, StoreProcess> store : stores.entrySet()) {
                 warmUp(store.getKey(), store.getValue());
             }
-            measureLoad(stores);
+            measureLoad(stores, false);
             measureIdle(stores);
-            print(List.copyOf(stores.keySet()));
+            print("requests per second", List.copyOf(stores.keySet()));
+            if (cluster) {
+                results.clear();
+                measureNodeLoss(stores);
+                measureLoad(stores, true);
+                print("with one of three nodes dead", List.copyOf(stores.keySet()));
+            }
             return 0;
         } finally {
             close(stores, folder);
@@ -173,7 +198,10 @@ public final class CompareStoresCommand implements Callable<Integer> {
             }
         });
         try {
+            AnvilProcess.stopAll(anvil, folder.resolve("anvil"));
             StoreProcess.deleteFolder(folder);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
         } catch (IOException e) {
             printProgress("cannot delete " + folder + ": " + e.getMessage());
         }
@@ -227,13 +255,31 @@ public final class CompareStoresCommand implements Callable<Integer> {
         }
     }
 
-    private void measureLoad(Map<String, StoreProcess> stores) throws IOException, InterruptedException {
+    private void measureNodeLoss(Map<String, StoreProcess> stores) throws IOException, InterruptedException {
+        for (Map.Entry<String, StoreProcess> store : stores.entrySet()) {
+            printProgress("killing a node of " + store.getKey());
+            NodeLoss loss = NodeLoss.measure(store.getValue(), NODE_LOSS_TIME);
+            add("longest pause, seconds", store.getKey(), loss.longestPause().toMillis() / 1e3);
+            add("failed requests of one client", store.getKey(), loss.failedRequests());
+        }
+    }
+
+    /** @param mayFail whether a store that fails only lacks results, instead of ending the comparison */
+    private void measureLoad(Map<String, StoreProcess> stores, boolean mayFail)
+            throws IOException, InterruptedException {
         for (int round = 1; round <= rounds; round++) {
             for (Group group : GROUPS) {
                 for (Map.Entry<String, StoreProcess> store : stores.entrySet()) {
                     printProgress("round " + round + " of " + rounds + ": " + store.getKey() + ", " + group.size());
-                    for (WorkloadResult result : run(store.getValue().target(), group)) {
-                        add(group.describe(result.workload()), store.getKey(), result.perSecond());
+                    try {
+                        for (WorkloadResult result : run(store.getValue().target(), group)) {
+                            add(group.describe(result.workload()), store.getKey(), result.perSecond());
+                        }
+                    } catch (IOException e) {
+                        if (!mayFail) {
+                            throw e;
+                        }
+                        printProgress(store.getKey() + " cannot be measured: " + e.getMessage());
                     }
                 }
             }
@@ -326,9 +372,9 @@ public final class CompareStoresCommand implements Callable<Integer> {
         return results;
     }
 
-    private void print(List<String> stores) {
+    private void print(String title, List<String> stores) {
         PrintWriter out = commandLine().getOut();
-        out.printf("%-32s", "requests per second");
+        out.printf("%-32s", title);
         for (String store : stores) {
             out.printf(" %16s", store);
         }

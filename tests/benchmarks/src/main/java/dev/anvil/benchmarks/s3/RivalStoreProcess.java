@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
@@ -17,8 +18,10 @@ import java.util.regex.Pattern;
 /** Another S3 store, which runs in a temporary folder until it is closed. */
 final class RivalStoreProcess implements StoreProcess {
     static final List<String> PROGRAMS = List.of("minio", "weed", "rustfs", "garage");
+    static final List<String> CLUSTER_PROGRAMS = List.of("minio", "garage");
 
     private static final int FIRST_PORT = 19_000;
+    private static final int PORTS_PER_CLUSTER = 10;
     private static final long START_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final int POLL_INTERVAL_MILLIS = 100;
 
@@ -41,24 +44,7 @@ final class RivalStoreProcess implements StoreProcess {
     /** @param path the folders in which the program is searched, as in the variable PATH */
     static RivalStoreProcess start(String program, String path, Path folder) throws IOException, InterruptedException {
         int port = FIRST_PORT + PROGRAMS.indexOf(program);
-        // Garage demands keys of this form.
-        String key = "GK" + random(12);
-        String secret = random(32);
-        Files.createDirectory(folder);
-        ProcessBuilder shell = new ProcessBuilder(
-                "/bin/sh", "-c", script(), "rival", program, folder.toString(), String.valueOf(port), key, secret);
-        shell.environment().put("PATH", path);
-        shell.redirectErrorStream(true).redirectOutput(folder.resolve("log").toFile());
-        RivalStoreProcess rival = new RivalStoreProcess(
-                folder,
-                shell.start(),
-                new S3BenchmarkCommand.Target(
-                        URI.create("http://127.0.0.1:" + port),
-                        CompareStoresCommand.BUCKET,
-                        key,
-                        secret,
-                        "",
-                        "us-east-1"));
+        RivalStoreProcess rival = launch("rival.sh", program, path, folder, port, new Keys());
         boolean ready = false;
         try {
             rival.awaitBucket(program);
@@ -69,6 +55,63 @@ final class RivalStoreProcess implements StoreProcess {
                 rival.close();
             }
         }
+    }
+
+    static StoreCluster startCluster(String program, String path, Path folder)
+            throws IOException, InterruptedException {
+        int firstPort = FIRST_PORT + PORTS_PER_CLUSTER * (1 + CLUSTER_PROGRAMS.indexOf(program));
+        Keys keys = new Keys();
+        List<RivalStoreProcess> nodes = new ArrayList<>();
+        boolean ready = false;
+        try {
+            for (int node = 0; node < StoreCluster.NODES; node++) {
+                nodes.add(
+                        launch("rival-node.sh", program, path, folder.resolve("node" + node), firstPort + node, keys));
+            }
+            for (RivalStoreProcess node : nodes) {
+                node.awaitBucket(program);
+            }
+            ready = true;
+            return new StoreCluster(nodes);
+        } finally {
+            if (!ready) {
+                new StoreCluster(nodes).close();
+            }
+        }
+    }
+
+    /** Garage demands keys of this form. */
+    private record Keys(String id, String secret) {
+        Keys() {
+            this("GK" + random(12), random(32));
+        }
+    }
+
+    private static RivalStoreProcess launch(
+            String script, String program, String path, Path folder, int port, Keys keys) throws IOException {
+        Files.createDirectories(folder);
+        ProcessBuilder shell = new ProcessBuilder(
+                "/bin/sh",
+                "-c",
+                script(script),
+                "rival",
+                program,
+                folder.toString(),
+                String.valueOf(port),
+                keys.id(),
+                keys.secret());
+        shell.environment().put("PATH", path);
+        shell.redirectErrorStream(true).redirectOutput(folder.resolve("log").toFile());
+        return new RivalStoreProcess(
+                folder,
+                shell.start(),
+                new S3BenchmarkCommand.Target(
+                        URI.create("http://127.0.0.1:" + port),
+                        CompareStoresCommand.BUCKET,
+                        keys.id(),
+                        keys.secret(),
+                        "",
+                        "us-east-1"));
     }
 
     @Override
@@ -112,9 +155,9 @@ final class RivalStoreProcess implements StoreProcess {
         return HexFormat.of().formatHex(random);
     }
 
-    private static String script() throws IOException {
-        try (InputStream script = RivalStoreProcess.class.getResourceAsStream("rival.sh")) {
-            return new String(Objects.requireNonNull(script, "rival.sh").readAllBytes(), StandardCharsets.UTF_8);
+    private static String script(String name) throws IOException {
+        try (InputStream script = RivalStoreProcess.class.getResourceAsStream(name)) {
+            return new String(Objects.requireNonNull(script, name).readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 

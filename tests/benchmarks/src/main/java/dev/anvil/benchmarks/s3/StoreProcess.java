@@ -18,6 +18,15 @@ interface StoreProcess {
     /** Returns the processes of the store that run now. */
     List<ProcessHandle> processes();
 
+    /** Kills all processes of one node, without a chance to notify the others. */
+    default void killNode() throws IOException {
+        List<ProcessHandle> processes = processes();
+        if (processes.isEmpty()) {
+            throw new IOException("the node at " + target() + " has ended before it was to be killed");
+        }
+        processes.forEach(ProcessHandle::destroyForcibly);
+    }
+
     /** Ends the store and deletes its data, if it was started for the comparison. */
     void close() throws IOException, InterruptedException;
 

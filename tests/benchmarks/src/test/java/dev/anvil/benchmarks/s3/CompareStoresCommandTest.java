@@ -124,6 +124,16 @@ class CompareStoresCommandTest {
     }
 
     @Test
+    void refusesToKillANodeOfARunningInstance() throws IOException {
+        int exitCode = new CommandLine(new CompareStoresCommand("", "anvil"))
+                .setErr(new PrintWriter(err))
+                .execute("--cluster", "--data=" + instance("ours"));
+
+        assertThat(exitCode).isEqualTo(CommandLine.ExitCode.USAGE);
+        assertThat(err.toString()).contains("omit --data");
+    }
+
+    @Test
     void reportsAStoreThatDoesNotStart() throws IOException {
         Path programs = Files.createDirectory(folder.resolve("bin"));
         Path minio = Files.writeString(programs.resolve("minio"), "#!/bin/sh\necho no such option\nexit 1\n");

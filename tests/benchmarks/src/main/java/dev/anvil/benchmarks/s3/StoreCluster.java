@@ -1,0 +1,41 @@
+package dev.anvil.benchmarks.s3;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.OptionalDouble;
+
+/** Three nodes of a store on this machine. Clients use the second one, and the first one can be killed. */
+record StoreCluster(List<? extends StoreProcess> nodes) implements StoreProcess {
+    static final int NODES = 3;
+
+    @Override
+    public S3BenchmarkCommand.Target target() {
+        return nodes.get(1).target();
+    }
+
+    @Override
+    public OptionalDouble secondsUntilReady() {
+        return OptionalDouble.empty();
+    }
+
+    @Override
+    public List<ProcessHandle> processes() {
+        return nodes.stream().flatMap(node -> node.processes().stream()).toList();
+    }
+
+    @Override
+    public void killNode() throws IOException {
+        nodes.getFirst().killNode();
+    }
+
+    @Override
+    public void close() throws IOException, InterruptedException {
+        if (!nodes.isEmpty()) {
+            try {
+                nodes.getLast().close();
+            } finally {
+                new StoreCluster(nodes.subList(0, nodes.size() - 1)).close();
+            }
+        }
+    }
+}
