@@ -1,5 +1,6 @@
 package dev.anvil.membership.peer;
 
+import dev.anvil.libp2p.address.Multiaddr;
 import dev.anvil.libp2p.discovery.MdnsDiscovery;
 import dev.anvil.libp2p.gossip.Gossip;
 import dev.anvil.libp2p.gossip.GossipMessage;
@@ -35,6 +36,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -74,6 +76,7 @@ public final class ClusterGossip implements AutoCloseable {
     private final DroppedMessageCounts droppedMessages;
     private final GossipPeerAuthenticator admission;
     private final MemberPinger pings;
+    private final MemberFetcher fetcher;
     private final ClusterConnections connections;
     private final AnnouncedAddressMonitor reachability;
     private final FailureDetector failureDetector;
@@ -88,6 +91,10 @@ public final class ClusterGossip implements AutoCloseable {
     private List<NodeEntry> lastPublished = List.of();
     private List<RequestedNodeStateChange> lastIntents = List.of();
     private List<NodeEntry> lastLostNodes = List.of();
+    /** The requests of operators that another member has already published. */
+    private volatile List<RequestedNodeStateChange> receivedIntents = List.of();
+
+    private long appliedRevision = -1;
     private Instant startedAt = Instant.MAX;
 
     ClusterGossip(
@@ -116,7 +123,7 @@ public final class ClusterGossip implements AutoCloseable {
                 new LogRateLimiter(clock),
                 memory.openShare("gossip-unverified-connections", MemoryArea.DIRECT, 4),
                 settings.joinsExistingCluster(),
-                this::publishSoon);
+                this::publishSoonIfSmall);
         this.connections = new ClusterConnections(host);
         this.failureDetector = new FailureDetector(
                 new MemberId(host.peerId().toString()),
@@ -125,6 +132,8 @@ public final class ClusterGossip implements AutoCloseable {
                 clock.instant(),
                 RandomGenerator.getDefault());
         this.pings = new MemberPinger(host, admission::isMember, this::recordPingResponse, meters);
+        this.fetcher = new MemberFetcher(
+                host, admission::isMember, codec, id -> locked(() -> failureDetector.heartbeatsAfter(id)));
         this.reachability = new AnnouncedAddressMonitor(
                 this::servedAddresses,
                 () -> host.peers().stream().filter(admission::isMember).toList(),
@@ -155,9 +164,17 @@ public final class ClusterGossip implements AutoCloseable {
         connections.keepConnected(settings.bootstrapAddresses());
         connections.keepConnected(knownMembers.read());
         if (settings.mdns()) {
-            discovery = MdnsDiscovery.start(host, connections::tryOnce);
+            discovery = MdnsDiscovery.start(host, this::dialDiscovered);
         }
         task.start();
+    }
+
+    /** Discovery reports every member again and again, but a large cluster connects only neighbours. */
+    private void dialDiscovered(Multiaddr address) {
+        Optional<MemberId> member = address.expectedPeer().map(peer -> new MemberId(peer.toString()));
+        if (member.isEmpty() || !locked(() -> failureDetector.isHealthyInLargeCluster(member.get()))) {
+            connections.tryOnce(address);
+        }
     }
 
     /** Sends and evaluates heartbeats. */
@@ -216,9 +233,9 @@ public final class ClusterGossip implements AutoCloseable {
         withLock(() -> failureDetector.recordPingResponse(peer, clock.instant()));
     }
 
-    private void publishSoon() {
+    private void publishSoonIfSmall() {
         withLock(() -> {
-            failureDetector.publishSoon();
+            failureDetector.publishSoonIfSmall();
             publishRequested.signal();
         });
     }
@@ -244,11 +261,18 @@ public final class ClusterGossip implements AutoCloseable {
                 droppedMessages.count(dropped.get(), message.from());
             } else {
                 heartbeat.intents().forEach(roster::addIntent);
+                if (heartbeat.intents().equals(roster.intents())) {
+                    receivedIntents = heartbeat.intents();
+                }
                 roster.addLost(heartbeat.lost());
             }
         } catch (RejectedMessageException dropped) {
             droppedMessages.count(dropped.reason(), message.from());
         }
+    }
+
+    private void receiveFetched(List<MemberHeartbeat> heartbeats) {
+        withLock(() -> heartbeats.forEach(heartbeat -> failureDetector.receiveFetched(heartbeat, clock.instant())));
     }
 
     /** Waits for the next step. Steps are less frequent while no other member is known. */
@@ -267,7 +291,7 @@ public final class ClusterGossip implements AutoCloseable {
     private void step() throws InterruptedException {
         List<NodeEntry> localNodes = roster.localNodes();
         if (!NodeEntry.differOnlyInUse(localNodes, lastPublished)) {
-            publishSoon();
+            withLock(failureDetector::publishSoon);
         }
         saveIntents(roster.intents());
         saveLostNodes(roster.lost());
@@ -280,14 +304,23 @@ public final class ClusterGossip implements AutoCloseable {
             withLock(failureDetector::completeJoin);
         }
         List<FailureDetectorAction> actions = locked(() -> failureDetector.tick(now));
-        List<NodeEntry> remoteNodes = locked(failureDetector::members);
-        roster.updateRemoteNodes(remoteNodes, locked(failureDetector::isJoining));
-        Map<MemberId, List<String>> addresses = locked(failureDetector::addresses);
-        connections.updateMembers(addresses);
-        knownMembers.update(addresses);
+        long revision = locked(failureDetector::revision);
+        // The usage of the other members' drives is passed on as often as that of this member is published.
+        if (revision != appliedRevision || actions.contains(new FailureDetectorAction.PublishHeartbeat())) {
+            roster.updateRemoteNodes(locked(failureDetector::members), locked(failureDetector::isJoining));
+            Set<MemberId> known = states().keySet();
+            Map<MemberId, List<String>> neighbours = locked(failureDetector::neighbours);
+            if (revision != appliedRevision) {
+                connections.updateMembers(neighbours);
+                knownMembers.update(neighbours);
+            }
+            connections.releaseOthers(known, neighbours.keySet());
+            appliedRevision = revision;
+        }
         for (FailureDetectorAction action : actions) {
             switch (action) {
                 case FailureDetectorAction.PublishHeartbeat _ -> publishHeartbeat(localNodes);
+                case FailureDetectorAction.FetchMembers _ -> fetcher.fetch(this::receiveFetched);
                 case FailureDetectorAction.Ping ping -> pings.ping(ping.peer());
                 case FailureDetectorAction.PingThrough ping -> pings.pingThrough(ping.peer(), ping.helpers());
             }
@@ -298,7 +331,10 @@ public final class ClusterGossip implements AutoCloseable {
         if (!intents.equals(lastIntents)) {
             lastIntents = intents;
             operatorRequestsFile.write(intents);
-            publishSoon();
+            withLock(
+                    intents.equals(receivedIntents)
+                            ? failureDetector::publishSoonIfSmall
+                            : failureDetector::publishSoon);
         }
     }
 
@@ -306,7 +342,7 @@ public final class ClusterGossip implements AutoCloseable {
         if (!lost.equals(lastLostNodes)) {
             lastLostNodes = lost;
             lostNodesFile.write(lost);
-            publishSoon();
+            publishSoonIfSmall();
         }
     }
 
