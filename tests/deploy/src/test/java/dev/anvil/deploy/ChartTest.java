@@ -153,16 +153,24 @@ class ChartTest {
 
     @Test
     void theCompactModeHasThreePodsThatFindEachOtherBeforeTheyAreReady() {
-        List<HasMetadata> objects = Chart.objects(Chart.renderWith("compact.enabled=true", "ingress.enabled=true", "ingress.consoleHost=console.example.com"));
+        List<HasMetadata> objects = Chart.objects(Chart.renderWith(
+                "compact.enabled=true", "ingress.enabled=true", "ingress.consoleHost=console.example.com"));
         assertThat(objects).flatMap(StrictObject::unknownFields).isEmpty();
-        assertThat(objects).extracting(HasMetadata::getKind).containsOnlyOnce("StatefulSet").doesNotContain("Deployment");
-        assertThat(objects).filteredOn(object -> object.getMetadata().getName().equals("anvil-console"))
-                .extracting(HasMetadata::getKind).containsExactlyInAnyOrder("Service", "Ingress");
+        assertThat(objects)
+                .extracting(HasMetadata::getKind)
+                .containsOnlyOnce("StatefulSet")
+                .doesNotContain("Deployment");
+        assertThat(objects)
+                .filteredOn(object -> object.getMetadata().getName().equals("anvil-console"))
+                .extracting(HasMetadata::getKind)
+                .containsExactlyInAnyOrder("Service", "Ingress");
         var set = named(objects, StatefulSet.class, "anvil").getSpec();
         assertThat(set.getReplicas()).isEqualTo(3);
         assertThat(set.getPodManagementPolicy()).isEqualTo("Parallel");
-        assertThat(named(objects, Service.class, set.getServiceName()).getSpec().getPublishNotReadyAddresses()).isTrue();
-        assertThat(named(objects, Service.class, "anvil-gateway").getSpec().getSelector()).isEqualTo(set.getTemplate().getMetadata().getLabels());
+        assertThat(named(objects, Service.class, set.getServiceName()).getSpec().getPublishNotReadyAddresses())
+                .isTrue();
+        assertThat(named(objects, Service.class, "anvil-gateway").getSpec().getSelector())
+                .isEqualTo(set.getTemplate().getMetadata().getLabels());
         PodSpec pod = set.getTemplate().getSpec();
         assertThat(pod.getSecurityContext().getRunAsUser()).isNull();
         assertThat(pod.getContainers().getFirst().getImage()).startsWith("registry.example.com/anvil:");
@@ -170,7 +178,8 @@ class ChartTest {
                 .map(variable -> variable.getName() + "=" + variable.getValue())
                 .contains("ANVIL_NETWORK=$(POD_NAME).anvil-nodes.s3.svc", "ANVIL_DRIVES=2")
                 .anyMatch(line -> line.startsWith("ANVIL_CATALOGUE_ADDRS=anvil-0.anvil-nodes.s3.svc:50051,"));
-        assertThatThrownBy(() -> Chart.renderWith("compact.enabled=true", "tls.clients=mine")).hasMessageContaining("tls.clients does not apply");
+        assertThatThrownBy(() -> Chart.renderWith("compact.enabled=true", "tls.clients=mine"))
+                .hasMessageContaining("tls.clients does not apply");
     }
 
     @Test

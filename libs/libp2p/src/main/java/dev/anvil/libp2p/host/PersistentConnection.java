@@ -4,6 +4,7 @@ import dev.anvil.libp2p.address.Multiaddr;
 import dev.anvil.libp2p.hostkey.PeerId;
 import dev.anvil.libp2p.transport.Connection;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -65,7 +66,7 @@ public final class PersistentConnection implements AutoCloseable {
     }
 
     boolean leadsTo(PeerId other) {
-        return other.equals(peer);
+        return Objects.equals(other, peer);
     }
 
     private boolean isConnected() {
