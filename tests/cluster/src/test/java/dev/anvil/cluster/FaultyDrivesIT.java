@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -286,14 +287,17 @@ class FaultyDrivesIT {
     @RunsIn({Level.CI, Level.DRIVES})
     void damagedFilesAreDetectedAndRepaired() {
         OBJECTS.allReadBack(s3, "before");
-        drives.flipBits(3, FLIPS, RANDOM);
         drives.truncate(3, 0);
         drives.zero(3, 1);
-        OBJECTS.allReadBack(s3, "after drive 3 was damaged");
-        assertThat(meters.sum("anvil_blob_damages_total", "failure=\"corrupt\""))
-                .as("corrupt shards that were reported by readers")
+        // The scrubber may find the damage first, and the repair may end before a client reads the shard.
+        Awaitility.await("a reader reports a corrupt shard").until(() -> {
+            drives.flipBits(3, FLIPS, RANDOM);
+            OBJECTS.allReadBack(s3, "after drive 3 was damaged");
+            return meters.sum("anvil_blob_damages_total", "failure=\"corrupt\"") > 0;
+        });
+        assertThat(meters.sum("anvil_storage_drive_corruptions", ""))
+                .as("corrupt records that the drives have counted")
                 .isPositive();
-        Waiting.until("the drives report the corrupt shards", REPAIRED, () -> states.corruptShards() > 0);
         awaitScrub();
         awaitRepairs();
         assertReadable(1, 2);

@@ -31,10 +31,6 @@ public final class DriveStates implements AutoCloseable {
                 .getDrivesList();
     }
 
-    public long corruptShards() {
-        return drives().stream().mapToLong(DriveStatus::getCorruptShards).sum();
-    }
-
     public long liveBytes() {
         return drives().stream().mapToLong(DriveStatus::getLiveBytes).sum();
     }
