@@ -229,7 +229,9 @@ final class RedundancyAssessment {
             long weakest = blobs.count(group -> group.survives().disks() == objects.disks())
                     .blobs();
             if (drives.shareDisks()) {
-                return Optional.of(sharedDisks);
+                return limitOfObjectsOnNodes()
+                        .filter(_ -> drives.writableNodes() >= NODES_TO_SURVIVE_ONE)
+                        .or(() -> Optional.of(sharedDisks));
             }
             return Optional.of(
                     weakest > 0

@@ -32,6 +32,7 @@ final class RebalanceScheduler {
     private final Map<RebalanceRangeId, Instant> requested = new HashMap<>();
     private long drivesHash;
     private Instant changed;
+    private boolean hasSeenAChange;
     private volatile RebalancingClient.Pass pass = new RebalancingClient.Pass(List.of(), 0, false);
 
     RebalanceScheduler(
@@ -51,13 +52,14 @@ final class RebalanceScheduler {
         Instant now = clock.instant();
         long hash = hash(available);
         if (hash != drivesHash) {
+            hasSeenAChange |= drivesHash != hash(List.of());
             drivesHash = hash;
             changed = now;
         }
         if (available.isEmpty() || now.isBefore(changed.plus(settings.settle()))) {
             return;
         }
-        pass = catalogue.startIfDue(hash, settings.every(), RANGE_BLOBS_PER_DRIVE * available.size());
+        pass = catalogue.startIfDue(hash, maxAgeOfPass(now), RANGE_BLOBS_PER_DRIVE * available.size());
         requested.values().removeIf(at -> at.plus(REQUEST_AGAIN).isBefore(now));
         for (RebalanceRangeId range : pass.openRanges()) {
             if (!requested.containsKey(range)) {
@@ -65,6 +67,12 @@ final class RebalanceScheduler {
                 requested.put(range, now);
             }
         }
+    }
+
+    /** After a short outage the drives are those of the last pass, but the blobs of that time have avoided some. */
+    private Duration maxAgeOfPass(Instant now) {
+        Duration sinceChange = Duration.between(changed, now);
+        return hasSeenAChange && sinceChange.compareTo(settings.every()) < 0 ? sinceChange : settings.every();
     }
 
     /** Returns the pass as it was at the last run. */

@@ -1,5 +1,7 @@
 package dev.anvil.gc.rebalance;
 
+import dev.anvil.placement.RebalanceDrive;
+import java.util.Iterator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.catalogue.blob.BlobStatus;
@@ -258,6 +260,25 @@ class RebalanceTest {
         assertThat(rebalancing.requested).as("in case the task was cancelled").containsExactly(RANGE, RANGE);
     }
 
+    @Test
+    void passFollowsAnOutageThatWasTooShortForAPassOfItsOwn() {
+        addDrives(6, 0);
+        List<RebalanceDrive> all = drives.get();
+        Iterator<List<RebalanceDrive>> seen = List.of(all, all, all.subList(0, 4), all, all).iterator();
+        RebalanceScheduler scheduler = new RebalanceScheduler(seen::next, rebalancing, SETTINGS, () -> now);
+        scheduler.requestDueTasks();
+        now = now.plusSeconds(60);
+        scheduler.requestDueTasks();
+        assertThat(rebalancing.maxAgeOfPass).isEqualTo(SETTINGS.every());
+
+        scheduler.requestDueTasks();
+        scheduler.requestDueTasks();
+        now = now.plusSeconds(60);
+        scheduler.requestDueTasks();
+
+        assertThat(rebalancing.maxAgeOfPass).hasSeconds(60);
+    }
+
     private TaskOutcome run() throws InterruptedException {
         return handler.handle(LeasedTasks.of(TaskType.REBALANCE, RANGE, now), () -> true);
     }
@@ -302,6 +323,7 @@ class RebalanceTest {
         private final List<RangeProgress> reports = new ArrayList<>();
         private final List<RebalanceRangeId> requested = new ArrayList<>();
         private RebalancingClient.Traffic traffic = new RebalancingClient.Traffic(0, 0);
+        private Duration maxAgeOfPass = Duration.ZERO;
         private boolean paused;
 
         long movedBytes() {
@@ -310,6 +332,7 @@ class RebalanceTest {
 
         @Override
         public RebalancingClient.Pass startIfDue(long drivesHash, Duration repeat, long rangeBlobs) {
+            maxAgeOfPass = repeat;
             return new RebalancingClient.Pass(List.of(RANGE), 0, paused);
         }
 

@@ -1,5 +1,6 @@
 package dev.anvil.blob;
 
+import java.util.Collection;
 import dev.anvil.blob.BlobIoStatistics.Event;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.DriveId;
@@ -101,7 +102,10 @@ final class WriteAttempts implements InProgressBlobWrite.Supervisor {
     }
 
     private WritePlan planFor(List<DriveId> available) {
-        WritePlan plan = WritePlan.of(preferred, available, context.drives()::nodeOf);
+        RedundancyScheme scheme = disturbed && countNodes(drives) > 2
+                ? preferred.forRemainingNodes(drivesPerNode(available))
+                : preferred;
+        WritePlan plan = WritePlan.of(scheme, available, context.drives()::nodeOf);
         return small ? plan.asCopies() : plan;
     }
 
@@ -147,8 +151,14 @@ final class WriteAttempts implements InProgressBlobWrite.Supervisor {
                 && isSufficient(planFor(others));
     }
 
-    private long countNodes(List<DriveId> some) {
-        return some.stream().map(context.drives()::nodeOf).distinct().count();
+    private int countNodes(List<DriveId> some) {
+        return drivesPerNode(some).size();
+    }
+
+    private Collection<Integer> drivesPerNode(List<DriveId> some) {
+        return some.stream()
+                .collect(Collectors.toMap(context.drives()::nodeOf, _ -> 1, Integer::sum))
+                .values();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.anvil.model;
 
+import java.util.Collections;
 import java.util.Collection;
 
 /**
@@ -70,6 +71,22 @@ public record RedundancyScheme(int data, int parity) {
         }
         boolean survives = drives < shards() ? drives - largestNode >= data : safeShards >= shards();
         return survives ? this : forDrives(Math.min(drives, shards() - 1)).forNodes(drivesPerNode);
+    }
+
+    /**
+     * Returns the scheme for a cluster of three or more nodes. If only two of them take shards, each gets enough for a
+     * read, so that either may stop as soon as the third is back. A rolling restart relies on this.
+     *
+     * @param drivesPerNode the number of available drives of each node that has any
+     */
+    public RedundancyScheme forRemainingNodes(Collection<Integer> drivesPerNode) {
+        if (drivesPerNode.size() != 2 || isCopies()) {
+            return this;
+        }
+        int perNode = Integer.highestOneBit(Math.min(parity, Collections.min(drivesPerNode)));
+        return perNode > 1
+                ? new RedundancyScheme(perNode, perNode)
+                : copies(1 + Math.min(2, Collections.max(drivesPerNode)));
     }
 
     /** Returns the scheme that tolerates as many losses with whole copies, which is cheaper for small objects. */

@@ -22,12 +22,23 @@ public final class PlacementView {
     private final Map<DriveId, PlacementDrive> byId;
     private final DriveTree writable;
     private final int drivesInService;
+    private final long nodesInService;
+    private final Collection<Integer> writablePerNode;
 
     public PlacementView(List<PlacementDrive> drives) {
         this.drives = List.copyOf(drives);
         this.drivesInService = (int) drives.stream()
                 .filter(drive -> drive.state() != DriveState.DECOMMISSIONED)
                 .count();
+        this.nodesInService = drives.stream()
+                .filter(drive -> drive.state() != DriveState.DECOMMISSIONED && drive.state() != DriveState.DRAINING)
+                .map(PlacementDrive::node)
+                .distinct()
+                .count();
+        this.writablePerNode = drives.stream()
+                .filter(PlacementDrive::takesNewShards)
+                .collect(Collectors.toMap(PlacementDrive::node, _ -> 1, Integer::sum))
+                .values();
         this.byId = drives.stream()
                 .collect(Collectors.toUnmodifiableMap(PlacementDrive::id, Function.identity(), (a, b) -> {
                     throw new IllegalArgumentException("drive " + a.id() + " occurs twice in the view, on the nodes "
@@ -84,7 +95,8 @@ public final class PlacementView {
      */
     public Optional<RedundancyScheme> schemeForWriting() {
         int writableDrives = writable.size();
-        return defaultScheme().map(scheme -> {
+        return defaultScheme().map(usual -> {
+            RedundancyScheme scheme = nodesInService > 2 ? usual.forRemainingNodes(writablePerNode) : usual;
             if (writableDrives == 0 || writableDrives >= scheme.writeQuorum()) {
                 return scheme;
             }

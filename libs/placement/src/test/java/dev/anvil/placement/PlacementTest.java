@@ -1,5 +1,7 @@
 package dev.anvil.placement;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -268,6 +270,18 @@ final class PlacementTest {
         assertThat(writing(0, 6)).contains(new RedundancyScheme(4, 2));
         assertThat(writing(1, 1)).contains(RedundancyScheme.copies(2));
         assertThat(new PlacementView(List.of()).schemeForWriting()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"6, DOWN, 4+4", "4, DOWN, 4+4", "3, DOWN, 2+2", "6, READ_ONLY, 4+4", "6, DECOMMISSIONED, 8+4"})
+    void eachOfTwoRemainingNodesGetsEnoughShardsForARead(int drivesPerNode, DriveState ofThird, String scheme) {
+        List<PlacementDrive> drives = cluster(1, 2, drivesPerNode);
+        NodeId third = node();
+        for (int i = 0; i < drivesPerNode; i++) {
+            drives.add(new PlacementDrive(drive(), third, "zone-0", TERABYTE, ofThird));
+        }
+
+        assertThat(new PlacementView(drives).schemeForWriting().orElseThrow()).hasToString(scheme);
     }
 
     private Optional<RedundancyScheme> writing(int up, int down) {

@@ -1,5 +1,6 @@
 package dev.anvil.metadata.database;
 
+import java.util.concurrent.CompletableFuture;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.anvil.runtime.setting.InvalidSettingException;
@@ -107,16 +108,19 @@ final class PostgresPoolFactory implements SmartInitializingSingleton {
         PGProperty.REWRITE_BATCHED_INSERTS.set(pooled, true);
         StandbyBarrier barrier = new StandbyBarrier();
         config.setExceptionOverride(barrier.lostSessionListener());
+        CompletableFuture<HikariDataSource> pool = new CompletableFuture<>();
+        PrimaryWait untilClosed = primary.asLongAs(() -> pool.isDone() && !pool.join().isClosed());
         WriteGuardedDataSource connections =
-                new WriteGuardedDataSource(barrier.guard(new CurrentServerDataSource(primary, address, pooled)), check);
+                new WriteGuardedDataSource(barrier.guard(new CurrentServerDataSource(untilClosed, address, pooled)), check);
         config.setDataSource(connections);
         if (meters != null) {
             config.setMetricRegistry(meters);
         }
         DataSource healthChecks = barrier.guard(new CurrentServerDataSource(
                 primary, () -> forHealthChecks(address.get()), properties(settings.healthCheckTimeout())));
+        pool.complete(new HikariDataSource(config));
         return new FailFastDataSource(
-                new HikariDataSource(config),
+                pool.join(),
                 connections,
                 barrier,
                 primary,

@@ -1,5 +1,8 @@
 package dev.anvil.metadata.database;
 
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.sql.SQLException;
 
 /** Lets requests wait for the end of a failover instead of failing. Only {@code anvil up} has such a bean. */
@@ -16,4 +19,23 @@ public interface PrimaryWait {
      * @throws NoPrimaryException if none has served for some seconds
      */
     int awaitPrimary() throws SQLException;
+
+    /**
+     * Returns a wait for the thread that fills a pool. After repeated failures, the pool would pause for up to five
+     * seconds, also when there is a primary again.
+     */
+    default PrimaryWait asLongAs(BooleanSupplier needed) {
+        return () -> {
+            while (true) {
+                try {
+                    return awaitPrimary();
+                } catch (NoPrimaryException e) {
+                    if (!needed.getAsBoolean() || Thread.currentThread().isInterrupted()) {
+                        throw e;
+                    }
+                    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
+                }
+            }
+        };
+    }
 }

@@ -1,5 +1,6 @@
 package dev.anvil.cluster;
 
+import dev.anvil.testkit.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -128,6 +129,40 @@ class FailoverCampaignIT {
         }
     }
 
+    /** {@code -Danvil.previous=FOLDER} names a checkout with a build of an earlier version. */
+    @Test
+    @RunsIn(Level.UPGRADES)
+    void nodesThatAnEarlierVersionHasJoinedSurviveTheLossOfTheFirstAfterTheirUpgrade() {
+        Random random = Seed.random();
+        try (JoinedCluster cluster = new JoinedCluster(folder, "")) {
+            cluster.installFrom(Path.of(System.getProperty("anvil.previous", Checkout.root().toString())));
+            startFirstMachine(cluster);
+            cluster.addTwo();
+            try (RecordedLoad load = new RecordedLoad(cluster::nextNode, random, CLIENT_PAUSE.multipliedBy(8))) {
+                for (Machine machine : cluster.machines()) {
+                    load.awaitChanges(8);
+                    cluster.avoid(machine);
+                    machine.node().of(Checkout.root()).close();
+                    machine.start();
+                }
+                cluster.awaitHealthy();
+
+                suffer(cluster, MachineFault.POWER_FAILURE, cluster.machines().getFirst(), random);
+
+                requireAllChanges(load);
+            }
+        }
+        assertThat(wrongAnswers).isEmpty();
+    }
+
+    /** A busy machine can cause a failover during these reads. A lost change would stay lost. */
+    private void requireAllChanges(RecordedLoad load) {
+        await().atMost(JoinedCluster.LIMIT.multipliedBy(3))
+                .untilAsserted(() -> assertThat(load.violations()).isEmpty());
+        changes += load.acknowledged();
+        System.out.println("Everything was read: " + load);
+    }
+
     /** @param joinsUnderLoad takes longer, because the first fault has to wait for the rebalancing */
     private void withCluster(Random random, boolean joinsUnderLoad, Consumer<JoinedCluster> faults) {
         try (JoinedCluster cluster = new JoinedCluster(folder, "")) {
@@ -146,11 +181,7 @@ class FailoverCampaignIT {
                 faults.accept(cluster);
                 Waiting.until("shards are deleted", JoinedCluster.LIMIT, cluster::hasDeletedShards);
 
-                // A busy machine can cause a failover during these reads. A lost change would stay lost.
-                await().atMost(JoinedCluster.LIMIT.multipliedBy(3))
-                        .untilAsserted(() -> assertThat(load.violations()).isEmpty());
-                changes += load.acknowledged();
-                System.out.println("Everything was read: " + load);
+                requireAllChanges(load);
             }
             assertThat(cluster.ask("the sweep", node -> node.administration().sweepState())
                             .halted())

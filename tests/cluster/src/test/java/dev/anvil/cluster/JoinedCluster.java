@@ -56,6 +56,7 @@ final class JoinedCluster implements AutoCloseable {
 
     private final AtomicInteger requests = new AtomicInteger();
     private volatile List<Machine> serving = List.of();
+    private Path checkout = Checkout.root();
     private int installed;
     private String lastStatus = "";
 
@@ -69,6 +70,11 @@ final class JoinedCluster implements AutoCloseable {
         this.javaOptions = "-Xmx384m -XX:TieredStopAtLevel=1 " + javaOptions;
         this.network = Namespaces.of(ADDRESSES);
         LoopDisk.mountMemory(folder);
+    }
+
+    /** Machines that are added from now on get the build in this checkout. */
+    void installFrom(Path otherCheckout) {
+        checkout = otherCheckout;
     }
 
     /** Starts the first machine, or lets a further one join. */
@@ -93,7 +99,7 @@ final class JoinedCluster implements AutoCloseable {
                 data -> new ClusterNode(data, SETTINGS, network.address(address), network.prefix(address), List.of()));
         addresses.put(machine, address);
         shiftClock(machine, 0);
-        ClusterNode node = machine.node();
+        ClusterNode node = machine.node().of(checkout);
         node.set("ANVIL_JAVA_OPTS", javaOptions);
         node.set("ANVIL_NODE_NAME", machine.name());
         node.set("LD_PRELOAD", clockLibrary.toString());

@@ -115,13 +115,13 @@ final class Machine implements AutoCloseable {
         disks.reversed().forEach(LoopDisk::unmount);
     }
 
-    /** The logs are not synced, so they would be missing when a later step fails. */
+    /** The logs are not synced, so they would be missing when a later step fails. Ordinary requests are left out. */
     private void printLogs() {
         for (String name : List.of("anvil.log", "postgres/postgres.log", "postgres/standbys.log")) {
             Path log = node.data().resolve(name);
             if (Files.exists(log)) {
                 System.out.print(new Tool(Path.of("/"), Map.of())
-                        .run("tail", "-vn200", log.toString())
+                        .run("sh", "-c", "echo \"==> $0\"; grep -av 'gateway.access.* [234].. ' \"$0\" | tail -n 400", log.toString())
                         .output());
             }
         }
