@@ -1,5 +1,7 @@
 package dev.anvil.cli.admin;
 
+import io.grpc.StatusRuntimeException;
+import io.grpc.Status;
 import dev.anvil.cli.output.HumanReadableBytes;
 import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.cli.output.Table;
@@ -44,6 +46,7 @@ final class NodeCommands {
 
     private static final String NO_SUCCESSOR = "no other node can take its place among the members of the catalogue."
             + " Without it, the cluster survives no further failure: join another machine, which then takes over";
+    private static final int MAX_FAILED_POLLS = 30;
     private static final int MAX_DRAIN_TASKS = 1_000;
 
     @Command(
@@ -156,8 +159,7 @@ final class NodeCommands {
                     }
                     warnOfCatalogue(server, node);
                     if (wait) {
-                        awaitDrain(server, drained);
-                        if (!awaitSuccessor(server, drained.nodeId())) {
+                        if (!awaitRetirement(server, drained)) {
                             throw new ClientFailure("node " + node + " has no shards left, but " + NO_SUCCESSOR);
                         }
                         System.err.println("Redundancy now: "
@@ -169,6 +171,21 @@ final class NodeCommands {
                         ? "node " + node + " has no shards left"
                         : "node " + node + " will change to state draining; count its remaining shards with"
                                 + " `anvil admin nodes shards " + node + "`");
+    }
+
+    /** Calls can fail while the primary of the catalogue hands over, which the drain itself may cause. */
+    private static boolean awaitRetirement(AdminServiceClient server, NodeInfo node) throws InterruptedException {
+        for (int failures = 0; ; failures++) {
+            try {
+                awaitDrain(server, node);
+                return awaitSuccessor(server, node.nodeId());
+            } catch (StatusRuntimeException e) {
+                if (e.getStatus().getCode() != Status.Code.UNAVAILABLE || failures == MAX_FAILED_POLLS) {
+                    throw e;
+                }
+                Thread.sleep(POLL_INTERVAL_MILLIS);
+            }
+        }
     }
 
     /**

@@ -141,7 +141,7 @@ final class AcknowledgementTest extends OnFakeDrives {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 1", "2, 2", "3, 2", "4, 4", "6, 4"})
+    @CsvSource({"1, 1", "2, 2", "3, 2", "4, 2", "6, 4"})
     void putSucceedsIfOneOfThreeNodesDiesOrFreezes(int drivesPerNode, int spareShards) throws IOException {
         for (Trouble trouble : List.of(Trouble.FAILS_AFTER_FIRST_UNIT, Trouble.SILENT)) {
             for (int length : List.of(SMALL, LARGE)) {

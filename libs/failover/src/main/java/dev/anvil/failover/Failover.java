@@ -590,6 +590,9 @@ public final class Failover {
         Optional<CatalogueMember> via;
         if (isElected() || reachesPrimary()) {
             via = roster.primary().filter(_ -> primaryServes());
+        } else if (since(termChangedAt) < DOUBT_MILLIS) {
+            // The new primary is about to answer this node too.
+            via = Optional.empty();
         } else {
             via = otherMembers()
                     .filter(other -> other.reachesPrimary()

@@ -394,10 +394,7 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
 
     @Override
     public int awaitPrimary() throws SQLException {
-        return connections
-                .awaitRoute()
-                .orElseThrow(() -> new NoPrimaryException(whyNoPrimary()))
-                .term();
+        return connections.numberOf(connections.awaitRoute().orElseThrow(() -> new NoPrimaryException(whyNoPrimary())));
     }
 
     private String whyNoPrimary() {

@@ -1,5 +1,6 @@
 package dev.anvil.standalone.member;
 
+import java.time.Duration;
 import dev.anvil.failover.Failover;
 import dev.anvil.failover.Roster;
 import dev.anvil.failover.raft.RaftNetwork;
@@ -13,11 +14,15 @@ import org.springframework.util.FileSystemUtils;
 
 /** Runs Raft while this node is one of several members, so that other nodes do not pay for it. Thread-safe. */
 final class MemberVoter implements Closeable {
+    /** Ratis stops on a member that it has removed, a moment before the roster says so. */
+    private static final Duration REMOVAL_TIME = Duration.ofSeconds(10);
+
     private final MemberFolder folder;
     private final FailoverClient nodes;
     private final Runnable onChange;
     private volatile @Nullable RaftRegister register;
     private boolean warm;
+    private long aliveNanos;
 
     MemberVoter(MemberFolder folder, FailoverClient nodes, Runnable onChange) {
         this.folder = folder;
@@ -34,6 +39,10 @@ final class MemberVoter implements Closeable {
         }
         RaftRegister running = register;
         if (!roster.hasFailover() || !roster.isMember(id) || (running != null && running.isAlive())) {
+            aliveNanos = System.nanoTime();
+            return;
+        }
+        if (running != null && roster.isLeaving(id) && System.nanoTime() - aliveNanos < REMOVAL_TIME.toNanos()) {
             return;
         }
         failover.setRaftFailure("its Raft server does not run");

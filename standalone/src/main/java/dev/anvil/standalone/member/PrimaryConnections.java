@@ -1,5 +1,6 @@
 package dev.anvil.standalone.member;
 
+import java.util.List;
 import dev.anvil.failover.Failover;
 import dev.anvil.failover.Roster;
 import dev.anvil.standalone.member.rpc.FailoverClient;
@@ -38,6 +39,10 @@ final class PrimaryConnections {
     private volatile long routeSeenNanos = System.nanoTime();
     private volatile boolean stopping;
 
+    // Guarded by this.
+    private List<Object> lastPath = List.of();
+    private int pathNumber;
+
     /** @param onChange is called when a connection suggests that a server has started or stopped */
     PrimaryConnections(Supplier<Failover> current, FailoverClient nodes, IntSupplier serverPort, Runnable onChange) {
         this.current = current;
@@ -53,6 +58,16 @@ final class PrimaryConnections {
             route = current.get().route();
         }
         return route;
+    }
+
+    /** The number also changes when a detour ends or this node gets a new id, so that pools renew their sessions. */
+    synchronized int numberOf(Failover.Route route) {
+        List<Object> path = List.of(current.get().self(), route);
+        if (!path.equals(lastPath)) {
+            lastPath = path;
+            pathNumber++;
+        }
+        return pathNumber;
     }
 
     /** Returns false if waiting is of no use. */
