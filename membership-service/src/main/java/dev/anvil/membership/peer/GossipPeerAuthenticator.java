@@ -123,7 +123,7 @@ final class GossipPeerAuthenticator implements PeerListener {
 
     private byte[] respond(PeerId peer, byte[] nonce) {
         if (nonce.length != NONCE_BYTES) {
-            throw new IllegalArgumentException(peer + " requests the signature of " + nonce.length + " bytes");
+            throw new IllegalArgumentException("the peer requests the signature of " + nonce.length + " bytes");
         }
         return proof(nonce, peer, host.peerId());
     }

@@ -94,7 +94,7 @@ final class MemberFetcher {
 
     private byte[] page(PeerId requester, byte[] after) {
         if (!isMember.test(requester)) {
-            throw new IllegalArgumentException(requester + " is not a member, but requests the list of members");
+            throw new IllegalArgumentException("the peer is not a member, but requests the list of members");
         }
         MemberPage.Builder page = MemberPage.newBuilder();
         int bytes = 0;

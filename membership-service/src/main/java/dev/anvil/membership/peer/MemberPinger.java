@@ -84,7 +84,7 @@ final class MemberPinger {
 
     private byte[] pingForRequester(PeerId requester, byte[] request) {
         if (!isMember.test(requester)) {
-            throw new IllegalArgumentException(requester + " is not a member, but requests a ping");
+            throw new IllegalArgumentException("the peer is not a member, but requests a ping");
         }
         try {
             return send(PeerId.parse(new String(request, StandardCharsets.US_ASCII)))

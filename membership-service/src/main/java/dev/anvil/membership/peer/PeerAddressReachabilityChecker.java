@@ -66,7 +66,7 @@ final class PeerAddressReachabilityChecker {
 
     private byte[] respond(PeerId requester, byte[] request) {
         if (!isMember.test(requester)) {
-            throw new IllegalArgumentException(requester + " is not a member, but requests a reachability check");
+            throw new IllegalArgumentException("the peer is not a member, but requests a reachability check");
         }
         if (!permits.tryAcquire()) {
             return new byte[0];

@@ -8,5 +8,9 @@ import dev.anvil.libp2p.hostkey.PeerId;
  */
 @FunctionalInterface
 public interface ExchangeHandler {
+    /**
+     * An exception is logged with the id of the peer. Its message must not contain that id: a stranger can create any
+     * number of ids, and the log suppresses only failures whose message repeats.
+     */
     byte[] handle(PeerId peer, byte[] request);
 }
