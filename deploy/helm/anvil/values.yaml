@@ -108,6 +108,7 @@ gateway:
   # Accepts signature version 2, which boto3 still uses for presigned URLs in us-east-1.
   sigV2: true
   # Serves the administration API on port 50051. If others can reach this port, use adminGateway instead.
+  # The compact mode serves it regardless of this value (docs/operations/kubernetes.md).
   adminApi: false
   drainDelay: 10s
   javaOptions: -XX:MaxRAMPercentage=55 -XX:MaxDirectMemorySize=512m
