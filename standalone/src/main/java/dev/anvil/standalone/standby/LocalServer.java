@@ -32,6 +32,8 @@ public record LocalServer(int port, String password) {
     Connection connect(String database, Properties properties) throws SQLException {
         PGProperty.USER.set(properties, EmbeddedPostgres.USER);
         PGProperty.PASSWORD.set(properties, password);
+        // Another user of this machine may have taken the port.
+        PGProperty.REQUIRE_AUTH.set(properties, "scram-sha-256");
         PGProperty.SSL_MODE.set(properties, "disable");
         PGProperty.APPLICATION_NAME.set(properties, "anvil-standbys");
         return DriverManager.getConnection(

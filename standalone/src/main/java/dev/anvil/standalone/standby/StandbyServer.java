@@ -178,7 +178,7 @@ final class StandbyServer {
     }
 
     private void configure(boolean connected) throws IOException {
-        String connection = "host=%s port=%d user=%s sslmode=disable application_name=%s"
+        String connection = "host=%s port=%d user=%s sslmode=disable require_auth=scram-sha-256 application_name=%s"
                 .formatted(EmbeddedPostgres.LOCALHOST, primary.port(), EmbeddedPostgres.USER, name);
         DurableFile.write(folder.settings(), """
                 # Generated at every start of this standby.

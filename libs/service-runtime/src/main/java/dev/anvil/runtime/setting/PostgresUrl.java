@@ -21,6 +21,14 @@ public record PostgresUrl(String jdbcUrl, String user, String password) {
     private static final int DEFAULT_PORT = 5432;
     private static final Pattern HOST = Pattern.compile("([A-Za-z0-9._-]+|\\[[0-9a-fA-F:.]+])(:[0-9]{1,5})?");
 
+    /**
+     * The form that {@code anvil up} generates. While the included server is down, any user of the machine can listen
+     * on its port. Unless SCRAM is required, the driver sends the password to that program, and believes its answers.
+     * The option is not in the URL itself, because {@code psql} has another name for it.
+     */
+    private static final Pattern INCLUDED_SERVER =
+            Pattern.compile("postgres://anvil:[0-9a-f]{64}@127[.]0[.]0[.]1:[0-9]+/\\w+");
+
     public static PostgresUrl parse(String variable, String text) {
         Matcher url = URL.matcher(text.strip());
         if (!url.matches()) {
@@ -39,11 +47,13 @@ public record PostgresUrl(String jdbcUrl, String user, String password) {
         }
         // The message of the driver about an invalid URL would contain the options, which can be passwords.
         String _ = decoded(variable, url.group("path") + Objects.toString(url.group("query"), ""));
-        return new PostgresUrl(
+        PostgresUrl parsed = new PostgresUrl(
                 "jdbc:postgresql://" + String.join(",", hosts) + url.group("path")
                         + options(url.group("query"), hosts.size() > 1),
                 decoded(variable, credentials[0]),
                 credentials.length < 2 ? "" : decoded(variable, credentials[1]));
+        boolean isIncluded = INCLUDED_SERVER.matcher(url.group()).matches();
+        return isIncluded ? parsed.withOption("requireAuth", "scram-sha-256") : parsed;
     }
 
     /** Returns the URL with an option that replaces one of the same name. Neither part may need URL encoding. */
