@@ -1,7 +1,5 @@
 package dev.anvil.cli.admin;
 
-import io.grpc.StatusRuntimeException;
-import io.grpc.Status;
 import dev.anvil.cli.output.HumanReadableBytes;
 import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.cli.output.Table;
@@ -16,6 +14,8 @@ import dev.anvil.client.RegisteredService;
 import dev.anvil.client.TaskInfo;
 import dev.anvil.model.redundancy.CatalogueMembers;
 import dev.anvil.model.redundancy.RedundancyReport;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;

@@ -1,7 +1,5 @@
 package dev.anvil.gc.rebalance;
 
-import dev.anvil.placement.RebalanceDrive;
-import java.util.Iterator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.catalogue.blob.BlobStatus;
@@ -20,6 +18,7 @@ import dev.anvil.model.ShardId;
 import dev.anvil.model.ShardPlacement;
 import dev.anvil.model.task.RebalanceRangeId;
 import dev.anvil.model.task.TaskType;
+import dev.anvil.placement.RebalanceDrive;
 import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.membership.DriveView;
 import dev.anvil.runtime.membership.NodeRole;
@@ -31,6 +30,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
@@ -264,7 +264,8 @@ class RebalanceTest {
     void passFollowsAnOutageThatWasTooShortForAPassOfItsOwn() {
         addDrives(6, 0);
         List<RebalanceDrive> all = drives.get();
-        Iterator<List<RebalanceDrive>> seen = List.of(all, all, all.subList(0, 4), all, all).iterator();
+        Iterator<List<RebalanceDrive>> seen =
+                List.of(all, all, all.subList(0, 4), all, all).iterator();
         RebalanceScheduler scheduler = new RebalanceScheduler(seen::next, rebalancing, SETTINGS, () -> now);
         scheduler.requestDueTasks();
         now = now.plusSeconds(60);

@@ -4,6 +4,7 @@ import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** Access to all drives of the region. Thread-safe. */
 public interface DrivesClient {
@@ -13,9 +14,14 @@ public interface DrivesClient {
      */
     boolean isLikelyReachable(DriveId drive);
 
-    /** Whether membership misses the heartbeats of the drive's node, which may only be overloaded. */
+    /** Whether the drive's node, which may only be overloaded, has missed heartbeats or a {@link #probeNode probe}. */
     default boolean isSuspect(DriveId drive) {
         return false;
+    }
+
+    /** Calls the node of a silent drive until it answers, which completes the result. Does not block. */
+    default CompletableFuture<?> probeNode(DriveId drive) {
+        return CompletableFuture.completedFuture(null);
     }
 
     /** Returns a value that is equal for the drives of one node. */

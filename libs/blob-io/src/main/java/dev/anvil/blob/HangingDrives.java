@@ -24,7 +24,10 @@ final class HangingDrives {
     void add(DriveId drive, CompletableFuture<?> answer) {
         if (overdue.putIfAbsent(drive, answer) == null) {
             LOG.info("Drive gets no new shards until it answers: {}", drive);
-            var _ = answer.whenComplete((_, _) -> overdue.remove(drive));
+            // The end of the connection completes the answer too.
+            var _ = answer.handle((_, _) -> drive)
+                    .thenCompose(drives::probeNode)
+                    .thenRun(() -> overdue.remove(drive));
         }
     }
 
@@ -35,7 +38,7 @@ final class HangingDrives {
                                 && overdue.keySet().stream().anyMatch(silent -> hangsWith(silent, drive))));
     }
 
-    /** One silent drive confirms a suspicion of membership, which concerns all drives of the node. */
+    /** One silent drive confirms a suspicion, which concerns all drives of the node. */
     boolean hangsWith(DriveId silent, DriveId other) {
         return silent.equals(other)
                 || (drives.isSuspect(other) && drives.nodeOf(silent).equals(drives.nodeOf(other)));

@@ -1,12 +1,12 @@
 package dev.anvil.blob;
 
-import java.util.Collection;
 import dev.anvil.blob.BlobIoStatistics.Event;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.RedundancyScheme;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -102,9 +102,8 @@ final class WriteAttempts implements InProgressBlobWrite.Supervisor {
     }
 
     private WritePlan planFor(List<DriveId> available) {
-        RedundancyScheme scheme = disturbed && countNodes(drives) > 2
-                ? preferred.forRemainingNodes(drivesPerNode(available))
-                : preferred;
+        RedundancyScheme scheme =
+                disturbed && countNodes(drives) > 2 ? preferred.forRemainingNodes(drivesPerNode(available)) : preferred;
         WritePlan plan = WritePlan.of(scheme, available, context.drives()::nodeOf);
         return small ? plan.asCopies() : plan;
     }
@@ -137,6 +136,9 @@ final class WriteAttempts implements InProgressBlobWrite.Supervisor {
     @Override
     public boolean givesUp(DriveId drive, Duration silence, List<DriveId> holders, int neededHolders) {
         BlobIoSettings settings = context.settings();
+        if (silence.compareTo(settings.suspectTimeout()) >= 0) {
+            var _ = context.drives().probeNode(drive);
+        }
         Duration limit = context.drives().isSuspect(drive) ? settings.suspectTimeout() : settings.hangTimeout();
         if (isWorking(drive) && silence.compareTo(limit) < 0) {
             return false;

@@ -75,6 +75,9 @@ public final class Failover {
         /** Whether this process has asked to become the primary, and has not been promoted yet. */
         boolean candidate;
 
+        /** Whether the last call to the primary has failed. */
+        boolean missesAnswer;
+
         boolean checkpointed;
         OptionalLong stuckSince = OptionalLong.empty();
     }
@@ -166,8 +169,17 @@ public final class Failover {
                 && roster.isPrimary(answer.sender().id())
                 && answer.phase().leads()) {
             state.promise = OptionalLong.of(answer.sentAt());
+            state.missesAnswer = false;
             promisedAt = clock.getAsLong();
         }
+    }
+
+    /** New sessions then wait, because a primary that refuses connections would use up the retries of clients. */
+    public synchronized void notAnswered(String address) {
+        state.missesAnswer |= !isElected()
+                && roster.primary()
+                        .filter(node -> node.address().equals(address))
+                        .isPresent();
     }
 
     private void hear(MemberStatus other, boolean isAnswer) {
@@ -589,7 +601,7 @@ public final class Failover {
     public synchronized Optional<Route> route() {
         Optional<CatalogueMember> via;
         if (isElected() || reachesPrimary()) {
-            via = roster.primary().filter(_ -> primaryServes());
+            via = roster.primary().filter(_ -> primaryServes() && !state.missesAnswer);
         } else if (since(termChangedAt) < DOUBT_MILLIS) {
             // The new primary is about to answer this node too.
             via = Optional.empty();

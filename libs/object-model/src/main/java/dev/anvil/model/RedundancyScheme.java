@@ -1,7 +1,7 @@
 package dev.anvil.model;
 
-import java.util.Collections;
 import java.util.Collection;
+import java.util.Collections;
 
 /**
  * The redundancy of a blob: {@code data} units contain its bytes, {@code parity} units protect them. With one data unit

@@ -1,6 +1,5 @@
 package dev.anvil.metadata.database;
 
-import java.util.concurrent.CompletableFuture;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.anvil.runtime.setting.InvalidSettingException;
@@ -13,6 +12,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Locale;
 import java.util.Properties;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -109,9 +109,10 @@ final class PostgresPoolFactory implements SmartInitializingSingleton {
         StandbyBarrier barrier = new StandbyBarrier();
         config.setExceptionOverride(barrier.lostSessionListener());
         CompletableFuture<HikariDataSource> pool = new CompletableFuture<>();
-        PrimaryWait untilClosed = primary.asLongAs(() -> pool.isDone() && !pool.join().isClosed());
-        WriteGuardedDataSource connections =
-                new WriteGuardedDataSource(barrier.guard(new CurrentServerDataSource(untilClosed, address, pooled)), check);
+        PrimaryWait untilClosed =
+                primary.asLongAs(() -> pool.isDone() && !pool.join().isClosed());
+        WriteGuardedDataSource connections = new WriteGuardedDataSource(
+                barrier.guard(new CurrentServerDataSource(untilClosed, address, pooled)), check);
         config.setDataSource(connections);
         if (meters != null) {
             config.setMetricRegistry(meters);
@@ -120,13 +121,7 @@ final class PostgresPoolFactory implements SmartInitializingSingleton {
                 primary, () -> forHealthChecks(address.get()), properties(settings.healthCheckTimeout())));
         pool.complete(new HikariDataSource(config));
         return new FailFastDataSource(
-                pool.join(),
-                connections,
-                barrier,
-                primary,
-                healthChecks::getConnection,
-                wait,
-                () -> starting);
+                pool.join(), connections, barrier, primary, healthChecks::getConnection, wait, () -> starting);
     }
 
     /** Uses its own connection, because migrations may take longer than the statement timeout. */

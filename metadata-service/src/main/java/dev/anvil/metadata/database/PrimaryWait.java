@@ -1,9 +1,9 @@
 package dev.anvil.metadata.database;
 
-import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.sql.SQLException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
 /** Lets requests wait for the end of a failover instead of failing. Only {@code anvil up} has such a bean. */
 @FunctionalInterface

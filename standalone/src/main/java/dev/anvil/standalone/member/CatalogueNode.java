@@ -307,6 +307,7 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
             current.answered(nodes.exchange(address, current.status()));
             afterStatus();
         } catch (IOException e) {
+            current.notAnswered(address);
             LOG.debug("A member of the catalogue does not answer: {}: {}", address, e.getMessage());
         } finally {
             called.remove(address);

@@ -1,6 +1,5 @@
 package dev.anvil.standalone.member;
 
-import java.time.Duration;
 import dev.anvil.failover.Failover;
 import dev.anvil.failover.Roster;
 import dev.anvil.failover.raft.RaftNetwork;
@@ -9,6 +8,7 @@ import dev.anvil.standalone.member.rpc.FailoverClient;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.FileSystemUtils;
 

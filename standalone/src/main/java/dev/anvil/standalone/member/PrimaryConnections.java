@@ -1,6 +1,5 @@
 package dev.anvil.standalone.member;
 
-import java.util.List;
 import dev.anvil.failover.Failover;
 import dev.anvil.failover.Roster;
 import dev.anvil.standalone.member.rpc.FailoverClient;
@@ -10,6 +9,7 @@ import dev.anvil.standalone.member.tunnel.SocketPipe;
 import dev.anvil.standalone.member.tunnel.Tunnels;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;

@@ -1,10 +1,10 @@
 package dev.anvil.cluster;
 
-import dev.anvil.testkit.Checkout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.anvil.testkit.Checkout;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Seed;
@@ -135,7 +135,8 @@ class FailoverCampaignIT {
     void nodesThatAnEarlierVersionHasJoinedSurviveTheLossOfTheFirstAfterTheirUpgrade() {
         Random random = Seed.random();
         try (JoinedCluster cluster = new JoinedCluster(folder, "")) {
-            cluster.installFrom(Path.of(System.getProperty("anvil.previous", Checkout.root().toString())));
+            cluster.installFrom(
+                    Path.of(System.getProperty("anvil.previous", Checkout.root().toString())));
             startFirstMachine(cluster);
             cluster.addTwo();
             try (RecordedLoad load = new RecordedLoad(cluster::nextNode, random, CLIENT_PAUSE.multipliedBy(8))) {

@@ -121,7 +121,11 @@ final class Machine implements AutoCloseable {
             Path log = node.data().resolve(name);
             if (Files.exists(log)) {
                 System.out.print(new Tool(Path.of("/"), Map.of())
-                        .run("sh", "-c", "echo \"==> $0\"; grep -av 'gateway.access.* [234].. ' \"$0\" | tail -n 400", log.toString())
+                        .run(
+                                "sh",
+                                "-c",
+                                "echo \"==> $0\"; grep -av 'gateway.access.* [234].. ' \"$0\" | tail -n 400",
+                                log.toString())
                         .output());
             }
         }

@@ -5,10 +5,11 @@ import io.grpc.netty.GrpcSslContexts;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.JdkSslContext;
+import io.netty.handler.ssl.OpenSslContextOption;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
-import io.netty.handler.ssl.SslProvider;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -49,7 +50,8 @@ final class NodeConnectionAcceptor {
     NodeConnectionAcceptor(InterNodeRelayTarget port) {
         try {
             this.context = GrpcSslContexts.configure(
-                            SslContextBuilder.forServer(port.tls().managers().getKeyManagerFactory()), SslProvider.JDK)
+                            SslContextBuilder.forServer(port.tls().managers().getKeyManagerFactory()))
+                    .option(OpenSslContextOption.GROUPS, KEY_EXCHANGES)
                     .trustManager(port.tls().managers().getTrustManagerFactory())
                     .clientAuth(ClientAuth.REQUIRE)
                     .build();
@@ -63,9 +65,11 @@ final class NodeConnectionAcceptor {
     SslHandler newHandler(ByteBufAllocator buffers, Channel client, Runnable accepted) {
         handshakes.add(client);
         SslHandler handler = context.newHandler(buffers, handshakeThreadFor(client));
-        SSLParameters parameters = handler.engine().getSSLParameters();
-        parameters.setNamedGroups(KEY_EXCHANGES);
-        handler.engine().setSSLParameters(parameters);
+        if (context instanceof JdkSslContext) {
+            SSLParameters parameters = handler.engine().getSSLParameters();
+            parameters.setNamedGroups(KEY_EXCHANGES);
+            handler.engine().setSSLParameters(parameters);
+        }
         handler.handshakeFuture().addListener(handshake -> {
             handshakes.remove(client);
             if (handshake.isSuccess()) {

@@ -12,11 +12,13 @@ import dev.anvil.model.ShardId;
 import dev.anvil.runtime.message.UuidBytes;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.storage.v1.DeleteShardsRequest;
+import dev.anvil.storage.v1.DescribeDrivesRequest;
 import dev.anvil.storage.v1.ShardServiceGrpc;
 import io.grpc.CallOptions;
 import io.grpc.ConnectivityState;
 import io.grpc.Context;
 import io.grpc.ManagedChannel;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.List;
@@ -31,6 +33,7 @@ final class DriveConnection {
     /** The protocol's limit for one call. */
     private static final int MAX_DELETES = 1000;
 
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
     private static final long RECONNECT_NANOS = Duration.ofMillis(500).toNanos();
 
     private final DriveId drive;
@@ -67,6 +70,19 @@ final class DriveConnection {
 
     boolean cannotConnect() {
         return channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE;
+    }
+
+    /** Makes a call that waits for no disk. Any refusal is an answer too. */
+    boolean isNodeSilent() {
+        try {
+            var _ = ShardServiceGrpc.newBlockingStub(channel)
+                    .withDeadlineAfter(PROBE_TIMEOUT)
+                    .describeDrives(DescribeDrivesRequest.getDefaultInstance());
+            return false;
+        } catch (StatusRuntimeException e) {
+            Status.Code code = e.getStatus().getCode();
+            return !channel.isShutdown() && (code == Status.Code.DEADLINE_EXCEEDED || code == Status.Code.UNAVAILABLE);
+        }
     }
 
     void resetFailures() {

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
@@ -31,6 +32,7 @@ public final class GrpcDrivesClient implements DrivesClient, AutoCloseable {
     private final Duration writeTimeout;
     private final Supplier<Optional<CatalogueIdAndEpoch>> catalogue;
     private final Map<DriveId, DriveConnection> links = new ConcurrentHashMap<>();
+    private final NodeProbes probes = new NodeProbes();
 
     /**
      * @param buffers the pool to which readers of these drives return their buffers
@@ -60,7 +62,19 @@ public final class GrpcDrivesClient implements DrivesClient, AutoCloseable {
 
     @Override
     public boolean isSuspect(DriveId drive) {
-        return addresses.isSuspect(drive);
+        DriveConnection known = links.get(drive);
+        return addresses.isSuspect(drive) || (known != null && probes.isSilent(known.address()));
+    }
+
+    @Override
+    public CompletableFuture<?> probeNode(DriveId drive) {
+        DriveConnection known = links.get(drive);
+        if (known == null || channels.isLocal(known.address())) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return probes.probe(
+                known.address(),
+                () -> addresses.addressOf(drive).filter(known.address()::equals).isPresent() && known.isNodeSilent());
     }
 
     @Override
