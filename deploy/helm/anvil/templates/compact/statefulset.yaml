@@ -28,6 +28,9 @@ spec:
   serviceName: {{ $full }}-nodes
   # No pod becomes ready alone.
   podManagementPolicy: Parallel
+  # A replaced pod has a new address, but DNS, Java and gRPC each keep the old one for up to 30 seconds. The others must
+  # reach its drives before an upgrade stops the next pod.
+  minReadySeconds: 90
   persistentVolumeClaimRetentionPolicy: { whenDeleted: Retain, whenScaled: Retain }
   selector:
     matchLabels: {{- include "anvil.selector" $c | nindent 6 }}
