@@ -126,7 +126,7 @@ public final class ClusterJoinProcedure {
         new PersistedStartOptions(others).write(settings.folder());
         return obstacle.map(reason -> "This node uses the database through "
                         + cluster.get(NewNodeEnvironmentVariables.METADATA_ADDRESSES)
-                        + ", and refuses requests while that node is stopped. The reason: " + reason + ".")
+                        + " and any other node with the role metadata. The reason: " + reason + ".")
                 .orElse(
                         sharesIncluded
                                 ? "This node uses the included PostgreSQL of the cluster."
