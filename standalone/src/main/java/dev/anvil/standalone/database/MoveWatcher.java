@@ -86,7 +86,7 @@ public final class MoveWatcher implements AutoCloseable {
             moved = Optional.of(move.targets());
         } else if (commandHasEnded) {
             LOG.warn("A move of the databases did not finish; the included PostgreSQL stays in use");
-            move.undo();
+            undo(move);
             disconnect();
         } else if (!move.hasReported()) {
             move.report(new MoveSource.NodeCheck(node, problemWith(move.targets())));
@@ -94,6 +94,15 @@ public final class MoveWatcher implements AutoCloseable {
             move.endCommandIfPausedFor(MAX_PAUSE);
         }
         return INTERVAL_IN_MOVE;
+    }
+
+    private static void undo(MoveSource move) throws SQLException, InterruptedException {
+        try {
+            move.undo();
+        } catch (SQLException e) {
+            LOG.warn("Cannot undo the move of the databases; will be retried", e);
+            throw e;
+        }
     }
 
     private static String problemWith(DatabaseUrls targets) {

@@ -57,6 +57,9 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
     private static final Duration HURRIED_INTERVAL = Duration.ofMillis(40);
     private static final Duration HANDOVER_TIMEOUT = Duration.ofSeconds(20);
 
+    /** Proposals fail for a moment in most failovers, until Raft has a leader. */
+    private static final Duration PROPOSAL_WARNING_INTERVAL = Duration.ofSeconds(30);
+
     /** A large catalogue takes hours to copy. The start then continues, and the status shows what is missing. */
     private static final Duration MAX_WAIT_FOR_COPY = Duration.ofMinutes(1);
 
@@ -82,6 +85,9 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
     private volatile Supplier<ClusterView> view = () -> ClusterView.EMPTY;
     private volatile @Nullable LoopbackPort sessions;
     private volatile boolean closed;
+
+    /** When the loop of the proposals last had none, stored one, or reported a failure. */
+    private long proposalSettledNanos = System.nanoTime();
 
     /** @param single the running server, if this node is the single member */
     CatalogueNode(MemberOptions options, MemberFolder.Saved saved, String password, Optional<SinglePrimary> single)
@@ -229,6 +235,7 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
         }
         Optional<Roster> proposal = current.proposal();
         if (proposal.isEmpty()) {
+            proposalSettledNanos = System.nanoTime();
             return interval();
         }
         try {
@@ -239,11 +246,21 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
                 folder.write(current.self().id(), proposal.get());
                 current.learn(proposal.get());
             }
+            proposalSettledNanos = System.nanoTime();
             wake();
         } catch (IOException e) {
-            LOG.debug("A proposal for the roster was not stored, and will be repeated", e);
+            logFailedProposal(e);
         }
         return HURRIED_INTERVAL;
+    }
+
+    private void logFailedProposal(IOException failure) {
+        if (System.nanoTime() - proposalSettledNanos > PROPOSAL_WARNING_INTERVAL.toNanos()) {
+            proposalSettledNanos = System.nanoTime();
+            LOG.warn("Cannot change the primary or the members of the catalogue: {}", FailureMessage.of(failure));
+        } else {
+            LOG.debug("A proposal for the roster was not stored, and will be repeated", failure);
+        }
     }
 
     /** If a new node has the address of a former one, the healthier of the two counts. */
