@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Prints what one member receives from the others and sends to a service, for nodes with all roles and 12 drives. */
 @RunsIn(Level.BY_HAND)
-class MembershipCostTest {
+class MembershipCostSpeedTest {
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
     private static final long TERABYTE = 1L << 40;
     private static final int SECONDS = 60;
