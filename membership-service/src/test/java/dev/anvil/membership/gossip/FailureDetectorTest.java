@@ -71,6 +71,23 @@ class FailureDetectorTest {
     }
 
     @Test
+    void largeClusterAdoptsAFewReportsButNotThoseOfAMemberThatWasCutOff() {
+        FailureReport[] all = new FailureReport[FailureDetector.MAX_SMALL_CLUSTER];
+        for (int i = 0; i < all.length; i++) {
+            all[i] = new FailureReport(new MemberId("member" + i), 1, true);
+            cluster.receive(heartbeat(all[i].peer(), 1, 1), at(0));
+        }
+        cluster.receive(heartbeat(OTHER, 1, 1), at(0));
+        cluster.tick(at(0));
+
+        cluster.receive(heartbeat(OTHER, 1, 2, SelfReportedStatus.UP, all), at(1));
+        assertThat(cluster.states().values()).containsOnly(NodeState.UP);
+
+        cluster.receive(heartbeat(OTHER, 1, 3, SelfReportedStatus.UP, all[0]), at(1));
+        assertThat(cluster.states()).containsEntry(all[0].peer(), NodeState.SUSPECT);
+    }
+
+    @Test
     void pingResponsesCountAsSignOfLifeForALimitedTime() {
         cluster.receive(heartbeat(OTHER, 1, 1), at(0));
         for (int second = 1; second <= 9; second++) {
