@@ -29,14 +29,34 @@ class FailoverTest {
 
     @SeededTest
     void noAnswerIsLostOrStaleAndTheClusterHeals(long seed) {
-        Seed.simulate(seed, RUNS, each -> runFaults(each, Set.of()));
+        Seed.simulate(seed, RUNS, each -> simulate(each, Set.of()));
     }
 
     @ParameterizedTest
     @EnumSource
     void theSimulationNoticesADefect(Defect defect) {
-        assertThatThrownBy(() -> LongStream.range(0, 1_000).forEach(seed -> runFaults(seed, Set.of(defect))))
+        assertThatThrownBy(() -> LongStream.range(0, 1_000).forEach(seed -> simulate(seed, Set.of(defect))))
                 .hasMessageStartingWith("an answer");
+    }
+
+    private static void simulate(long seed, Set<Defect> defects) {
+        deliverLogAfterElection(seed, defects);
+        runFaults(seed, defects);
+    }
+
+    /** Random faults rarely meet the moment in which only the rule FENCE prevents a loss. */
+    private static void deliverLogAfterElection(long seed, Set<Defect> defects) {
+        SimulatedMembers cluster = new SimulatedMembers(new Random(seed), defects);
+        Stream.of("a", "a").forEach(cluster::join);
+        cluster.runUntil(cluster::isHealthy, MINUTE);
+        Node former = cluster.primary();
+        isolate(cluster, former);
+        cluster.runUntil(
+                () -> cluster.nodes.stream()
+                        .anyMatch(node -> !node.equals(former) && node.phase() == ServerPhase.PRIMARY),
+                MINUTE);
+        cluster.cut.removeIf(Link::replication);
+        cluster.run(2_000);
     }
 
     private static void runFaults(long seed, Set<Defect> defects) {
