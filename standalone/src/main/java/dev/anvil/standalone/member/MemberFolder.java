@@ -5,7 +5,10 @@ import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.failover.Roster;
 import dev.anvil.failover.raft.RosterJson;
 import dev.anvil.model.DurableFile;
+import dev.anvil.standalone.postgres.PostgresFolder;
+import dev.anvil.standalone.standby.ChecksummedLine;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -32,7 +35,7 @@ public final class MemberFolder {
     private final Path file;
 
     public MemberFolder(DataFolder folder) {
-        this.root = folder.postgres().resolve("member");
+        this.root = new PostgresFolder(folder.postgres()).member();
         this.file = root.resolve("roster.json");
     }
 
@@ -44,11 +47,15 @@ public final class MemberFolder {
 
     public Optional<Saved> read() throws IOException {
         try {
-            return Optional.of(RosterJson.read(Files.readAllBytes(file), Saved.class));
+            // Other nodes would adopt a roster with a wrong version or term.
+            String json = ChecksummedLine.decode(Files.readAllBytes(file))
+                    .orElseThrow(() ->
+                            new IOException(file + " is damaged: see \"In a cluster\" in docs/operations/recovery.md"));
+            return Optional.of(RosterJson.read(json.getBytes(StandardCharsets.UTF_8), Saved.class));
         } catch (NoSuchFileException _) {
             return Optional.empty();
         } catch (JacksonException e) {
-            throw new IOException(file + " is damaged: see \"In a cluster\" in docs/operations/recovery.md", e);
+            throw new IOException(file + " has a format that this version of Anvil does not know", e);
         }
     }
 
@@ -56,9 +63,13 @@ public final class MemberFolder {
     synchronized void write(String id, Roster roster) throws IOException {
         if (read().filter(saved -> saved.id().equals(id) && saved.roster().supersedes(roster))
                 .isEmpty()) {
-            DurableFile.syncName(Files.createDirectories(root));
-            DurableFile.write(file, RosterJson.write(new Saved(id, roster)));
+            store(new Saved(id, roster));
         }
+    }
+
+    private void store(Saved saved) throws IOException {
+        DurableFile.syncName(Files.createDirectories(root));
+        DurableFile.write(file, ChecksummedLine.encode(new String(RosterJson.write(saved), StandardCharsets.UTF_8)));
     }
 
     /** Ratis would begin a new log if it finds none, and the member could then vote twice in one election. */
@@ -75,8 +86,7 @@ public final class MemberFolder {
 
     /** Begins anew with this id and roster, also if the files are damaged. */
     void reset(Saved saved) throws IOException {
-        DurableFile.syncName(Files.createDirectories(root));
-        DurableFile.write(file, RosterJson.write(saved));
+        store(saved);
         FileSystemUtils.deleteRecursively(raft());
     }
 

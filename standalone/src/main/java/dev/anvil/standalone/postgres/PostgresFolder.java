@@ -52,6 +52,11 @@ public record PostgresFolder(Path root, Path log) {
         return data().resolve("anvil.member");
     }
 
+    /** Has the roster of the catalogue and the log of Raft. */
+    public Path member() {
+        return root.resolve("member");
+    }
+
     public Optional<ProcessHandle> process() throws IOException {
         return PostgresProcesses.in(data());
     }

@@ -4,15 +4,11 @@ import dev.anvil.model.DurableFile;
 import dev.anvil.standalone.postgres.PostgresBinaries;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Comparator;
-import java.util.HexFormat;
-import java.util.List;
 import java.util.Optional;
-import java.util.zip.CRC32C;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -57,12 +53,8 @@ record RecoveryRecord(
     /** Returns empty if the file is missing or damaged. */
     static Optional<RecoveryRecord> read(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
-            List<String> lines = new String(in.readNBytes(MAX_BYTES), StandardCharsets.UTF_8)
-                    .lines()
-                    .toList();
-            return lines.size() == 2 && lines.getLast().equals(checksum(lines.getFirst()))
-                    ? Optional.of(JsonMapper.shared().readValue(lines.getFirst(), RecoveryRecord.class))
-                    : Optional.empty();
+            return ChecksummedLine.decode(in.readNBytes(MAX_BYTES))
+                    .map(json -> JsonMapper.shared().readValue(json, RecoveryRecord.class));
         } catch (NoSuchFileException _) {
             return Optional.empty();
         } catch (JacksonException e) {
@@ -71,13 +63,6 @@ record RecoveryRecord(
     }
 
     void write(Path file) throws IOException {
-        String json = JsonMapper.shared().writeValueAsString(this);
-        DurableFile.write(file, json + "\n" + checksum(json) + "\n");
-    }
-
-    private static String checksum(String json) {
-        CRC32C crc = new CRC32C();
-        crc.update(json.getBytes(StandardCharsets.UTF_8));
-        return "crc32c=" + HexFormat.of().toHexDigits((int) crc.getValue());
+        DurableFile.write(file, ChecksummedLine.encode(JsonMapper.shared().writeValueAsString(this)));
     }
 }
