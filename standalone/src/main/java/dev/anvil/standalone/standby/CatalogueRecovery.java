@@ -9,6 +9,7 @@ import dev.anvil.model.FailureMessage;
 import dev.anvil.model.NodeId;
 import dev.anvil.standalone.output.StartupProgress;
 import dev.anvil.standalone.postgres.EmbeddedPostgres;
+import dev.anvil.standalone.postgres.MemberPostgres;
 import dev.anvil.standalone.postgres.PostgresBinaries;
 import dev.anvil.standalone.postgres.PostgresFolder;
 import dev.anvil.standalone.postgres.PostgresTools;
@@ -169,10 +170,16 @@ public final class CatalogueRecovery implements AutoCloseable {
     }
 
     /** Brings back the identity, the secrets and the settings. Any copies on the drives are outdated. */
-    public void recoverNode(String encryptionKey, boolean dryRun) throws IOException {
+    public void recoverNode(String encryptionKey, boolean dryRun) throws IOException, InterruptedException {
         InstanceFiles files = decrypt(encryptionKey);
         if (!dryRun) {
-            installFiles(files, replacedSuffix());
+            // An old image of the data folder would otherwise start as the single member.
+            String suffix = replacedSuffix();
+            MemberPostgres.killAny(primary);
+            setDataAside(suffix);
+            FileSystemUtils.deleteRecursively(primary.member());
+            new PrimaryRecords(primary).forget();
+            installFiles(files, suffix);
         }
     }
 
@@ -419,15 +426,19 @@ public final class CatalogueRecovery implements AutoCloseable {
     /** From the first step to the last, the folder has no catalogue, so an instance does not start with a mixture. */
     private void install(PostgresFolder recovered, InstanceFiles files) throws IOException {
         String suffix = replacedSuffix();
+        setDataAside(suffix);
+        installFiles(files, suffix);
+        PostgresConfigurationFiles.restore(files, recovered);
+        RestoreMarker.write(folder, progress::print);
+        DurableFile.move(recovered.data(), primary.data());
+    }
+
+    private void setDataAside(String suffix) throws IOException {
         if (Files.exists(primary.data(), LinkOption.NOFOLLOW_LINKS)) {
             Path former = primary.root().resolve("data" + suffix);
             DurableFile.move(primary.data(), former);
             progress.print("the former catalogue is kept in " + former);
         }
-        installFiles(files, suffix);
-        PostgresConfigurationFiles.restore(files, recovered);
-        RestoreMarker.write(folder, progress::print);
-        DurableFile.move(recovered.data(), primary.data());
     }
 
     private static String replacedSuffix() {

@@ -144,10 +144,13 @@ public final class ReplicatedPostgres implements AutoCloseable {
             outdated = own.isEmpty() || !own.get().node().equals(found.node()) || found.isNewerThan(own.get());
             // An interrupted start may have begun a generation that no drive has seen, and that only looks newer.
             boolean unknown = outdated || (marker.isPresent() && found.generation() != ownGeneration);
-            if (unknown
-                    && marker.filter(decision -> decision.names(found)).isEmpty()
-                    && (drives.haveCopies() || !found.quorum().standbys().isEmpty())) {
-                throw olderThanCopies(folder);
+            if (unknown && marker.filter(decision -> decision.names(found)).isEmpty()) {
+                if (!found.describesCopies()) {
+                    throw olderThanMembers(folder);
+                }
+                if (drives.haveCopies() || !found.quorum().standbys().isEmpty()) {
+                    throw olderThanCopies(folder);
+                }
             }
         }
         Optional<RecoveryRecord> known = onDrives.or(() -> own);
@@ -171,6 +174,15 @@ public final class ReplicatedPostgres implements AutoCloseable {
         if (!witnesses.acceptSuccessorOn(drives)) {
             throw tooFewDrives(folder, witnesses, "it was restored");
         }
+    }
+
+    private static ClientFailure olderThanMembers(DataFolder folder) {
+        return new ClientFailure("""
+                the catalogue in %1$s is outdated: the drives show that the current one is on other nodes.
+                  - `%2$s recover --replace --data %3$s` sets it aside, so that this node uses theirs.
+                  - If all members are lost for good, `%2$s recover --discard-copies --data %3$s` keeps it. \
+                Everything that was written after it is then lost\
+                """.formatted(folder.postgres(), InvokedCommandName.asTyped(), folder));
     }
 
     private static ClientFailure olderThanCopies(DataFolder folder) {

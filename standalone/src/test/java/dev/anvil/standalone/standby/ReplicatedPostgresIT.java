@@ -489,6 +489,33 @@ class ReplicatedPostgresIT {
     }
 
     @Test
+    @RunsIn(Level.CI)
+    void aCatalogueFromBeforeTheMembersDoesNotStart() throws Exception {
+        NodeRecords.update(options(drives, KEY), true);
+
+        assertThatThrownBy(() -> start(drives.subList(0, 1), KEY)).hasMessageContaining("on other nodes");
+        assertThat(recordOn(drives.getFirst()).describesCopies()).isFalse();
+    }
+
+    @Test
+    @RunsIn(Level.CI)
+    void aCatalogueFromBeforeTheMembersIsSetAsideByARecovery() throws Exception {
+        NodeRecords.update(options(drives, KEY), true);
+        Files.createDirectories(primary().data());
+        Path member = Files.createDirectories(folder.postgres().resolve("member"));
+
+        try (CatalogueRecovery recovery = new CatalogueRecovery(folder, drives, System.getenv(), progress)) {
+            recovery.recoverNode(KEY, true);
+            assertThat(primary().data()).exists();
+            recovery.recoverNode(KEY, false);
+        }
+
+        assertThat(primary().data()).doesNotExist();
+        assertThat(member).doesNotExist();
+        assertThat(folder.postgres()).isDirectoryContaining("glob:**/data.replaced-*");
+    }
+
+    @Test
     void aDriveOfAnotherNodeIsLeftAlone() throws Exception {
         SuperblockStore.in(drives.get(1)).write(Superblock.create(NodeId.create()));
 
