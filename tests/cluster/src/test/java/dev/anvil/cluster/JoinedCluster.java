@@ -213,7 +213,8 @@ final class JoinedCluster implements AutoCloseable {
             return new Tool(Checkout.root(), Map.of())
                     .run(command)
                     .output()
-                    .contains("{outcome=\"done\",type=\"reclaim_blob\"}");
+                    .lines()
+                    .anyMatch(line -> line.contains("outcome=\"done\"") && line.contains("type=\"reclaim_blob\""));
         });
     }
 
