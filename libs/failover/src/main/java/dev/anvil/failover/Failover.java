@@ -47,7 +47,8 @@ public final class Failover {
     private static final long DOUBT_MILLIS = 1_000;
 
     private static final long CHECK_INTERVAL_MILLIS = 1_000;
-    private static final long HURRIED_CHECK_INTERVAL_MILLIS = 25;
+    private static final long HURRIED_CHECK_INTERVAL_MILLIS = 150;
+    private static final long BARRIER_CHECK_INTERVAL_MILLIS = 25;
     private static final long HURRY_MILLIS = 1_500;
     private static final long RETRY_MILLIS = 2_000;
 
@@ -476,8 +477,10 @@ public final class Failover {
     }
 
     private boolean isCheckDue() {
-        boolean hurried = isInAHurry() && isElected();
-        return since(checkedAt) >= (hurried ? HURRIED_CHECK_INTERVAL_MILLIS : CHECK_INTERVAL_MILLIS);
+        if (!isInAHurry() || !isElected()) {
+            return since(checkedAt) >= CHECK_INTERVAL_MILLIS;
+        }
+        return since(checkedAt) >= (serves() ? HURRIED_CHECK_INTERVAL_MILLIS : BARRIER_CHECK_INTERVAL_MILLIS);
     }
 
     public synchronized void saved(Roster written) {

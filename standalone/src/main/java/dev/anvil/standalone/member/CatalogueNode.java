@@ -291,7 +291,8 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
                     .filter(called::add)
                     .forEach(address -> Thread.startVirtualThread(() -> announceTo(current, address)));
         }
-        return interval();
+        // When a primary serves, the new sessions need the processor.
+        return current.route().isPresent() ? INTERVAL : interval();
     }
 
     private Stream<String> knownNodes() {
@@ -320,6 +321,7 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
     }
 
     private void call(Failover current, String address) {
+        boolean hadRoute = current.route().isPresent();
         try {
             current.answered(nodes.exchange(address, current.status()));
             afterStatus();
@@ -328,6 +330,9 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
             LOG.debug("A member of the catalogue does not answer: {}: {}", address, e.getMessage());
         } finally {
             called.remove(address);
+        }
+        if (hadRoute && current.route().isEmpty()) {
+            hurry();
         }
     }
 

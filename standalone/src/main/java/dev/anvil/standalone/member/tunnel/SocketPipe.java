@@ -6,10 +6,11 @@ import java.util.Arrays;
 
 /** A connection within this machine. */
 public final class SocketPipe implements Pipe {
-    private static final int BUFFER_BYTES = 16 << 10;
+    private static final int MIN_BUFFER_BYTES = 8 << 10;
+    private static final int MAX_BUFFER_BYTES = 128 << 10;
 
     private final Socket socket;
-    private final byte[] buffer = new byte[BUFFER_BYTES];
+    private byte[] buffer = new byte[MIN_BUFFER_BYTES];
 
     SocketPipe(Socket socket) throws IOException {
         this.socket = socket;
@@ -22,7 +23,12 @@ public final class SocketPipe implements Pipe {
 
     @Override
     public byte[] read() throws IOException {
-        return Arrays.copyOf(buffer, Math.max(0, socket.getInputStream().read(buffer)));
+        byte[] bytes = Arrays.copyOf(buffer, Math.max(0, socket.getInputStream().read(buffer)));
+        // Most connections carry short statements, but the log is faster in few messages.
+        if (bytes.length == buffer.length && buffer.length < MAX_BUFFER_BYTES) {
+            buffer = new byte[2 * buffer.length];
+        }
+        return bytes;
     }
 
     @Override
