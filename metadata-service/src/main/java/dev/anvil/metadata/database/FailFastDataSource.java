@@ -169,7 +169,9 @@ final class FailFastDataSource extends DelegatingDataSource implements AutoClose
 
     /** Returns the pause until the next check. */
     private Duration check() {
-        Duration interval = usedSinceCheck || !reachable ? CHECK_INTERVAL : IDLE_CHECK_INTERVAL;
+        // The members of the catalogue watch an elected primary themselves.
+        boolean needsWatching = usedSinceCheck && primaryNumber == PrimaryWait.NOT_ELECTED;
+        Duration interval = needsWatching || !reachable ? CHECK_INTERVAL : IDLE_CHECK_INTERVAL;
         usedSinceCheck = false;
         int number;
         try {

@@ -34,7 +34,9 @@ final class MemberVoter implements Closeable {
     synchronized void maintain(Failover failover) throws IOException {
         Roster roster = failover.roster();
         String id = failover.self().id();
-        if (!warm && !roster.hasFailover() && !roster.learners().isEmpty() && roster.lists(id)) {
+        boolean mayVoteSoon =
+                !roster.learners().isEmpty() && roster.lists(id) && !(roster.hasFailover() && roster.isMember(id));
+        if (!warm && mayVoteSoon) {
             warmUp(id, roster);
         }
         RaftRegister running = register;
@@ -59,7 +61,7 @@ final class MemberVoter implements Closeable {
         failover.setRaftFailure("");
     }
 
-    /** Loading Ratis takes seconds, which would otherwise be a part of the pause when the third node joins. */
+    /** Loading Ratis takes seconds, which would otherwise be a part of the pause when the members change. */
     private void warmUp(String id, Roster roster) throws IOException {
         warm = true;
         Path unused = folder.raft().resolve("warm-up");
