@@ -112,7 +112,7 @@ public final class CompareStoresCommand implements Callable<Integer> {
             names = "--cluster",
             description =
                     "Compare three nodes of Anvil, MinIO and Garage, with two drives each: first healthy, then with one"
-                            + " node killed. The nodes of Anvil listen on all interfaces.")
+                            + " node killed. The nodes of Anvil and MinIO listen on all interfaces.")
     private boolean cluster;
 
     public CompareStoresCommand() {

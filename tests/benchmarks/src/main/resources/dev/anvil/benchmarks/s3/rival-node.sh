@@ -8,14 +8,16 @@ cd "$folder" || exit
 mkdir drive1 drive2
 case $program in
     minio)
+        # In a container, MinIO refuses peers at 127.0.0.1.
+        host=$(hostname -I | cut -d " " -f 1)
         set --
         for node in 0 1 2; do
-            url=http://127.0.0.1:$((port - own + node))$cluster/node$node
+            url=http://${host:-127.0.0.1}:$((port - own + node))$cluster/node$node
             set -- "$@" "$url/drive1" "$url/drive2"
         done
         # MINIO_CI_CD permits drives that are folders of the system's disk.
         exec env MINIO_ROOT_USER="$key" MINIO_ROOT_PASSWORD="$secret" MINIO_CI_CD=on MINIO_BROWSER=off MINIO_UPDATE=off \
-            MINIO_STORAGE_CLASS_STANDARD=EC:2 minio server --address "127.0.0.1:$port" "$@"
+            MINIO_STORAGE_CLASS_STANDARD=EC:2 minio server --address ":$port" "$@"
         ;;
     garage)
         cat >garage.toml <<END
