@@ -53,7 +53,7 @@ public final class Failover {
     private static final long RETRY_MILLIS = 2_000;
 
     /** A primary whose server or disk does not answer for this long resigns. */
-    private static final long SUPERVISION_TIMEOUT_MILLIS = 6_000;
+    private static final long SUPERVISION_TIMEOUT_MILLIS = 5_000;
 
     private static final long STEP_TIMEOUT_MILLIS = 60_000;
 
@@ -367,6 +367,13 @@ public final class Failover {
             serverFailure = "its PostgreSQL or the disk of its data folder does not answer";
             resign();
         }
+    }
+
+    /** Such a primary should not lead Raft, which will need a disk that works in order to replace it. */
+    public synchronized boolean mayHaveHangingDisk() {
+        return running.filter(step -> step.step() instanceof FailoverStep.Supervise
+                        && since(step.began()) > SUPERVISION_TIMEOUT_MILLIS / 2)
+                .isPresent();
     }
 
     private boolean hangs(RunningStep step) {

@@ -50,15 +50,22 @@ final class MemberVoter implements Closeable {
         failover.setRaftFailure("its Raft server does not run");
         close();
         folder.requireRaftLog(id);
-        RaftNetwork network = (recipient, kind, message) -> nodes.callRaft(
-                failover.roster().member(recipient).orElseThrow(() -> new IOException(recipient + " is not a member")),
-                kind,
-                message);
+        RaftNetwork network = (recipient, kind, message) -> send(failover, recipient, kind, message);
         register = new RaftRegister(id, roster, folder.raft().resolve(id), network, accepted -> {
             failover.learn(accepted);
             onChange.run();
         });
         failover.setRaftFailure("");
+    }
+
+    private byte[] send(Failover failover, String recipient, RaftNetwork.Kind kind, byte[] message) throws IOException {
+        if (kind == RaftNetwork.Kind.APPEND_ENTRIES && failover.mayHaveHangingDisk()) {
+            throw new IOException("this member leaves the lead to another one, because its disk is slow");
+        }
+        return nodes.callRaft(
+                failover.roster().member(recipient).orElseThrow(() -> new IOException(recipient + " is not a member")),
+                kind,
+                message);
     }
 
     /** Loading Ratis takes seconds, which would otherwise be a part of the pause when the members change. */
