@@ -160,7 +160,7 @@ record InstanceStatus(
         }
         warnings.forEach(warning -> summary.row("WARNING", warning));
         drives.stream()
-                .filter(drive -> !drive.problem().isEmpty())
+                .filter(drive -> !drive.problem().isEmpty() && !drive.state().equals("decommissioned"))
                 .forEach(
                         drive -> summary.row("WARNING", drive.path() + " of " + drive.node() + ": " + drive.problem()));
         nodes.stream()

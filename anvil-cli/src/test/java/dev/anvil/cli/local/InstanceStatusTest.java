@@ -33,6 +33,11 @@ class InstanceStatusTest {
     }
 
     @Test
+    void doesNotWarnOfTheDrivesOfADecommissionedNode() {
+        assertThat(withFailedDrive("decommissioned").text(false, false)).doesNotContain("Input/output error");
+    }
+
+    @Test
     void listsBackgroundTasksOnRequest() {
         InstanceStatus status = instance();
         assertThat(status.text(true, false)).containsPattern("upkeep +metadata +every 60.0 s");
@@ -84,6 +89,10 @@ class InstanceStatusTest {
     }
 
     private static InstanceStatus instance() {
+        return withFailedDrive("down");
+    }
+
+    private static InstanceStatus withFailedDrive(String state) {
         return new InstanceStatus(
                 true,
                 "ready",
@@ -99,7 +108,7 @@ class InstanceStatusTest {
                 List.of(new InstanceStatus.Memory("grpc-calls", "heap", 1 << 10, 9 << 20)),
                 List.of(),
                 List.of(new InstanceStatus.Drive(
-                        "/data/drive-3", "first", "id", "down", "Input/output error", 0, 0, 0)),
+                        "/data/drive-3", "first", "id", state, "Input/output error", 0, 0, 0)),
                 new DriveSpace(1 << 10, 3 << 20, 4 << 20),
                 duringARepair(),
                 "ISA-L",
