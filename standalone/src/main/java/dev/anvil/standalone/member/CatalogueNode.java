@@ -74,6 +74,7 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
     private final LoopbackPort upstream;
     private final int sessionPort;
     private final MetadataNodes metadataNodes = new MetadataNodes();
+    private final StatusCallLog callLog = new StatusCallLog();
     private final WakeableLoop steps = new WakeableLoop("catalogue-server", this::takeStep);
     private final WakeableLoop proposals = new WakeableLoop("catalogue-roster", this::propose);
     private final WakeableLoop calls = new WakeableLoop("catalogue-status", this::callNodes);
@@ -309,12 +310,13 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
     private void announceTo(Failover current, String address) {
         try {
             MemberStatus answer = nodes.exchange(address, current.status());
+            callLog.answered(address);
             if (answer.roster().generation().number()
                     != current.roster().generation().number()) {
                 current.answered(answer);
             }
         } catch (IOException e) {
-            LOG.debug("A node does not answer the primary: {}: {}", address, e.getMessage());
+            callLog.failed(address, e);
         } finally {
             called.remove(address);
         }
@@ -324,10 +326,11 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
         boolean hadRoute = current.route().isPresent();
         try {
             current.answered(nodes.exchange(address, current.status()));
+            callLog.answered(address);
             afterStatus();
         } catch (IOException e) {
             current.notAnswered(address);
-            LOG.debug("A member of the catalogue does not answer: {}: {}", address, e.getMessage());
+            callLog.failed(address, e);
         } finally {
             called.remove(address);
         }
