@@ -6,6 +6,9 @@ import dev.anvil.cli.instance.InstanceLock;
 import dev.anvil.cli.instance.PostgresProcesses;
 import dev.anvil.cli.instance.SupervisorPidFile;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.model.FailureMessage;
+import java.time.temporal.ChronoUnit;
+import java.time.Instant;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +28,9 @@ import picocli.CommandLine.Option;
         description = "Stop an instance on this machine. Running requests are completed first.",
         mixinStandardHelpOptions = true)
 public final class DownCommand implements Callable<Integer> {
+    /** A node begins a warning in its log with these words when it stops, and this command repeats that warning. */
+    public static final String OUTAGE_WARNING = "The cluster refuses requests without this node";
+
     /** How long the kernel may take to end the threads of a process and release its memory. */
     private static final int MAX_EXIT_SECONDS = 5;
 
@@ -54,6 +60,7 @@ public final class DownCommand implements Callable<Integer> {
                             : "no running instance in " + folder);
             return 0;
         }
+        Instant stoppedAt = Instant.now().truncatedTo(ChronoUnit.MILLIS);
         found.forEach(ProcessHandle::destroy);
         for (ProcessHandle process : found) {
             awaitEnd(process);
@@ -61,7 +68,17 @@ public final class DownCommand implements Callable<Integer> {
                     (pid.isPresent() ? "stopped" : "stopped the PostgreSQL process of an anvil that was killed")
                             + " (process " + process.pid() + ")");
         }
+        repeatOutageWarning(folder, stoppedAt);
         return 0;
+    }
+
+    private static void repeatOutageWarning(DataFolder folder, Instant since) {
+        try {
+            LastLogWarningFinder.in(folder.log(), since, OUTAGE_WARNING)
+                    .ifPresent(warning -> System.err.println("WARNING: " + warning + "."));
+        } catch (IOException e) {
+            System.err.println("WARNING: Cannot read the log: " + FailureMessage.of(e));
+        }
     }
 
     private void awaitEnd(ProcessHandle process) throws InterruptedException, ExecutionException {

@@ -20,6 +20,11 @@ final class LastLogWarningFinder {
 
     /** @param since start of the process; warnings of earlier processes are ignored */
     static Optional<String> in(Path log, Instant since) throws IOException {
+        return in(log, since, "");
+    }
+
+    /** Considers only the warnings that begin with the prefix. */
+    static Optional<String> in(Path log, Instant since, String prefix) throws IOException {
         if (!Files.exists(log)) {
             return Optional.empty();
         }
@@ -29,6 +34,7 @@ final class LastLogWarningFinder {
             file.readFully(tail);
             return LINE.matcher(new String(tail, StandardCharsets.UTF_8))
                     .results()
+                    .filter(line -> line.group(2).startsWith(prefix))
                     .filter(line ->
                             !OffsetDateTime.parse(line.group(1)).toInstant().isBefore(since))
                     .reduce((_, later) -> later)

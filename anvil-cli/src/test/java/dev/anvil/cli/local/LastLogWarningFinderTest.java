@@ -25,6 +25,7 @@ class LastLogWarningFinderTest {
                 .contains("Waiting for PostgreSQL at db:5432");
         assertThat(LastLogWarningFinder.in(log, Instant.parse("2026-01-02T02:04:08Z")))
                 .isEmpty();
+        assertThat(LastLogWarningFinder.in(log, Instant.EPOCH, "of an")).contains("of an earlier process");
         assertThat(LastLogWarningFinder.in(folder.resolve("missing.log"), Instant.EPOCH))
                 .isEmpty();
     }

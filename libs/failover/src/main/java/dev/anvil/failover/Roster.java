@@ -1,5 +1,6 @@
 package dev.anvil.failover;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -107,6 +108,14 @@ public record Roster(
     /** Each commit is on two members, so one of them is among this many. */
     public int neededReports() {
         return members.size() - 1;
+    }
+
+    /** Returns whether requests are served after this member has stopped, given the ids of the current standbys. */
+    public boolean servesWithout(String id, Collection<String> standbys) {
+        Stream<String> others = standbys.stream().filter(other -> !other.equals(id) && !isPrimary(other));
+        return isPrimary(id)
+                ? hasFailover() && others.filter(this::isMember).count() >= neededReports()
+                : others.anyMatch(this::counts);
     }
 
     /** A catalogue that was created or restored by accident must not displace one that has several members. */

@@ -29,6 +29,15 @@ class RosterTest {
         assertThat(single(20, 10).givesWayTo(single(30, 10))).isFalse();
     }
 
+    @Test
+    void aMemberMayStopOnlyWhileBothOthersWork() {
+        Roster roster = cluster.withPrimary("a");
+        assertThat(roster.servesWithout("a", List.of("b", "c"))).isTrue();
+        assertThat(roster.servesWithout("c", List.of("b"))).isTrue();
+        assertThat(roster.servesWithout("a", List.of("b", "learner"))).isFalse();
+        assertThat(roster.servesWithout("b", List.of("b", "learner"))).isFalse();
+    }
+
     private static Roster single(long generation, long replaces) {
         return Roster.single(member("a"), 1, generation, replaces);
     }

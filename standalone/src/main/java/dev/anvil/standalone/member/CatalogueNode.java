@@ -27,6 +27,7 @@ import dev.anvil.standalone.postgres.EmbeddedPostgres;
 import dev.anvil.standalone.postgres.PostgresFolder;
 import dev.anvil.standalone.setting.DatabaseUrls;
 import io.grpc.StatusRuntimeException;
+import dev.anvil.cli.local.DownCommand;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.sql.SQLException;
@@ -472,6 +473,7 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
         Failover current = failover;
         String id = current.self().id();
         boolean isPrimary = current.roster().hasFailover() && current.roster().isPrimary(id);
+        outageAfterStop(current).ifPresent(reason -> LOG.warn("{}: {}", DownCommand.OUTAGE_WARNING, reason));
         current.prepareStop();
         hurry();
         if (isPrimary) {
@@ -481,6 +483,23 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
                             && (current.route().isPresent() || !othersCanServe(current)));
         }
         connections.prepareStop();
+    }
+
+    /** Returns why the other nodes cannot serve without this one. It asks no other node, so it delays no stop. */
+    private Optional<String> outageAfterStop(Failover current) {
+        Roster roster = current.roster();
+        String id = current.self().id();
+        if (!roster.isMember(id)) {
+            return Optional.empty();
+        }
+        if (!roster.hasFailover()) {
+            return MetadataNodes.in(view.get()).stream().anyMatch(node -> !node.toString().equals(options.address()))
+                    ? Optional.of("it has the only catalogue")
+                    : Optional.empty();
+        }
+        return current.primaryStatus()
+                .filter(primary -> primary.serves() && !roster.servesWithout(id, primary.current()))
+                .map(_ -> "another member of the catalogue is away or behind. Start this node again, or bring back that member");
     }
 
     private static boolean othersCanServe(Failover current) {
