@@ -58,6 +58,7 @@ final class InstanceStatusReader {
         Optional<Rebalancing> rebalancing = Optional.empty();
         Optional<RedundancyReport> redundancy = Optional.empty();
         Optional<SweepState> sweep = Optional.empty();
+        Optional<String> whyNoPrimary = Optional.empty();
         String state = READY;
         if (hasView) {
             try (GatewayConnection server = ConnectionOptions.to(folder.root()).open()) {
@@ -69,6 +70,7 @@ final class InstanceStatusReader {
                     sweep = fetch(server.administration()::sweepState);
                 } catch (StatusRuntimeException e) {
                     state = stateAfter(e, view.isPresent());
+ whyNoPrimary = RefusalReasonTrailer.whyNoPrimary(e);
                 }
             }
         }
@@ -100,7 +102,7 @@ final class InstanceStatusReader {
                 rebalancing.orElse(null),
                 Stream.of(
                                 view.map(ClusterInfo::warnings).orElse(List.of()),
-                                health.warnings(),
+                                whyNoPrimary.map(reason -> withoutPrimary(reason, health.warnings())).orElse(health.warnings()),
                                 sweep.map(this::warnings).orElse(List.of()))
                         .flatMap(List::stream)
                         .toList());
@@ -114,6 +116,14 @@ final class InstanceStatusReader {
         return failure.getStatus().getCode() == Status.Code.UNAVAILABLE
                 ? "refusing requests: " + reason.orElse("the metadata service or its database does not answer")
                 : READY;
+    }
+
+    /** All background tasks fail for the reason that the state gives, so advice replaces their warnings. */
+    static List<String> withoutPrimary(String reason, List<String> warnings) {
+        String advice = "This node reaches no primary. Start the nodes that are down, or repair the network. If they"
+                + " are lost for good, see \"In a cluster\" in docs/operations/recovery.md.";
+        return Stream.concat(Stream.of(advice), warnings.stream()
+                .filter(warning -> !warning.startsWith("the background task") || !warning.contains(reason))).toList();
     }
 
     private List<String> warnings(SweepState sweep) {

@@ -38,6 +38,15 @@ class InstanceStatusTest {
     }
 
     @Test
+    void adviceReplacesTheTasksThatFailWithoutAPrimary() {
+        List<String> warnings = List.of("the background task a fails: alone", "the background task b fails: full");
+        assertThat(InstanceStatusReader.withoutPrimary("alone", warnings))
+                .satisfiesExactly(
+                        advice -> assertThat(advice).contains("Start the nodes that are down"),
+                        other -> assertThat(other).endsWith("full"));
+    }
+
+    @Test
     void listsBackgroundTasksOnRequest() {
         InstanceStatus status = instance();
         assertThat(status.text(true, false)).containsPattern("upkeep +metadata +every 60.0 s");

@@ -424,7 +424,7 @@ public final class ClusterGossip implements AutoCloseable {
                                 + " have a different ANVIL_CLUSTER_SECRET or REGION: set the same values on this node"
                                 + " and restart it"
                         : "this node is not in the cluster: no answer from " + settings.bootstrap()
-                                + "; check BOOTSTRAP_ADDRS, and that UDP is allowed");
+                                + "; if other nodes run, check BOOTSTRAP_ADDRS, and that UDP is allowed");
     }
 
     /** Sends a leave message, so that the others need not wait for a timeout. */
