@@ -13,6 +13,7 @@ import dev.anvil.standalone.postgres.EmbeddedPostgres;
 import dev.anvil.standalone.setting.Secrets;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.util.ArrayList;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -109,17 +110,19 @@ public final class CatalogueNodeStart {
         try (FailoverClient nodes = new FailoverClient(options.channels())) {
             while (true) {
                 boolean mayCreate = options.seeds().getFirst().equals(options.address());
+                List<String> failures = new ArrayList<>();
                 for (String seed : seeds) {
                     try {
                         return Optional.of(nodes.enrol(seed, ""));
                     } catch (StatusRuntimeException e) {
                         mayCreate &= e.getStatus().getCode() == Status.Code.NOT_FOUND;
-                        wait.failed(seed + ": " + e.getMessage());
+                        failures.add(seed + ": " + e.getMessage());
                     }
                 }
                 if (mayCreate) {
                     return Optional.empty();
                 }
+                wait.failed(String.join("; ", failures));
                 Thread.sleep(RETRY_INTERVAL);
             }
         }
