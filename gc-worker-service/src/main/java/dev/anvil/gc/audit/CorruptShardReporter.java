@@ -75,7 +75,7 @@ final class CorruptShardReporter {
         } catch (ShardException e) {
             LOG.debug("Cannot read the damaged shards of drive {}: {}", drive, e.getMessage());
         } catch (RuntimeException e) {
-            LOG.warn("Cannot record the damaged shards of drive {}; will be retried", drive, e);
+            LOG.warn("Cannot record the state of drive {}; will be retried", drive, e);
         }
     }
 }
