@@ -305,7 +305,8 @@ final class RedundancyAssessment {
                     Optional.of(new Finding(
                             severity,
                             subject + " waiting for a missing drive",
-                            "Bring it back, or mount an empty disk in its place and restart its node. Otherwise"
+                            "If its node is down, start it. If the disk has died, mount an empty one in its place"
+ + " and restart the node. Otherwise"
                                     + " they are repaired after ANVIL_DRIVE_ABSENCE, but only if there are more"
                                     + " drives than an object has shards."));
                 case NO_TARGET ->
