@@ -3,6 +3,7 @@ package dev.anvil.standalone.member;
 
 import dev.anvil.model.FailureMessage;
 import io.grpc.Status;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import java.io.IOException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,7 +22,7 @@ final class StatusCallLog {
 
     void failed(String address, IOException failure) {
         Status status = Status.fromThrowable(failure);
-        boolean isRefusal = status.getCode() == Status.Code.UNAUTHENTICATED || status.getCause() instanceof SSLException;
+        boolean isRefusal = status.getCode() == Status.Code.UNAUTHENTICATED || (status.getCause() instanceof SSLException tls && !(tls instanceof SslHandshakeTimeoutException));
         if (isRefusal && refusing.add(address)) {
             LOG.warn(
                     "Cannot authenticate with another node: {}: {}. Compare ANVIL_CLUSTER_SECRET, the certificates and"
