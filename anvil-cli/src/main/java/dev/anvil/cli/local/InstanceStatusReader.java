@@ -70,7 +70,7 @@ final class InstanceStatusReader {
                     sweep = fetch(server.administration()::sweepState);
                 } catch (StatusRuntimeException e) {
                     state = stateAfter(e, view.isPresent());
- whyNoPrimary = RefusalReasonTrailer.whyNoPrimary(e);
+                    whyNoPrimary = RefusalReasonTrailer.whyNoPrimary(e);
                 }
             }
         }
@@ -102,7 +102,9 @@ final class InstanceStatusReader {
                 rebalancing.orElse(null),
                 Stream.of(
                                 view.map(ClusterInfo::warnings).orElse(List.of()),
-                                whyNoPrimary.map(reason -> withoutPrimary(reason, health.warnings())).orElse(health.warnings()),
+                                whyNoPrimary
+                                        .map(reason -> withoutPrimary(reason, health.warnings()))
+                                        .orElse(health.warnings()),
                                 sweep.map(this::warnings).orElse(List.of()))
                         .flatMap(List::stream)
                         .toList());
@@ -122,8 +124,12 @@ final class InstanceStatusReader {
     static List<String> withoutPrimary(String reason, List<String> warnings) {
         String advice = "This node reaches no primary. Start the nodes that are down, or repair the network. If they"
                 + " are lost for good, see \"In a cluster\" in docs/operations/recovery.md.";
-        return Stream.concat(Stream.of(advice), warnings.stream()
-                .filter(warning -> !warning.startsWith("the background task") || !warning.contains(reason))).toList();
+        return Stream.concat(
+                        Stream.of(advice),
+                        warnings.stream()
+                                .filter(warning ->
+                                        !warning.startsWith("the background task") || !warning.contains(reason)))
+                .toList();
     }
 
     private List<String> warnings(SweepState sweep) {

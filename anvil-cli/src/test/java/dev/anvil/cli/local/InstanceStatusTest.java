@@ -116,8 +116,7 @@ class InstanceStatusTest {
                 List.of(new InstanceStatus.BackgroundTaskStatus("metadata", "upkeep", "every 60.0 s")),
                 List.of(new InstanceStatus.Memory("grpc-calls", "heap", 1 << 10, 9 << 20)),
                 List.of(),
-                List.of(new InstanceStatus.Drive(
-                        "/data/drive-3", "first", "id", state, "Input/output error", 0, 0, 0)),
+                List.of(new InstanceStatus.Drive("/data/drive-3", "first", "id", state, "Input/output error", 0, 0, 0)),
                 new DriveSpace(1 << 10, 3 << 20, 4 << 20),
                 duringARepair(),
                 "ISA-L",

@@ -306,7 +306,7 @@ final class RedundancyAssessment {
                             severity,
                             subject + " waiting for a missing drive",
                             "If its node is down, start it. If the disk has died, mount an empty one in its place"
- + " and restart the node. Otherwise"
+                                    + " and restart the node. Otherwise"
                                     + " they are repaired after ANVIL_DRIVE_ABSENCE, but only if there are more"
                                     + " drives than an object has shards."));
                 case NO_TARGET ->

@@ -1,5 +1,6 @@
 package dev.anvil.standalone.member;
 
+import dev.anvil.cli.local.DownCommand;
 import dev.anvil.failover.CatalogueMember;
 import dev.anvil.failover.Failover;
 import dev.anvil.failover.FailoverStep;
@@ -27,7 +28,6 @@ import dev.anvil.standalone.postgres.EmbeddedPostgres;
 import dev.anvil.standalone.postgres.PostgresFolder;
 import dev.anvil.standalone.setting.DatabaseUrls;
 import io.grpc.StatusRuntimeException;
-import dev.anvil.cli.local.DownCommand;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.sql.SQLException;
@@ -493,13 +493,15 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
             return Optional.empty();
         }
         if (!roster.hasFailover()) {
-            return MetadataNodes.in(view.get()).stream().anyMatch(node -> !node.toString().equals(options.address()))
+            return MetadataNodes.in(view.get()).stream()
+                            .anyMatch(node -> !node.toString().equals(options.address()))
                     ? Optional.of("it has the only catalogue")
                     : Optional.empty();
         }
         return current.primaryStatus()
                 .filter(primary -> primary.serves() && !roster.servesWithout(id, primary.current()))
-                .map(_ -> "another member of the catalogue is away or behind. Start this node again, or bring back that member");
+                .map(_ -> "another member of the catalogue is away or behind. Start this node again,"
+                        + " or bring back that member");
     }
 
     private static boolean othersCanServe(Failover current) {

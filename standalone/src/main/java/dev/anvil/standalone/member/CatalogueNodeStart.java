@@ -13,11 +13,11 @@ import dev.anvil.standalone.postgres.EmbeddedPostgres;
 import dev.anvil.standalone.setting.Secrets;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import java.util.ArrayList;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 

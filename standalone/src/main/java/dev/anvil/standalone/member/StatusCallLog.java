@@ -22,7 +22,8 @@ final class StatusCallLog {
 
     void failed(String address, IOException failure) {
         Status status = Status.fromThrowable(failure);
-        boolean isRefusal = status.getCode() == Status.Code.UNAUTHENTICATED || (status.getCause() instanceof SSLException tls && !(tls instanceof SslHandshakeTimeoutException));
+        boolean isRefusal = status.getCode() == Status.Code.UNAUTHENTICATED
+                || (status.getCause() instanceof SSLException tls && !(tls instanceof SslHandshakeTimeoutException));
         if (isRefusal && refusing.add(address)) {
             LOG.warn(
                     "Cannot authenticate with another node: {}: {}. Compare ANVIL_CLUSTER_SECRET, the certificates and"
