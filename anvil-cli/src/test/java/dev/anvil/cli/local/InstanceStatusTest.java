@@ -33,6 +33,20 @@ class InstanceStatusTest {
     }
 
     @Test
+    void doesNotWarnOfTheDrivesOfADecommissionedNode() {
+        assertThat(withFailedDrive("decommissioned").text(false, false)).doesNotContain("Input/output error");
+    }
+
+    @Test
+    void adviceReplacesTheTasksThatFailWithoutAPrimary() {
+        List<String> warnings = List.of("the background task a fails: alone", "the background task b fails: full");
+        assertThat(InstanceStatusReader.withoutPrimary("alone", warnings))
+                .satisfiesExactly(
+                        advice -> assertThat(advice).contains("Start the nodes that are down"),
+                        other -> assertThat(other).endsWith("full"));
+    }
+
+    @Test
     void listsBackgroundTasksOnRequest() {
         InstanceStatus status = instance();
         assertThat(status.text(true, false)).containsPattern("upkeep +metadata +every 60.0 s");
@@ -84,6 +98,10 @@ class InstanceStatusTest {
     }
 
     private static InstanceStatus instance() {
+        return withFailedDrive("down");
+    }
+
+    private static InstanceStatus withFailedDrive(String state) {
         return new InstanceStatus(
                 true,
                 "ready",
@@ -98,8 +116,7 @@ class InstanceStatusTest {
                 List.of(new InstanceStatus.BackgroundTaskStatus("metadata", "upkeep", "every 60.0 s")),
                 List.of(new InstanceStatus.Memory("grpc-calls", "heap", 1 << 10, 9 << 20)),
                 List.of(),
-                List.of(new InstanceStatus.Drive(
-                        "/data/drive-3", "first", "id", "down", "Input/output error", 0, 0, 0)),
+                List.of(new InstanceStatus.Drive("/data/drive-3", "first", "id", state, "Input/output error", 0, 0, 0)),
                 new DriveSpace(1 << 10, 3 << 20, 4 << 20),
                 duringARepair(),
                 "ISA-L",

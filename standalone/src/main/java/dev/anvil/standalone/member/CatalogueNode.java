@@ -1,5 +1,6 @@
 package dev.anvil.standalone.member;
 
+import dev.anvil.cli.local.DownCommand;
 import dev.anvil.failover.CatalogueMember;
 import dev.anvil.failover.Failover;
 import dev.anvil.failover.FailoverStep;
@@ -74,6 +75,7 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
     private final LoopbackPort upstream;
     private final int sessionPort;
     private final MetadataNodes metadataNodes = new MetadataNodes();
+    private final StatusCallLog callLog = new StatusCallLog();
     private final WakeableLoop steps = new WakeableLoop("catalogue-server", this::takeStep);
     private final WakeableLoop proposals = new WakeableLoop("catalogue-roster", this::propose);
     private final WakeableLoop calls = new WakeableLoop("catalogue-status", this::callNodes);
@@ -309,12 +311,13 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
     private void announceTo(Failover current, String address) {
         try {
             MemberStatus answer = nodes.exchange(address, current.status());
+            callLog.answered(address);
             if (answer.roster().generation().number()
                     != current.roster().generation().number()) {
                 current.answered(answer);
             }
         } catch (IOException e) {
-            LOG.debug("A node does not answer the primary: {}: {}", address, e.getMessage());
+            callLog.failed(address, e);
         } finally {
             called.remove(address);
         }
@@ -324,10 +327,11 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
         boolean hadRoute = current.route().isPresent();
         try {
             current.answered(nodes.exchange(address, current.status()));
+            callLog.answered(address);
             afterStatus();
         } catch (IOException e) {
             current.notAnswered(address);
-            LOG.debug("A member of the catalogue does not answer: {}: {}", address, e.getMessage());
+            callLog.failed(address, e);
         } finally {
             called.remove(address);
         }
@@ -469,6 +473,7 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
         Failover current = failover;
         String id = current.self().id();
         boolean isPrimary = current.roster().hasFailover() && current.roster().isPrimary(id);
+        outageAfterStop(current).ifPresent(reason -> LOG.warn("{}: {}", DownCommand.OUTAGE_WARNING, reason));
         current.prepareStop();
         hurry();
         if (isPrimary) {
@@ -478,6 +483,25 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
                             && (current.route().isPresent() || !othersCanServe(current)));
         }
         connections.prepareStop();
+    }
+
+    /** Returns why the other nodes cannot serve without this one. It asks no other node, so it delays no stop. */
+    private Optional<String> outageAfterStop(Failover current) {
+        Roster roster = current.roster();
+        String id = current.self().id();
+        if (!roster.isMember(id)) {
+            return Optional.empty();
+        }
+        if (!roster.hasFailover()) {
+            return MetadataNodes.in(view.get()).stream()
+                            .anyMatch(node -> !node.toString().equals(options.address()))
+                    ? Optional.of("it has the only catalogue")
+                    : Optional.empty();
+        }
+        return current.primaryStatus()
+                .filter(primary -> primary.serves() && !roster.servesWithout(id, primary.current()))
+                .map(_ -> "another member of the catalogue is away or behind. Start this node again,"
+                        + " or bring back that member");
     }
 
     private static boolean othersCanServe(Failover current) {

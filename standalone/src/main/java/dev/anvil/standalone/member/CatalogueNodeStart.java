@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -109,17 +110,19 @@ public final class CatalogueNodeStart {
         try (FailoverClient nodes = new FailoverClient(options.channels())) {
             while (true) {
                 boolean mayCreate = options.seeds().getFirst().equals(options.address());
+                List<String> failures = new ArrayList<>();
                 for (String seed : seeds) {
                     try {
                         return Optional.of(nodes.enrol(seed, ""));
                     } catch (StatusRuntimeException e) {
                         mayCreate &= e.getStatus().getCode() == Status.Code.NOT_FOUND;
-                        wait.failed(seed + ": " + e.getMessage());
+                        failures.add(seed + ": " + e.getMessage());
                     }
                 }
                 if (mayCreate) {
                     return Optional.empty();
                 }
+                wait.failed(String.join("; ", failures));
                 Thread.sleep(RETRY_INTERVAL);
             }
         }
