@@ -408,7 +408,7 @@ final class RedundancyAssessment {
     }
 
     private static String noFailover(CatalogueServer server) {
-        return "The catalogue cannot fail over without "
+        return "The catalogue survives no further failure without "
                 + server.unreadyMembers().stream().map(Standby::name).collect(Collectors.joining(" and "));
     }
 

@@ -165,7 +165,7 @@ class RedundancyReporterTest {
     @Test
     void aMemberThatCannotTakeOverIsNamedAndALearnerDoesNotMakeUpForIt() {
         useThreeNodes();
-        String title = "The catalogue cannot fail over without node2";
+        String title = "The catalogue survives no further failure without node2";
         for (Standby unready : List.of(
                 member(2, Standby.State.BEHIND, Standby.Role.VOTER, ""),
                 member(2, Standby.State.FAILED, Standby.Role.VOTER, "it does not answer"),
@@ -181,7 +181,7 @@ class RedundancyReporterTest {
     void anElectionAmongFourMembersNeedsTheOneThatLeaves() {
         useThreeNodes();
         useMembers(2, voter(1), voter(2), member(3, Standby.State.FAILED, Standby.Role.LEAVING, "it does not answer"));
-        String title = "The catalogue cannot fail over without node3";
+        String title = "The catalogue survives no further failure without node3";
         expect(State.DEGRADED, "8+4. Survives the loss of 2 disks. " + title + ".", "WARN " + title);
     }
 

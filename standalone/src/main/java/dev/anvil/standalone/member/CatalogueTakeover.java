@@ -125,8 +125,14 @@ public final class CatalogueTakeover {
                 }
                 return Optional.of(answer.roster());
             } catch (StatusRuntimeException e) {
+                if (StatusCallLog.isRefusal(e)) {
+                    throw new ClientFailure(
+                            "a node runs at " + address + " and may have the catalogue, but the authentication with it"
+                                    + " fails: stop it, or compare ANVIL_CLUSTER_SECRET, the certificates and the clocks",
+                            e);
+                }
                 if (e.getStatus().getCode() != Status.Code.DEADLINE_EXCEEDED || attempt == ATTEMPTS) {
-                    progress.accept("no member answers at " + address + ": " + FailureMessage.of(e));
+                    progress.accept("no member answers at " + address);
                     return Optional.empty();
                 }
             }

@@ -20,11 +20,15 @@ final class StatusCallLog {
 
     private final Set<String> refusing = ConcurrentHashMap.newKeySet();
 
-    void failed(String address, IOException failure) {
+    /** Returns whether the other node runs, but one of the two does not trust the other. */
+    static boolean isRefusal(Exception failure) {
         Status status = Status.fromThrowable(failure);
-        boolean isRefusal = status.getCode() == Status.Code.UNAUTHENTICATED
+        return status.getCode() == Status.Code.UNAUTHENTICATED
                 || (status.getCause() instanceof SSLException tls && !(tls instanceof SslHandshakeTimeoutException));
-        if (isRefusal && refusing.add(address)) {
+    }
+
+    void failed(String address, IOException failure) {
+        if (isRefusal(failure) && refusing.add(address)) {
             LOG.warn(
                     "Cannot authenticate with another node: {}: {}. Compare ANVIL_CLUSTER_SECRET, the certificates and"
                             + " the clocks of both machines",

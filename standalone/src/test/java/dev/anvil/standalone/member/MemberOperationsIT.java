@@ -8,6 +8,10 @@ import static org.awaitility.Awaitility.await;
 
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.metadata.database.Schema;
+import dev.anvil.runtime.channel.InProcessServerRegistry;
+import dev.anvil.runtime.channel.ServiceChannelFactory;
+import dev.anvil.runtime.credential.ClusterSecret;
+import dev.anvil.runtime.credential.ClusterSecretProof;
 import dev.anvil.standalone.database.DatabaseMove;
 import dev.anvil.standalone.database.MoveWatcher;
 import dev.anvil.standalone.database.PostgresServerUrl;
@@ -23,6 +27,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,6 +71,12 @@ class MemberOperationsIT {
         awaitThreeMembers();
         survivor.close();
         assertThatThrownBy(() -> takeover(survivor)).hasMessageContaining("runs and has the catalogue");
+        ServiceChannelFactory distrusted = new ServiceChannelFactory(
+                new ClusterSecretProof(ClusterSecret.of("the secret of another cluster"), InstantSource.system()),
+                new InProcessServerRegistry(),
+                Optional.empty());
+        assertThatThrownBy(() -> CatalogueTakeover.check(survivor.folder, List.of(), () -> distrusted, progress::print))
+                .hasMessageContaining("the authentication with it fails");
         assertThatThrownBy(() -> startServer(survivor.folder.postgres())).hasMessageContaining("copy of one member");
 
         stopAll();

@@ -103,7 +103,9 @@ class FailoverCampaignIT {
             MachineFault fault = result.fault();
             if (fault != MachineFault.POWER_FAILURE_OF_ALL) {
                 TooSlow.assertAtMost(
-                        "The pause of " + fault, result.pause(), fault == MachineFault.PLANNED_STOP ? MAX_PLANNED_PAUSE : MAX_PAUSE);
+                        "The pause of " + fault,
+                        result.pause(),
+                        fault == MachineFault.PLANNED_STOP ? MAX_PLANNED_PAUSE : MAX_PAUSE);
             }
             TooSlow.assertAtMost("The pause after " + fault, result.pauseAtReturn(), MAX_PAUSE);
         }

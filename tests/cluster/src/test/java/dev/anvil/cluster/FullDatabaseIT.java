@@ -2,6 +2,7 @@ package dev.anvil.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.anvil.testkit.Instance;
@@ -80,9 +81,12 @@ class FullDatabaseIT {
                             b.bucket(BUCKET).versioningConfiguration(v -> v.status(BucketVersioningStatus.ENABLED))));
             assertThat(additions)
                     .allSatisfy(addition -> assertThat(statusOf(addition)).isEqualTo(INSUFFICIENT_STORAGE));
-            HttpResponse<String> ready = ready(suite);
-            assertThat(ready.statusCode()).isEqualTo(200);
-            assertThat(ready.body()).contains("\"writable\":false", "\"warnings\":[\"", "nearly full");
+            // The gateway asks the catalogue only from time to time.
+            await().untilAsserted(() -> {
+                HttpResponse<String> ready = ready(suite);
+                assertThat(ready.statusCode()).isEqualTo(200);
+                assertThat(ready.body()).contains("\"writable\":false", "\"warnings\":[\"", "nearly full");
+            });
             objects.delete(s3, "object-0");
 
             // The other files also take what the reserve gives back.
