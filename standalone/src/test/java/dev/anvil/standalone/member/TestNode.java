@@ -7,8 +7,10 @@ import dev.anvil.model.NodeId;
 import dev.anvil.model.redundancy.CatalogueServer;
 import dev.anvil.runtime.channel.InProcessServerRegistry;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
+import dev.anvil.runtime.credential.ClientFacingGrpcServices;
 import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.credential.ClusterSecretProof;
+import dev.anvil.runtime.credential.CredentialServerInterceptor;
 import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.membership.NodeRole;
 import dev.anvil.runtime.membership.NodeState;
@@ -74,6 +76,7 @@ final class TestNode implements AutoCloseable {
         service = new FailoverGrpcService();
         Server server = NettyServerBuilder.forAddress(new InetSocketAddress(address.host(), address.port()))
                 .addService(service)
+                .intercept(new CredentialServerInterceptor(PROOF, ClientFacingGrpcServices.NONE))
                 .permitKeepAliveWithoutCalls(true)
                 .permitKeepAliveTime(1, TimeUnit.SECONDS)
                 .build()
