@@ -14,3 +14,7 @@ FROM servers AS redis
 
 FROM servers AS haproxy
 CMD ["haproxy", "-f", "/usr/local/etc/haproxy/haproxy.cfg"]
+
+FROM servers AS caddy
+RUN RUNLEVEL=1 apt-get install -y --no-install-recommends caddy
+CMD ["caddy", "run", "--config", "/etc/caddy/Caddyfile"]

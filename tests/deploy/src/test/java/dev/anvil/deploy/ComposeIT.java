@@ -13,8 +13,10 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -141,6 +143,48 @@ class ComposeIT {
             assertThat(anvil(ports, CLUSTER_KEYS, "object", "get", "first/hello", "-"))
                     .contains(OBJECT);
         }
+    }
+
+    @Test
+    void threeNodesServeWithoutTheFirst() throws Exception {
+        int port = Commands.freePort();
+        Map<String, String> changes = Map.of(
+                "127.0.0.1:9000:", "127.0.0.1:" + port + ":",
+                "127.0.0.1:9001:", "127.0.0.1:" + Commands.freePort() + ":");
+        try (ComposeProject project = project("three", "three-nodes.yml", changes, Map.of())) {
+            awaitTwoCopies(project.up());
+            s3(port, "first", "--request", "PUT");
+            s3(port, "first/before", "--request", "PUT", "--data", OBJECT);
+
+            project.run("kill", "node-1");
+
+            s3(port, "first/after", "--request", "PUT", "--data", OBJECT);
+            assertThat(s3(port, "first/before")).contains(OBJECT);
+
+            project.run("start", "node-1");
+            awaitTwoCopies(project);
+            project.run("stop", "node-2");
+
+            assertThat(s3(port, "first/after")).contains(OBJECT);
+        }
+    }
+
+    private static void awaitTwoCopies(ComposeProject project) throws IOException, InterruptedException {
+        String status = "test -e /data/anvil.env && anvil status || true";
+        Commands.await(CLUSTER, project::logs, () -> {
+            String output = project.run("exec", "-T", "node-1", "sh", "-c", status);
+            return output.contains(", 2 synchronous copies") && output.contains("3 up");
+        });
+    }
+
+    /** Sends a request through the proxy, and repeats it after a 503. */
+    private static String s3(int port, String path, String... options) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of("curl", "-fsS", "--noproxy", "*", "--retry", "6"));
+        command.addAll(List.of("--aws-sigv4", "aws:amz:us-east-1:s3", "-H", "x-amz-content-sha256: UNSIGNED-PAYLOAD"));
+        command.addAll(List.of("--user", CLUSTER_KEYS.id() + ":" + CLUSTER_KEYS.secret()));
+        command.addAll(List.of(options));
+        command.add("http://127.0.0.1:" + port + "/" + path);
+        return Commands.run(command.toArray(String[]::new));
     }
 
     /** Each project has its own address, like a separate host. The databases belong to another project. */

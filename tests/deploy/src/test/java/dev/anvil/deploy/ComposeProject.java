@@ -28,8 +28,11 @@ final class ComposeProject implements AutoCloseable {
         }
         Files.writeString(
                 folder.resolve(file),
-                text.replaceAll("image: (postgres|redis|haproxy):\\S+", "image: localhost/anvil-test/$1"));
-        Files.copy(DeployFolder.root().resolve("compose/haproxy.cfg"), folder.resolve("haproxy.cfg"));
+                text.replaceAll(
+                        "image: (?:\\S+/)?(postgres|redis|haproxy|caddy):\\S+", "image: localhost/anvil-test/$1"));
+        for (String proxyFile : List.of("haproxy.cfg", "Caddyfile")) {
+            Files.copy(DeployFolder.root().resolve("compose").resolve(proxyFile), folder.resolve(proxyFile));
+        }
         this.command =
                 List.of("docker-compose", "-p", name, "-f", folder.resolve(file).toString());
     }
