@@ -195,8 +195,10 @@ class ClusterGossipIT {
     @RunsIn(Level.NODES)
     @Test
     void largeClusterNeedsFewConnectionsAndNoticesACrash() throws InterruptedException {
-        gossipEvery = Duration.ofSeconds(1);
-        suspectAfter = Duration.ofSeconds(10);
+        // All members share the processors of this machine.
+        gossipEvery = Duration.ofSeconds(8);
+        suspectAfter = Duration.ofSeconds(30);
+        Duration limit = Duration.ofMinutes(3);
         int size = 35;
         List<Participant> all = new ArrayList<>(List.of(new Participant(OURS, "")));
         while (all.size() < size) {
@@ -204,17 +206,21 @@ class ClusterGossipIT {
             all.add(next);
             await().until(() -> next.upNodes() == all.size());
         }
-        await().until(() -> all.stream().allMatch(member -> member.upNodes() == size));
-        await().until(() ->
-                all.stream().mapToInt(member -> member.gossip.connections()).sum() <= 14 * size);
+        await().atMost(limit).until(() -> all.stream().allMatch(member -> member.upNodes() == size));
+        await().atMost(limit)
+                .until(() -> all.stream()
+                                .mapToInt(member -> member.gossip.connections())
+                                .sum()
+                        <= 14 * size);
 
         Participant crashed = all.removeLast();
         crashed.gossip.task().stop();
         crashed.host.close();
 
-        await().until(() -> all.stream()
-                .allMatch(member -> member.upNodes() == size - 1
-                        && member.roster.view().count(NodeRole.GATEWAY, NodeState.DOWN) == 1));
+        await().atMost(limit)
+                .until(() -> all.stream()
+                        .allMatch(member -> member.upNodes() == size - 1
+                                && member.roster.view().count(NodeRole.GATEWAY, NodeState.DOWN) == 1));
     }
 
     @Test
