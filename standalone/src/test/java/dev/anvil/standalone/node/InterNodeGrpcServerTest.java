@@ -3,6 +3,7 @@ package dev.anvil.standalone.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anvil.failover.v1.FailoverServiceGrpc;
 import dev.anvil.membership.v1.ClusterView;
 import dev.anvil.membership.v1.GetViewRequest;
 import dev.anvil.membership.v1.MembershipServiceGrpc;
@@ -12,7 +13,14 @@ import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.credential.ClusterSecretProof;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.tls.ClusterTls;
+import dev.anvil.standalone.member.rpc.FailoverGrpcService;
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
+import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
@@ -23,6 +31,8 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -43,7 +53,7 @@ class InterNodeGrpcServerTest {
 
     @BeforeEach
     void start() throws IOException {
-        server.add(List.of(new View().bindService()));
+        server.add(List.of(new View().bindService(), new FailoverGrpcService().bindService()));
         server.start(new HostPort("127.0.0.1", 0), Optional.of(certificate(SECRET)));
     }
 
@@ -74,6 +84,47 @@ class InterNodeGrpcServerTest {
     @Test
     void nodesWithTheSameSecretTrustEachOther() {
         assertThat(regionWith(Optional.of(certificate(SECRET)))).isEqualTo("here");
+    }
+
+    /** Behind the gateway, the server has no TLS, so a user of the machine gets as far as this client. */
+    @Test
+    void callsAboutTheCatalogueWithoutTheSecretEndBeforeTheirFirstMessage() {
+        ManagedChannel channel = Grpc.newChannelBuilderForAddress(
+                        "127.0.0.1",
+                        server.localAddress().orElseThrow().getPort(),
+                        certificate(SECRET).clientCredentials())
+                .overrideAuthority(ClusterTls.NAME)
+                .build();
+        try {
+            List<CompletableFuture<Status>> ends = new ArrayList<>();
+            for (int i = 0; i < 100; i++) {
+                FailoverServiceGrpc.getServiceDescriptor()
+                        .getMethods()
+                        .forEach(method -> ends.add(open(channel, method)));
+            }
+
+            assertThat(ends).map(end -> end.join().getCode()).containsOnly(Status.Code.UNAUTHENTICATED);
+        } finally {
+            channel.shutdownNow();
+        }
+    }
+
+    private static <R> CompletableFuture<Status> open(ManagedChannel channel, MethodDescriptor<?, R> method) {
+        CompletableFuture<Status> end = new CompletableFuture<>();
+        // The client sends the headers at once only for a stream.
+        MethodDescriptor<?, R> streaming = method.toBuilder()
+                .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
+                .build();
+        channel.newCall(streaming, CallOptions.DEFAULT.withDeadlineAfter(1, TimeUnit.MINUTES))
+                .start(
+                        new ClientCall.Listener<>() {
+                            @Override
+                            public void onClose(Status status, Metadata trailers) {
+                                end.complete(status);
+                            }
+                        },
+                        new Metadata());
+        return end;
     }
 
     @Test

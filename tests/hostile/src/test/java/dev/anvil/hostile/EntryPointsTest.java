@@ -20,6 +20,9 @@ class EntryPointsTest {
 
     private static final Set<String> ENTRY_POINTS = EntryPoints.all();
 
+    /** The attacked instance has no other nodes, and so lacks this service. InterNodeGrpcServerTest attacks it. */
+    private static final String ONLY_IN_CLUSTERS = "grpc anvil.failover.v1.FailoverService";
+
     @Test
     void allKindsOfEntryPointsAreFound() {
         assertThat(ENTRY_POINTS)
@@ -41,7 +44,7 @@ class EntryPointsTest {
                         entryPoint -> PATTERNS.stream().noneMatch(pattern -> EntryPoints.matches(pattern, entryPoint)))
                 .as("entry points without an attack: add them to the scenario in Scenario.java that attacks what they"
                         + " keep for clients, or write one")
-                .isEmpty();
+                .containsExactly(ONLY_IN_CLUSTERS);
     }
 
     @Test
