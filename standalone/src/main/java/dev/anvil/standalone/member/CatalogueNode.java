@@ -38,6 +38,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -63,6 +65,10 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
 
     /** A large catalogue takes hours to copy. The start then continues, and the status shows what is missing. */
     private static final Duration MAX_WAIT_FOR_COPY = Duration.ofMinutes(1);
+
+    /** One for each address at most. A virtual thread would wait behind the requests of a busy node. */
+    private static final Executor CALLERS = Executors.newCachedThreadPool(
+            Thread.ofPlatform().daemon().name("catalogue-call").factory());
 
     private final MemberOptions options;
     private final String password;
@@ -286,7 +292,7 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
         Stream<String> seeds = current.route().isEmpty() ? options.otherSeeds().stream() : Stream.empty();
         Stream.concat(addresses, seeds)
                 .filter(called::add)
-                .forEach(address -> Thread.startVirtualThread(() -> call(current, address)));
+                .forEach(address -> CALLERS.execute(() -> call(current, address)));
         if (current.serves()) {
             knownNodes()
                     .filter(address -> !current.hasHeardFrom(address))

@@ -1,6 +1,7 @@
 package dev.anvil.standalone.node;
 
 import com.google.protobuf.Empty;
+import dev.anvil.failover.v1.FailoverServiceGrpc;
 import dev.anvil.runtime.ServiceRuntimeAutoConfiguration;
 import dev.anvil.runtime.credential.ClientFacingGrpcServices;
 import dev.anvil.runtime.credential.ClusterSecretProof;
@@ -31,6 +32,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +46,13 @@ public final class InterNodeGrpcServer implements AutoCloseable {
 
     /** Excludes the health service, which every server has. */
     private static final String OWN_SERVICES = "anvil.";
+
+    private static final String STATUS_METHOD =
+            FailoverServiceGrpc.getExchangeStatusMethod().getFullMethodName();
+
+    /** A virtual thread would wait behind the requests of a busy node, until the lease of the primary has expired. */
+    private static final Executor STATUS_THREAD = Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().daemon().name("catalogue-answers").factory());
 
     private final Map<String, ServerMethodDefinition<?, ?>> methods = new ConcurrentHashMap<>();
     private final ClusterSecretProof credential;
@@ -93,7 +103,8 @@ public final class InterNodeGrpcServer implements AutoCloseable {
                 new InetSocketAddress(address.host(), address.port()),
                 tls.map(this::credentials).orElseGet(InsecureServerCredentials::create));
         ServiceRuntimeAutoConfiguration.applyLimits(builder);
-        return builder.executor(Thread::startVirtualThread)
+        return builder.directExecutor()
+                .callExecutor(this::executorOf)
                 .fallbackHandlerRegistry(new HandlerRegistry() {
                     @Override
                     public @Nullable ServerMethodDefinition<?, ?> lookupMethod(
@@ -103,6 +114,12 @@ public final class InterNodeGrpcServer implements AutoCloseable {
                 })
                 .build()
                 .start();
+    }
+
+    private Executor executorOf(ServerCall<?, ?> call, Metadata unused) {
+        return call.getMethodDescriptor().getFullMethodName().equals(STATUS_METHOD)
+                ? STATUS_THREAD
+                : Thread::startVirtualThread;
     }
 
     private static ServerMethodDefinition<Empty, Empty> starting(String method) {
