@@ -38,6 +38,10 @@ final class HangingDrives {
                                 && overdue.keySet().stream().anyMatch(silent -> hangsWith(silent, drive))));
     }
 
+    boolean containsAnyOfItsNode(DriveId drive) {
+        return overdue.keySet().stream().map(drives::nodeOf).anyMatch(drives.nodeOf(drive)::equals);
+    }
+
     /** One silent drive confirms a suspicion, which concerns all drives of the node. */
     boolean hangsWith(DriveId silent, DriveId other) {
         return silent.equals(other)

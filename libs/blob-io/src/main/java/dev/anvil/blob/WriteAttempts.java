@@ -102,8 +102,10 @@ final class WriteAttempts implements InProgressBlobWrite.Supervisor {
     }
 
     private WritePlan planFor(List<DriveId> available) {
-        RedundancyScheme scheme =
-                disturbed && countNodes(drives) > 2 ? preferred.forRemainingNodes(drivesPerNode(available)) : preferred;
+        // A node that is down is not among the drives, but the preferred scheme then has as much parity as data.
+        RedundancyScheme scheme = disturbed && (countNodes(drives) > 2 || preferred.parity() == preferred.data())
+                ? preferred.forRemainingNodes(drivesPerNode(available))
+                : preferred;
         WritePlan plan = WritePlan.of(scheme, available, context.drives()::nodeOf);
         return small ? plan.asCopies() : plan;
     }
@@ -139,7 +141,10 @@ final class WriteAttempts implements InProgressBlobWrite.Supervisor {
         if (silence.compareTo(settings.suspectTimeout()) >= 0) {
             var _ = context.drives().probeNode(drive);
         }
-        Duration limit = context.drives().isSuspect(drive) ? settings.suspectTimeout() : settings.hangTimeout();
+        // The drives of a machine often hang together, and each attempt would wait for the next ones.
+        boolean isSuspect = context.drives().isSuspect(drive)
+                || (context.hangingDrives().containsAnyOfItsNode(drive) && countNodes(drives) > 2);
+        Duration limit = isSuspect ? settings.suspectTimeout() : settings.hangTimeout();
         if (isWorking(drive) && silence.compareTo(limit) < 0) {
             return false;
         }

@@ -159,6 +159,19 @@ final class AcknowledgementTest extends OnFakeDrives {
     }
 
     @Test
+    void blobSurvivesEitherOfTwoRemainingNodesAlsoIfADriveFails() throws IOException {
+        addNodes(4, 4);
+        drive(1).trouble = Trouble.FAILS_AFTER_FIRST_UNIT;
+
+        assertSurvivesANode(blobs.writer()
+                .write(
+                        BlobId.create(CLOCK.instant()),
+                        new RedundancyScheme(4, 4),
+                        all,
+                        new ByteArrayInputStream(bytes(LARGE))));
+    }
+
+    @Test
     void suspectNodeThatAnswersGetsItsShards() throws IOException {
         addNodes(6, 6, 6);
         onNode(1, drive -> drive.suspect = true);

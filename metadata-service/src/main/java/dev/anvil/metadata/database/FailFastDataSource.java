@@ -18,7 +18,7 @@ import org.springframework.transaction.PlatformTransactionManager;
 /**
  * A connection pool that fails immediately while its database does not respond. Otherwise every request would wait for
  * its own timeout when a server hangs or its machine disappears, and all threads would soon be waiting. A separate
- * connection checks the database with a short time limit, twice a second while it is used.
+ * connection checks the database with a short time limit, up to twice a second.
  */
 final class FailFastDataSource extends DelegatingDataSource implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(FailFastDataSource.class);

@@ -132,7 +132,7 @@ public final class CatalogueTakeover {
                             e);
                 }
                 if (e.getStatus().getCode() != Status.Code.DEADLINE_EXCEEDED || attempt == ATTEMPTS) {
-                    progress.accept("no member answers at " + address);
+                    progress.accept("no member answers at " + address + ": " + FailureMessage.of(e));
                     return Optional.empty();
                 }
             }

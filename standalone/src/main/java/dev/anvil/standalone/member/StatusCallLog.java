@@ -5,8 +5,10 @@ import dev.anvil.model.FailureMessage;
 import io.grpc.Status;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import java.io.IOException;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,7 +26,9 @@ final class StatusCallLog {
     static boolean isRefusal(Exception failure) {
         Status status = Status.fromThrowable(failure);
         return status.getCode() == Status.Code.UNAUTHENTICATED
-                || (status.getCause() instanceof SSLException tls && !(tls instanceof SslHandshakeTimeoutException));
+                || Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
+                        .anyMatch(cause ->
+                                cause instanceof SSLException && !(cause instanceof SslHandshakeTimeoutException));
     }
 
     void failed(String address, IOException failure) {

@@ -8,6 +8,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.grpc.Status;
+import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import java.io.IOException;
 import javax.net.ssl.SSLHandshakeException;
@@ -27,7 +28,9 @@ class StatusCallLogTest {
         log.failed("frozen", failure(Status.UNAVAILABLE.withCause(new SslHandshakeTimeoutException("10 s"))));
         log.failed("secret", failure(Status.UNAUTHENTICATED));
         log.failed("secret", failure(Status.UNAUTHENTICATED));
-        log.failed("certificate", failure(Status.UNAVAILABLE.withCause(new SSLHandshakeException("expired"))));
+        log.failed(
+                "certificate",
+                failure(Status.UNAVAILABLE.withCause(new DecoderException(new SSLHandshakeException("expired")))));
         log.answered("secret");
         log.failed("secret", failure(Status.UNAUTHENTICATED));
 

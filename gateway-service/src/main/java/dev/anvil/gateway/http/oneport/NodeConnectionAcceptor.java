@@ -33,7 +33,8 @@ final class NodeConnectionAcceptor {
 
     /**
      * Computes the handshakes, so that clients that start many of them cannot occupy the threads that serve all
-     * connections. Handshakes that find no place in the queue fail, and other nodes try again.
+     * connections. Handshakes that find no place in the queue fail, and other nodes try again. BoringSSL only
+     * verifies certificates here, and does the rest on the thread of the connection.
      */
     private static final ThreadPoolExecutor HANDSHAKE_THREAD = new ThreadPoolExecutor(
             0,

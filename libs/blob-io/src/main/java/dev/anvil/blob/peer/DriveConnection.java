@@ -72,7 +72,7 @@ final class DriveConnection {
         return channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE;
     }
 
-    /** Makes a call that waits for no disk. Any refusal is an answer too. */
+    /** Makes a call that waits for no disk. A node that is starting counts as silent. */
     boolean isNodeSilent() {
         try {
             var _ = ShardServiceGrpc.newBlockingStub(channel)
