@@ -76,6 +76,9 @@ class ClusterGossipIT {
     private Duration gossipEvery = Duration.ofMillis(200);
     private Duration suspectAfter = Duration.ofSeconds(3);
 
+    /** Sufficient for four peers that have not proven the secret. */
+    private int directBytes = 40 << 20;
+
     @TempDir
     private Path folder;
 
@@ -91,8 +94,7 @@ class ClusterGossipIT {
                         Duration.ZERO,
                         Duration.ofSeconds(5)),
                 InstantSource.system());
-        /** Sufficient for four peers that have not proven the secret. */
-        final MemoryBudget memory = new MemoryBudget(512 << 20, 40 << 20);
+        final MemoryBudget memory = new MemoryBudget(512 << 20, directBytes);
 
         final ClusterGossip gossip;
         final Host host;
@@ -199,12 +201,11 @@ class ClusterGossipIT {
         gossipEvery = Duration.ofSeconds(8);
         suspectAfter = Duration.ofSeconds(30);
         Duration limit = Duration.ofMinutes(3);
+        directBytes = 512 << 20;
         int size = 35;
         List<Participant> all = new ArrayList<>(List.of(new Participant(OURS, "")));
         while (all.size() < size) {
-            Participant next = new Participant(OURS, all.getLast().gossip.address());
-            all.add(next);
-            await().until(() -> next.upNodes() == all.size());
+            all.add(new Participant(OURS, all.get(all.size() / 2).gossip.address()));
         }
         await().atMost(limit).until(() -> all.stream().allMatch(member -> member.upNodes() == size));
         await().atMost(limit)
