@@ -1,7 +1,6 @@
 package dev.anvil.standalone.node;
 
 import com.google.protobuf.Empty;
-import dev.anvil.failover.v1.FailoverServiceGrpc;
 import dev.anvil.runtime.ServiceRuntimeAutoConfiguration;
 import dev.anvil.runtime.credential.ClientFacingGrpcServices;
 import dev.anvil.runtime.credential.ClusterSecretProof;
@@ -10,6 +9,7 @@ import dev.anvil.runtime.port.CredentialCheckingNegotiator;
 import dev.anvil.runtime.port.UnverifiedConnectionLimiter;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.tls.ClusterTls;
+import dev.anvil.standalone.member.rpc.FailoverGrpcService;
 import io.grpc.BindableService;
 import io.grpc.HandlerRegistry;
 import io.grpc.InsecureServerCredentials;
@@ -46,9 +46,6 @@ public final class InterNodeGrpcServer implements AutoCloseable {
 
     /** Excludes the health service, which every server has. */
     private static final String OWN_SERVICES = "anvil.";
-
-    private static final String STATUS_METHOD =
-            FailoverServiceGrpc.getExchangeStatusMethod().getFullMethodName();
 
     /** A virtual thread would wait behind the requests of a busy node, until the lease of the primary has expired. */
     private static final Executor STATUS_THREAD = Executors.newSingleThreadExecutor(
@@ -117,7 +114,7 @@ public final class InterNodeGrpcServer implements AutoCloseable {
     }
 
     private Executor executorOf(ServerCall<?, ?> call, Metadata unused) {
-        return call.getMethodDescriptor().getFullMethodName().equals(STATUS_METHOD)
+        return call.getMethodDescriptor().getFullMethodName().equals(FailoverGrpcService.STATUS_METHOD)
                 ? STATUS_THREAD
                 : Thread::startVirtualThread;
     }

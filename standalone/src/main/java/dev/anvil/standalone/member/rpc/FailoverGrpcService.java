@@ -26,6 +26,10 @@ import org.slf4j.LoggerFactory;
 
 /** Answers other nodes from the beginning of the start, because the databases may depend on them. */
 public final class FailoverGrpcService extends FailoverServiceGrpc.FailoverServiceImplBase {
+    /** The full name of the method that renews the lease. */
+    public static final String STATUS_METHOD =
+            FailoverServiceGrpc.getExchangeStatusMethod().getFullMethodName();
+
     private static final Logger LOG = LoggerFactory.getLogger(FailoverGrpcService.class);
 
     /** The part of this node that knows the catalogue. */
