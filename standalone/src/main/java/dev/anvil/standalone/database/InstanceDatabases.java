@@ -147,6 +147,7 @@ public final class InstanceDatabases implements MovedDatabaseUrls, PrimaryWait, 
                 standbys.environment(),
                 network.channels());
         network.server().add(service);
+        network.server().answerWithoutDelay(FailoverGrpcService.STATUS_METHOD);
         node = Optional.of(new CatalogueNodeStart(options, service)
                 .start(standbys.secrets().postgresPassword(), () -> {
                     requireNoOtherDatabases(folder, settings.remembered());

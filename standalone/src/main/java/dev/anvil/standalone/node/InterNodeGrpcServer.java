@@ -9,7 +9,6 @@ import dev.anvil.runtime.port.CredentialCheckingNegotiator;
 import dev.anvil.runtime.port.UnverifiedConnectionLimiter;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.tls.ClusterTls;
-import dev.anvil.standalone.member.rpc.FailoverGrpcService;
 import io.grpc.BindableService;
 import io.grpc.HandlerRegistry;
 import io.grpc.InsecureServerCredentials;
@@ -31,6 +30,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
@@ -52,6 +52,7 @@ public final class InterNodeGrpcServer implements AutoCloseable {
             Thread.ofPlatform().daemon().name("catalogue-answers").factory());
 
     private final Map<String, ServerMethodDefinition<?, ?>> methods = new ConcurrentHashMap<>();
+    private final Set<String> statusMethods = ConcurrentHashMap.newKeySet();
     private final ClusterSecretProof credential;
     private volatile @Nullable Server server;
     private volatile @Nullable Server standIn;
@@ -73,6 +74,11 @@ public final class InterNodeGrpcServer implements AutoCloseable {
     public void add(BindableService service) {
         add(List.of(ServerInterceptors.intercept(
                 service, new CredentialServerInterceptor(credential, ClientFacingGrpcServices.NONE))));
+    }
+
+    /** Answers the method with this full name on a thread that serves no requests. It must not block. */
+    public void answerWithoutDelay(String method) {
+        statusMethods.add(method);
     }
 
     /** From now on an unknown method is not implemented. Before, its service may be about to start. */
@@ -114,7 +120,7 @@ public final class InterNodeGrpcServer implements AutoCloseable {
     }
 
     private Executor executorOf(ServerCall<?, ?> call, Metadata unused) {
-        return call.getMethodDescriptor().getFullMethodName().equals(FailoverGrpcService.STATUS_METHOD)
+        return statusMethods.contains(call.getMethodDescriptor().getFullMethodName())
                 ? STATUS_THREAD
                 : Thread::startVirtualThread;
     }
