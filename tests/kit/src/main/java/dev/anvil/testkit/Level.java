@@ -32,6 +32,7 @@ public enum Level {
     NODES("nodes that join, leave and are cut off"),
     FAILOVERS("three joined machines, of which any one fails in any way", "-Danvil.failovers.minutes=20"),
     REBALANCING("objects that move to new drives and nodes", "-Danvil.campaign.seconds=60"),
+    OPERATIONS("the tasks of an operator, by the commands in the documents"),
     SITES("random changes, replication and regions", "-Danvil.campaign.seconds=180"),
     PROXIES(
             "proxies, the shared cache, monitoring and single sign-on",
