@@ -85,6 +85,7 @@
     <anvil.version>${project.version}</anvil.version>
 
     <aircompressor.version>3.16</aircompressor.version>
+    <acme4j.version>3.5.1</acme4j.version>
     <archunit.version>1.5.0</archunit.version>
     <aws-sdk.version>2.56.0</aws-sdk.version>
     <axe-core.version>4.11.0</axe-core.version>
@@ -347,6 +348,11 @@
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcpkix-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.shredzone.acme4j</groupId>
+        <artifactId>acme4j-client</artifactId>
+        <version>${acme4j.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jmdns</groupId>
