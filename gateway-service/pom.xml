@@ -21,6 +21,11 @@
       <artifactId>catalogue</artifactId>
     </dependency>
     <dependency>
+      <!-- The findings describe nodes and space with the records that the console and the commands show. -->
+      <groupId>dev.anvil</groupId>
+      <artifactId>client</artifactId>
+    </dependency>
+    <dependency>
       <groupId>dev.anvil</groupId>
       <artifactId>service-runtime</artifactId>
     </dependency>
@@ -89,6 +94,10 @@
     <dependency>
       <groupId>com.unboundid</groupId>
       <artifactId>unboundid-ldapsdk</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.eclipse.angus</groupId>
+      <artifactId>angus-mail</artifactId>
     </dependency>
     <dependency>
       <!-- Argon2, for requests of MinIO's clients. -->

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.anvil.model.finding;
+
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * A problem of the store, or a notice about it. The kind and the subject identify it while its words change.
+ *
+ * @param subject the node, drive, bucket or certificate that it concerns; empty for the whole store
+ * @param title a short sentence without a period
+ * @param explanation sentences that say what to do, with commands in backticks
+ * @param page the path of the page in the console that has the details
+ */
+public record Finding(Kind kind, String subject, Severity severity, String title, String explanation, String page) {
+    public static final String CLUSTER_PAGE = "/admin/cluster";
+
+    /** The kinds are listed in {@code docs/operations/alerts.md}. Causes come before their effects. */
+    public enum Kind {
+        CATALOGUE_UNREACHABLE,
+        NODE_DOWN,
+        DRIVE_FAILED,
+        DRIVES_UNREACHABLE,
+        DRIVES_FULL,
+        SPACE_LOW,
+        OBJECTS_UNREADABLE,
+        OBJECTS_DEGRADED,
+        REDUNDANCY_UNKNOWN,
+        NO_REDUNDANCY,
+        LIMITED_REDUNDANCY,
+        COUNTING,
+        CATALOGUE_COPIES,
+        CATALOGUE_ON_ONE_NODE,
+        CATALOGUE_SPACE_LOW,
+        CLOCKS_DIFFER,
+        BACKUP_FAILED,
+        NO_BACKUP,
+        MASS_DELETION,
+        CERTIFICATE,
+        REQUESTS_FAIL,
+        DELETION_HALTED,
+        TASKS_FAILED,
+        DRAIN_STUCK,
+        MEMBERSHIP,
+        ALERTS_FAIL,
+        /** A test, or a kind that only another release knows. */
+        OTHER;
+
+        public static Optional<Kind> parse(String name) {
+            return Arrays.stream(values())
+                    .filter(kind -> kind.toString().equals(name))
+                    .findFirst();
+        }
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
+    /** How urgent a finding is, from the most urgent to the least. */
+    public enum Severity {
+        BAD,
+        WARN,
+        INFO
+    }
+
+    public Finding(Kind kind, String subject, Severity severity, String title, String explanation) {
+        this(kind, subject, severity, title, explanation, CLUSTER_PAGE);
+    }
+
+    public Finding(Kind kind, Severity severity, String title, String explanation) {
+        this(kind, "", severity, title, explanation);
+    }
+
+    public String id() {
+        return kind + " " + subject;
+    }
+
+    /** Returns whether it is more than a notice. */
+    public boolean isProblem() {
+        return severity != Severity.INFO;
+    }
+
+    public String text() {
+        return (title + ". " + explanation).strip();
+    }
+}

@@ -1,0 +1,6 @@
+// SPDX-License-Identifier: Apache-2.0
+/** What an operator should know about the store. */
+@NullMarked
+package dev.anvil.model.finding;
+
+import org.jspecify.annotations.NullMarked;
