@@ -10,11 +10,11 @@ export async function catalogueTime(bucket) {
 const ENCRYPTION_REFUSED = 422;
 
 /** Returns a function that posts changes to a path. It asks once if the bucket refuses the encryption of the files. */
-function sender(path) {
+function sender(path, parameters = {}) {
   let keepEncryption = false;
   return async function send(body) {
     try {
-      return await call('POST', url(path, {keepEncryption}), body);
+      return await call('POST', url(path, {...parameters, keepEncryption}), body);
     } catch (failure) {
       if (failure.status !== ENCRYPTION_REFUSED || !await ask('Some of these files are not encrypted as the bucket now requires. '
           + 'Accept them as they are? This needs the permission to change the encryption of the bucket.', 'Accept')) {
@@ -30,9 +30,9 @@ function sender(path) {
  * Restores or undeletes a selection in as many requests as necessary, and returns {objects, undoAt, pending}.
  * The selection is {bucket, prefix, keys}; without keys it means all files with the prefix.
  */
-async function change(action, {bucket, prefix, keys}, at) {
+async function change(action, {bucket, prefix, keys}, at, keepNew = false) {
   const outcome = {objects: 0, undoAt: '', pending: false};
-  const send = sender(`/buckets/${bucket}/history/${action}`);
+  const send = sender(`/buckets/${bucket}/history/${action}`, {keepNew});
   let remaining = keys;
   do {
     const answer = await send({prefix, keys: remaining, at});
@@ -58,8 +58,8 @@ function report(outcome, verb, selection, undoable) {
   }
 }
 
-export async function restore(selection, at, undoable) {
-  report(await change('restore', selection, at), 'Restored', selection, undoable);
+export async function restore(selection, at, undoable, keepNew) {
+  report(await change('restore', selection, at, keepNew), 'Restored', selection, undoable);
 }
 
 /** Brings back the files of a selection that were deleted after a time. */
@@ -90,10 +90,10 @@ class ChangeForm extends HTMLElement {
 
 customElements.define('anvil-restore', class extends ChangeForm {
   async run(form, undoable) {
-    const {bucket, prefix = '', key, at} = this.dataset;
+    const {bucket, prefix = '', key, at, keepNew} = this.dataset;
     // The dialog for a prefix has said so already.
     if (!key || undoable || await ask('Replace the present file? This cannot be undone.', 'Restore')) {
-      await restore({bucket, prefix, keys: key ? [key] : []}, at, undoable);
+      await restore({bucket, prefix, keys: key ? [key] : []}, at, undoable, keepNew === 'true');
     }
   }
 });

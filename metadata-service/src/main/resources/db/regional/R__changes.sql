@@ -201,6 +201,7 @@ begin
             former := without_acl(former);
         end if;
         continue when is_same_state(wanted, former) or is_same_state(wanted, present);
+        continue when not is_object(wanted) and 'NO_DELETIONS' = any (c.restrictions);
         grants_removed := false;
         if wanted.attributes ? 'acl' then
             allowed := without_blocked_grants(wanted, c.restrictions);

@@ -2451,7 +2451,7 @@ spec:
           labels: { severity: warning }
           annotations:
             summary: "{{ $value }} objects of the bucket {{ $labels.bucket }} were deleted or overwritten in a short time"
-            description: "To undo this: anvil bucket restore {{ $labels.bucket }} --to {{ $labels.undo_at }}"
+            description: "To undo this: anvil restore {{ $labels.bucket }} --to {{ $labels.undo_at }} --keep-new"
             runbook: docs/operations/monitoring.md#anvilmassdeletion
         - alert: AnvilOutboxStuck
           expr: max(anvil_outbox_entries) > 10000

@@ -35,7 +35,6 @@ public final class AnvilCli {
     /** Returns the client commands that these arguments need; without arguments all of them. */
     public static CommandLine commandLine(String... arguments) {
         CommandLine commands = LazyCommandTree.of(AnvilCommand.class, List.of(arguments));
-        commands.registerConverter(AppPolicy.class, AnvilCli::parsePolicy);
         commands.registerConverter(AppAdminRole.class, AnvilCli::parseRole);
         commands.registerConverter(Long.TYPE, AnvilCli::parseWholeNumber);
         commands.registerConverter(Integer.TYPE, text -> Math.toIntExact(parseWholeNumber(text)));
@@ -53,14 +52,6 @@ public final class AnvilCli {
         commands.setUsageHelpLongOptionsMaxWidth(26);
         commands.setAbbreviatedSubcommandsAllowed(false);
         return commands;
-    }
-
-    private static AppPolicy parsePolicy(String text) {
-        try {
-            return AppPolicy.parse(text);
-        } catch (IllegalArgumentException e) {
-            throw new TypeConversionException(e.getMessage());
-        }
     }
 
     private static long parseWholeNumber(String text) {

@@ -1,5 +1,15 @@
 package dev.anvil.cli;
 
+import dev.anvil.cli.admin.UserCommands;
+import dev.anvil.cli.object.RemoveBucketCommand;
+import dev.anvil.cli.object.MakeBucketCommand;
+import dev.anvil.cli.history.MergeCommand;
+import dev.anvil.cli.history.BucketDiffCommand;
+import dev.anvil.cli.history.BranchCommands;
+import dev.anvil.cli.history.SnapshotCommands;
+import dev.anvil.cli.history.RestoreCommand;
+import dev.anvil.cli.history.UndeleteObjectsCommand;
+import dev.anvil.cli.history.BucketHistoryCommand;
 import dev.anvil.cli.admin.AdminCommands;
 import dev.anvil.cli.auth.AuthCommands;
 import dev.anvil.cli.auth.ConfigureCommand;
@@ -36,7 +46,7 @@ import picocli.CommandLine.HelpCommand;
             "",
             "First steps:",
             "  anvil up --detach",
-            "  anvil bucket create photos",
+            "  anvil mb photos",
             "  anvil cp cat.jpg s3://photos/",
             "  anvil ls photos",
             "",
@@ -49,6 +59,16 @@ import picocli.CommandLine.HelpCommand;
             SyncCommand.class,
             RemoveObjectsCommand.class,
             ShareCommand.class,
+            MakeBucketCommand.class,
+            RemoveBucketCommand.class,
+            BucketHistoryCommand.class,
+            UndeleteObjectsCommand.class,
+            RestoreCommand.class,
+            SnapshotCommands.class,
+            BranchCommands.class,
+            BucketDiffCommand.class,
+            MergeCommand.class,
+            UserCommands.class,
             StatusCommand.class,
             DownCommand.class,
             LogsCommand.class,

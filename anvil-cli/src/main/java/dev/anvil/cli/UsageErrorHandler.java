@@ -34,7 +34,8 @@ public final class UsageErrorHandler implements IParameterExceptionHandler {
             Map.entry("rm", List.of("delete")),
             Map.entry("ls", List.of("list")),
             Map.entry("add", List.of("create")),
-            Map.entry("mb", List.of("bucket")),
+            Map.entry("mkdir", List.of("mb")),
+            Map.entry("undo", List.of("undelete")),
             Map.entry("start", List.of("up")),
             Map.entry("stop", List.of("down")));
 

@@ -78,6 +78,10 @@ class CommandLineTest {
                 "admin users create alice --role read-only-viewer --expires 2027-01-31T12:00:00Z",
                 "admin tenants update t --quota-bytes 2TiB --quota-objects none",
                 "admin region create europe-west-1",
+"admin regions create --name europe-west-1",
+"bucket create photos",
+"bucket snapshot create photos first",
+"object undelete photos/cat.jpg",
                 "admin tasks list --type reclaim-blob --state dead-letter",
                 "admin policies test --tenant t --app a --action object:read --resource b/k"
             })
@@ -163,5 +167,15 @@ class CommandLineTest {
     void printsTheVersion(String argument) {
         assertThat(run(argument)).isZero();
         assertThat(out.toString()).startsWith("anvil ");
+    }
+
+    @Test
+    void helpShowsOneNameForEachCommand() {
+        CommandLine anvil = AnvilCli.commandLine();
+
+        assertThat(anvil.getHelp().subcommands()).containsKeys("mb", "rb", "user", "undelete", "restore", "merge");
+        assertThat(run("bucket", "--help")).isZero();
+        assertThat(run("admin", "--help")).isZero();
+        assertThat(out.toString()).doesNotContain("  snapshot", "  create", "  apps", "  users", "  policies");
     }
 }

@@ -120,13 +120,13 @@ class HistoryCommandsIT {
     }
 
     private JsonObject history(String bucket) {
-        return Json.parseObject(anvil("bucket history --json", bucket));
+        return Json.parseObject(anvil("history --json", bucket));
     }
 
     @Test
     void theUsageExplainsWhyASnapshotFillsTheQuota() {
         create("quota-held", Map.of("a", "x".repeat(9 << 10)));
-        anvil("bucket snapshot create quota-held kept");
+        anvil("snapshot create quota-held kept");
         delete("quota-held", "a");
         anvil("admin buckets update --name quota-held --quota-bytes 12KiB");
 
@@ -134,7 +134,7 @@ class HistoryCommandsIT {
                 .hasMessageContaining("Snapshots and branches use 9216");
         assertThat(anvil("admin buckets show --name quota-held")).containsPattern("snapshots and branches 9\\S* KiB");
 
-        anvil("bucket snapshot delete quota-held kept");
+        anvil("snapshot delete quota-held kept");
         await().ignoreExceptionsInstanceOf(S3Exception.class)
                 .untilAsserted(() -> put("quota-held", "b", "x".repeat(9 << 10)));
     }
@@ -166,30 +166,30 @@ class HistoryCommandsIT {
         put("restored", "out", "second");
         Map<String, String> after = content("restored");
 
-        assertThat(anvil("bucket restore restored/in/ --dry-run --to", time))
+        assertThat(anvil("restore restored/in/ --dry-run --to", time))
                 .containsPattern("replaced +5 B +in/a")
                 .contains("1 added and 1 replaced (9 B), 1 deleted (3 B)");
         assertThat(content("restored")).isEqualTo(after);
 
-        String output = anvil("bucket restore restored/in/ --to", time);
+        String output = anvil("restore restored/in/ --to", time);
         assertThat(content("restored")).isEqualTo(Map.of("in/a", "first", "in/b", "kept", "out", "second"));
         undo(output);
         assertThat(content("restored")).isEqualTo(after);
 
-        assertThat(anvil("bucket restore restored --into restored-copy --dry-run --to", time))
+        assertThat(anvil("restore restored --into restored-copy --dry-run --to", time))
                 .contains("3 added and 0 replaced (14 B)");
-        assertThat(anvil("bucket restore restored --into restored-copy --to", time))
+        assertThat(anvil("restore restored --into restored-copy --to", time))
                 .contains("3 objects");
         assertThat(content("restored-copy")).isEqualTo(before);
-        assertThat(anvil("bucket history restored")).containsPattern("restore +in/ +done");
+        assertThat(anvil("history restored")).containsPattern("restore +in/ +done");
         assertThat(anvil("admin audit")).containsPattern("bucket.restore +restored +restored/in/ as it was at");
     }
 
     @Test
     void unencryptedObjectsReachABucketWithDefaultEncryptionOnlyOnDemand() {
         create("stricter", Map.of("deleted", "old", "tagged", "old"));
-        anvil("bucket snapshot create stricter plain");
-        anvil("bucket branch create stricter stricter-next");
+        anvil("snapshot create stricter plain");
+        anvil("branch create stricter stricter-next");
         put("stricter-next", "merged", "new");
         s3.putObjectTagging(tag -> tag.bucket("stricter-next")
                 .key("tagged")
@@ -201,9 +201,9 @@ class HistoryCommandsIT {
         s3.putBucketEncryption(put -> put.bucket("stricter").serverSideEncryptionConfiguration(all -> all.rules(rule)));
 
         for (String command : List.of(
-                "object undelete stricter/deleted",
-                "bucket restore stricter --to plain",
-                "bucket merge stricter-next")) {
+                "undelete stricter/deleted",
+                "restore stricter --to plain",
+                "merge stricter-next")) {
             assertThat(refused(command + " --dry-run")).contains("added, ENCRYPTION REFUSED", "do not allow 1 object");
             assertThat(refused(command)).contains("are not encrypted", "--keep-encryption");
         }
@@ -214,14 +214,14 @@ class HistoryCommandsIT {
                 .destinationBucket("stricter-next")
                 .destinationKey("merged")
                 .serverSideEncryption("AES256"));
-        anvil("bucket merge stricter-next");
+        anvil("merge stricter-next");
         assertThat(s3.copyObject(copy -> copy.sourceBucket("stricter--at-plain")
                                 .sourceKey("deleted")
                                 .destinationBucket("stricter")
                                 .destinationKey("copied"))
                         .serverSideEncryptionAsString())
                 .isEqualTo("AES256");
-        anvil("object undelete stricter/deleted --keep-encryption");
+        anvil("undelete stricter/deleted --keep-encryption");
         assertThat(content("stricter")).containsOnlyKeys("tagged", "merged", "copied", "deleted");
         assertThat(anvil("admin audit")).contains("stricter/deleted, keeping the encryption");
     }
@@ -232,14 +232,14 @@ class HistoryCommandsIT {
         for (String acl : List.of("public-read", "authenticated-read", "public-read-write")) {
             s3.putObject(put -> put.bucket("closed").key(acl).acl(acl), RequestBody.fromString("a"));
         }
-        anvil("bucket snapshot create closed open");
+        anvil("snapshot create closed open");
         List.of("public-read", "authenticated-read").forEach(key -> delete("closed", key));
         s3.putPublicAccessBlock(
                 put -> put.bucket("closed").publicAccessBlockConfiguration(block -> block.blockPublicAcls(true)));
 
-        assertThat(anvil("bucket restore closed --to open --dry-run")).contains("2 objects would return without");
-        anvil("object undelete closed/public-read");
-        assertThat(anvil("bucket restore closed --to open")).contains("1 added and 0 replaced");
+        assertThat(anvil("restore closed --to open --dry-run")).contains("2 objects would return without");
+        anvil("undelete closed/public-read");
+        assertThat(anvil("restore closed --to open")).contains("1 added and 0 replaced");
         assertThat(grants("closed", "public-read")).containsExactly("FULL_CONTROL");
         assertThat(grants("closed", "authenticated-read")).containsExactly("FULL_CONTROL");
         assertThat(grants("closed", "public-read-write"))
@@ -252,7 +252,7 @@ class HistoryCommandsIT {
                         .objectOwnership("BucketOwnerEnforced")
                         .build())));
         delete("closed", "public-read-write");
-        anvil("object undelete closed/public-read-write");
+        anvil("undelete closed/public-read-write");
         s3.deleteBucketOwnershipControls(delete -> delete.bucket("closed"));
         assertThat(grants("closed", "public-read-write")).containsExactly("FULL_CONTROL");
     }
@@ -282,24 +282,24 @@ class HistoryCommandsIT {
                 .build();
         s3.putBucketEncryption(put -> put.bucket("own-keys").serverSideEncryptionConfiguration(all -> all.rules(rule)));
 
-        assertThat(refused("object undelete --recursive own-keys")).contains("SSE-C");
+        assertThat(refused("undelete --recursive own-keys")).contains("SSE-C");
 
         assertThat(content("own-keys")).isEmpty();
-        anvil("object undelete own-keys/plain");
+        anvil("undelete own-keys/plain");
     }
 
     @Test
     void timesAfterAWrongClockAreRefusedAndExplained() throws Exception {
         create("misdated", Map.of("k", "before"));
-        anvil("bucket snapshot create misdated during-the-jump");
+        anvil("snapshot create misdated during-the-jump");
         executeSql("""
                 update bucket set cut = cut + '2 hours'
                 where bucket_id = (select bucket_id from snapshot where name = 'during-the-jump')""");
         put("misdated", "k", "after");
 
-        assertThat(refused("bucket restore misdated --to " + Instant.now())).contains("clock of the database");
-        assertThat(anvil("bucket history misdated")).containsPattern("except .* clock of the database");
-        undo(anvil("bucket restore misdated --to during-the-jump"));
+        assertThat(refused("restore misdated --to " + Instant.now())).contains("clock of the database");
+        assertThat(anvil("history misdated")).containsPattern("except .* clock of the database");
+        undo(anvil("restore misdated --to during-the-jump"));
         assertThat(content("misdated")).isEqualTo(Map.of("k", "after"));
     }
 
@@ -319,18 +319,20 @@ class HistoryCommandsIT {
         // The upkeep would do this within half a minute.
         executeSql("begin; lock usage_delta; select fold_usage(1000000); commit; select note_mass_deletions()");
 
-        String output = anvil("bucket history emptied");
+        String output = anvil("history emptied");
         assertThat(output).contains("warning: 120 objects were deleted or overwritten");
+        put("emptied", "k1", "encrypted by an attacker");
+        put("emptied", "new", "of a colleague");
         undo(output);
 
-        assertThat(content("emptied")).isEqualTo(objects);
-        assertThat(anvil("bucket history emptied")).doesNotContain("warning");
+        assertThat(content("emptied")).containsAllEntriesOf(objects).containsEntry("new", "of a colleague");
+        assertThat(anvil("history emptied")).doesNotContain("warning");
     }
 
     @Test
     void restoreToAnUnknownSnapshotLeavesNoBucket() {
         create("unrestored", Map.of("a", "1"));
-        assertThat(refused("bucket restore unrestored --to missing --into never-created"))
+        assertThat(refused("restore unrestored --to missing --into never-created"))
                 .contains("missing");
         assertThat(anvil("bucket ls")).doesNotContain("never-created");
     }
@@ -339,14 +341,14 @@ class HistoryCommandsIT {
     void objectsAndBucketsAreUndeletedUnlessTheyWerePurged() {
         create("undeleted", Map.of("a", "1", "a.bak", "2", "folder/b", "3", "personal", "4"));
         anvil("object rm --recursive undeleted");
-        anvil("object undelete undeleted/a");
+        anvil("undelete undeleted/a");
         assertThat(content("undeleted")).isEqualTo(Map.of("a", "1"));
-        undo(anvil("object undelete --recursive undeleted/folder/"));
+        undo(anvil("undelete --recursive undeleted/folder/"));
         assertThat(content("undeleted")).isEqualTo(Map.of("a", "1"));
 
         assertThat(anvil("object purge undeleted/personal"))
                 .contains("1 version deleted for good", "Its bytes leave the drives by ");
-        assertThat(refused("object undelete undeleted/personal")).contains("no object undeleted/personal");
+        assertThat(refused("undelete undeleted/personal")).contains("no object undeleted/personal");
 
         delete("undeleted", "a");
         anvil("bucket rm undeleted");
@@ -358,8 +360,8 @@ class HistoryCommandsIT {
     @Test
     void purgeRemovesEncryptedCopiesInBranchesAndNamesEditedOnes() {
         create("customers", Map.of("4711", "personal"));
-        anvil("bucket branch create customers customers-encrypted");
-        anvil("bucket branch create customers customers-edited");
+        anvil("branch create customers customers-encrypted");
+        anvil("branch create customers customers-edited");
         s3.copyObject(copy -> copy.sourceBucket("customers-encrypted")
                 .sourceKey("4711")
                 .destinationBucket("customers-encrypted")
@@ -381,64 +383,64 @@ class HistoryCommandsIT {
     @Test
     void lockedSnapshotKeepsItsObjects() {
         create("guarded", Map.of("a", "plain"));
-        assertThat(anvil("bucket snapshot create guarded clean")).contains("guarded--at-clean");
-        anvil("bucket snapshot lock guarded clean --until 1h");
+        assertThat(anvil("snapshot create guarded clean")).contains("guarded--at-clean");
+        anvil("snapshot lock guarded clean --until 1h");
         put("guarded", "a", "encrypted");
-        assertThat(anvil("bucket history guarded --retention off")).containsPattern("retention +off");
+        assertThat(anvil("history guarded --retention off")).containsPattern("retention +off");
 
-        assertThat(refused("bucket snapshot delete guarded clean"))
+        assertThat(refused("snapshot delete guarded clean"))
                 .contains("locked until")
                 .doesNotContain("policy");
         assertThat(refused("object purge guarded/a")).contains("locked until");
-        assertThat(anvil("bucket snapshot diff guarded clean")).containsPattern("replaced +9 B +a");
+        assertThat(anvil("snapshot diff guarded clean")).containsPattern("replaced +9 B +a");
         assertThat(content("guarded--at-clean")).isEqualTo(Map.of("a", "plain"));
-        anvil("bucket restore guarded --to clean");
+        anvil("restore guarded --to clean");
         assertThat(content("guarded")).isEqualTo(Map.of("a", "plain"));
 
-        anvil("bucket snapshot create guarded unlocked");
-        anvil("bucket snapshot delete guarded unlocked");
-        assertThat(anvil("bucket snapshot list guarded")).contains("clean").doesNotContain("unlocked");
+        anvil("snapshot create guarded unlocked");
+        anvil("snapshot delete guarded unlocked");
+        assertThat(anvil("snapshot list guarded")).contains("clean").doesNotContain("unlocked");
     }
 
     @Test
     void settingsAreStored() {
         create("scheduled", Map.of());
-        anvil("bucket snapshot schedule scheduled", "hourly for two days, daily for a month");
-        anvil("bucket history scheduled --retention 36h");
-        assertThat(anvil("bucket history scheduled")).contains("36 hours", "hourly for 2 days, daily for 30 days");
-        assertThat(anvil("bucket history scheduled --retention default")).contains("1 day (the default)");
-        assertThat(anvil("bucket snapshot schedule scheduled off")).contains(": off");
+        anvil("snapshot schedule scheduled", "hourly for two days, daily for a month");
+        anvil("history scheduled --retention 36h");
+        assertThat(anvil("history scheduled")).contains("36 hours", "hourly for 2 days, daily for 30 days");
+        assertThat(anvil("history scheduled --retention default")).contains("1 day (the default)");
+        assertThat(anvil("snapshot schedule scheduled off")).contains(": off");
     }
 
     @Test
     void mergeWithConflictsIsRefusedUnlessTheBranchOverwrites() {
         create("published", Map.of("index", "old", "style", "old"));
-        anvil("bucket branch create published published-next");
+        anvil("branch create published published-next");
         put("published-next", "index", "new");
         put("published-next", "news", "new");
         put("published", "index", "hotfix");
-        assertThat(anvil("bucket diff published published-next")).contains("1 added and 1 replaced");
+        assertThat(anvil("diff published published-next")).contains("1 added and 1 replaced");
 
-        assertThat(refused("bucket merge published-next --dry-run")).containsPattern("CONFLICT +3 B +index");
-        assertThat(refused("bucket merge published-next")).contains("conflict: index", "--overwrite");
+        assertThat(refused("merge published-next --dry-run")).containsPattern("CONFLICT +3 B +index");
+        assertThat(refused("merge published-next")).contains("conflict: index", "--overwrite");
         assertThat(content("published")).isEqualTo(Map.of("index", "hotfix", "style", "old"));
 
-        String output = anvil("bucket merge published-next --overwrite");
+        String output = anvil("merge published-next --overwrite");
         assertThat(content("published")).isEqualTo(Map.of("index", "new", "news", "new", "style", "old"));
         undo(output);
         assertThat(content("published")).isEqualTo(Map.of("index", "hotfix", "style", "old"));
 
-        assertThat(refused("bucket history published --cancel")).contains("nothing was cancelled");
+        assertThat(refused("history published --cancel")).contains("nothing was cancelled");
         assertThat(anvil("admin audit")).containsPattern("branch.merge +published +started from published-next, overw");
-        assertThat(anvil("bucket branch list published")).contains("published-next");
-        anvil("bucket branch delete published-next");
-        assertThat(anvil("bucket branch list published")).startsWith("no branches");
+        assertThat(anvil("branch list published")).contains("published-next");
+        anvil("branch delete published-next");
+        assertThat(anvil("branch list published")).startsWith("no branches");
     }
 
     @Test
     void printedCredentialsReachOnlyTheBranch() {
         create("dataset", Map.of("input", "rows"));
-        String script = anvil("bucket branch create dataset dataset-job --credentials --expires 2h --size-limit 1MiB");
+        String script = anvil("branch create dataset dataset-job --credentials --expires 2h --size-limit 1MiB");
         assertThat(script.lines()).allMatch(line -> line.startsWith("# ") || line.startsWith("export "));
         Map<String, String> variables = EXPORT.matcher(script)
                 .results()
@@ -461,7 +463,7 @@ class HistoryCommandsIT {
                             S3Exception.class,
                             denied -> assertThat(denied.statusCode()).isEqualTo(403));
         }
-        anvil("bucket merge dataset-job");
+        anvil("merge dataset-job");
         assertThat(content("dataset")).isEqualTo(Map.of("input", "rows", "output", "sum"));
     }
 }

@@ -21,12 +21,7 @@ final class AdminBucketCommands {
     int create(
             @Mixin AdminCommandMixin admin,
             @Mixin NameOption name,
-            @Option(
-                            names = "--tenant",
-                            paramLabel = "TENANT",
-                            required = true,
-                            description = "The tenant that owns the bucket.")
-                    String tenant,
+            @Mixin TenantOption tenant,
             @Option(
                             names = "--region",
                             paramLabel = "REGION",
@@ -35,7 +30,7 @@ final class AdminBucketCommands {
                     String region) {
         String bucketName = name.value();
         return admin.run(
-                server -> server.createBucket(bucketName, tenant, region),
+                server -> server.createBucket(bucketName, tenant.name(server), region),
                 bucket -> "bucket " + bucket.name() + " of tenant " + bucket.tenant() + " created");
     }
 

@@ -6,15 +6,14 @@ import picocli.CommandLine.Command;
 @Command(
         name = "admin",
         description =
-                "Manage regions, tenants, apps, policies, buckets, replications, background tasks, nodes, administrators, settings and keys.",
+                "Manage nodes, drives, tenants, quotas, replications, regions and background tasks.",
         mixinStandardHelpOptions = true,
         modelTransformer = SubcommandOrder.class,
         footer = {
             "",
             "Create a tenant:",
-            "  anvil admin tenants create --name acme",
-            "  anvil admin apps create --tenant acme --name web",
-            "  anvil admin policies grant --tenant acme --app web --action 'object:*' --resource 'photos/*'",
+            "  anvil admin tenants create acme",
+            "  anvil user create web --tenant acme --manage '*'",
             "",
             "`anvil admin bootstrap` creates the first administrator for services that run without `anvil up`.",
             "`anvil admin database move URL` moves the databases of `anvil up` to a PostgreSQL server of their own."

@@ -13,10 +13,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The commands for administrators' accounts. */
+/** The former commands for users with an administrative role. They are kept for scripts. */
 @Command(
         name = "users",
         aliases = "user",
+        hidden = true,
         description = "Manage administrators, which are apps with the role super-admin or read-only-viewer.",
         mixinStandardHelpOptions = true)
 final class AdministratorAccountCommands {

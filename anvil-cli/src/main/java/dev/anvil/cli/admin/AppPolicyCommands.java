@@ -10,17 +10,18 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The commands for policies. */
+/** The former commands for permissions, which know only the short form. They are kept for scripts. */
 @Command(
         name = "policies",
         aliases = "policy",
+        hidden = true,
         description = "Manage the permissions of apps. An app without a policy has none.",
         mixinStandardHelpOptions = true)
 final class AppPolicyCommands {
     @Command(name = "grant", description = "Add a policy to an app.", mixinStandardHelpOptions = true)
     int grant(@Mixin AdminCommandMixin admin, @Mixin AppPolicyOptions options) {
         return admin.run(
-                server -> server.grant(options.tenant(), options.app(), options.policy()),
+                server -> server.grant(options.tenant().name(server), options.app(), options.policy()),
                 app -> "policies of " + app.name() + ": " + policies(app));
     }
 
@@ -28,12 +29,12 @@ final class AppPolicyCommands {
     int revoke(@Mixin AdminCommandMixin admin, @Mixin AppPolicyOptions options) {
         return admin.run(
                 server -> {
-                    AppInfo app = server.app(options.tenant(), options.app());
+                    AppInfo app = server.app(options.tenant().name(server), options.app());
                     if (!app.policies().contains(options.policy())) {
                         throw new ClientFailure("app '" + app.name() + "' has no policy " + options.policy()
                                 + "; its policies: " + policies(app));
                     }
-                    return server.revoke(options.tenant(), options.app(), options.policy());
+                    return server.revoke(options.tenant().name(server), options.app(), options.policy());
                 },
                 app -> "policies of " + app.name() + ": " + policies(app));
     }
@@ -47,15 +48,10 @@ final class AppPolicyCommands {
     @Command(name = "list", description = "List the policies of an app.", mixinStandardHelpOptions = true)
     int list(
             @Mixin AdminCommandMixin admin,
-            @Option(
-                            names = "--tenant",
-                            paramLabel = "TENANT",
-                            required = true,
-                            description = "The tenant that owns the app.")
-                    String tenant,
+            @Mixin TenantOption tenant,
             @Option(names = "--app", paramLabel = "APP", required = true, description = "The name of the app.")
                     String app) {
-        return admin.run(server -> server.app(tenant, app).policies(), policies -> {
+        return admin.run(server -> server.app(tenant.name(server), app).policies(), policies -> {
             Table table = new Table("ACTION", "RESOURCE");
             policies.forEach(policy -> table.row(policy.action(), policy.resource()));
             return policies.isEmpty() ? "none here (policies of IAM are listed by `aws iam`)" : table.render();
@@ -77,9 +73,6 @@ final class AppPolicyCommands {
                 "  anvil admin policies test --tenant acme --app web --action s3:PutBucketPolicy --resource photos"
             })
     int test(@Mixin AdminCommandMixin admin, @Mixin AppPolicyOptions options) {
-        PolicyTestResult answer =
-                admin.send(server -> server.testPolicy(options.tenant(), options.app(), options.policy()));
-        admin.show(answer, result -> (result.allowed() ? "allowed: " : "denied: ") + result.reason());
-        return answer.allowed() ? 0 : 1;
+        return new UserCommands().test(admin, options.app(), options.policy().action(), options.policy().resource(), options.tenant());
     }
 }

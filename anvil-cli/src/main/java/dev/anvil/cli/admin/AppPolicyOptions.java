@@ -1,12 +1,13 @@
 package dev.anvil.cli.admin;
 
+import picocli.CommandLine.Mixin;
 import dev.anvil.model.AppPolicy;
 import picocli.CommandLine.Option;
 
 /** The options that select the app of a policy. */
 final class AppPolicyOptions {
-    @Option(names = "--tenant", paramLabel = "TENANT", required = true, description = "The app's tenant.")
-    private String tenant = "";
+    @Mixin
+    private final TenantOption tenant = new TenantOption();
 
     @Option(names = "--app", paramLabel = "APP", required = true, description = "The app's name.")
     private String app = "";
@@ -27,7 +28,7 @@ final class AppPolicyOptions {
             description = "A bucket, 'bucket/*', 'bucket/prefix/*' or '*'. Mind the quotes: shells expand *.")
     private String resource = "";
 
-    String tenant() {
+    TenantOption tenant() {
         return tenant;
     }
 

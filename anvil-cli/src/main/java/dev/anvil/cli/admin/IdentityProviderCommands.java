@@ -37,7 +37,7 @@ final class IdentityProviderCommands {
                             description = "A client whose tokens are accepted. Can be repeated.")
                     List<String> clientIds) {
         return admin.run(
-                server -> Map.of("arn", server.createIdentityProvider(provider.tenant(), provider.issuer(), clientIds)),
+                server -> Map.of("arn", server.createIdentityProvider(provider.tenant().name(server), provider.issuer(), clientIds)),
                 created -> "created " + created.get("arn"));
     }
 
@@ -77,7 +77,7 @@ final class IdentityProviderCommands {
     int delete(@Mixin AdminCommandMixin admin, @Mixin TenantOidcProviderOptions provider) {
         return admin.delete(
                 provider.issuer(),
-                server -> server.deleteIdentityProvider(provider.tenant(), provider.issuer()),
-                "deleted the provider " + provider.issuer() + " of tenant " + provider.tenant());
+                server -> server.deleteIdentityProvider(provider.tenant().name(server), provider.issuer()),
+                "deleted the provider " + provider.issuer());
     }
 }

@@ -7,12 +7,12 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** A name, given as {@code --name NAME} or as {@code NAME}. */
+/** The name after a command. Scripts may still give it as {@code --name NAME}. */
 final class NameOption {
-    @Option(names = "--name", paramLabel = "NAME", description = "The name.")
+    @Option(names = "--name", paramLabel = "NAME", hidden = true)
     private @Nullable String option;
 
-    @Parameters(paramLabel = "NAME", arity = "0..1", description = "The name, as an alternative to --name.")
+    @Parameters(paramLabel = "NAME", arity = "0..1", description = "The name.")
     private @Nullable String parameter;
 
     @Spec(Spec.Target.MIXEE)
@@ -21,7 +21,7 @@ final class NameOption {
     String value() {
         String name = option == null ? parameter : option;
         if (spec != null && (name == null || name.isBlank() || (option != null && parameter != null))) {
-            throw new ParameterException(spec.commandLine(), "give exactly one name: --name NAME");
+            throw new ParameterException(spec.commandLine(), "give exactly one NAME");
         }
         return String.valueOf(name);
     }

@@ -42,8 +42,7 @@ final class TenantCommands {
         return admin.run(
                 server -> server.createTenant(tenant, displayName, email, "none".equals(accountId) ? "" : accountId),
                 created -> "tenant " + created.name()
-                        + " created; create its first app with: anvil admin apps create --tenant " + created.name()
-                        + " --name APP");
+                        + " created; create its first user with: anvil user create NAME --tenant " + created.name());
     }
 
     @Command(name = "list", description = "List the tenants.", mixinStandardHelpOptions = true)
@@ -126,7 +125,7 @@ final class TenantCommands {
 
     @Command(
             name = "delete",
-            description = "Delete a tenant that owns no buckets, with its apps and the history of its deleted buckets.",
+            description = "Delete a tenant that owns no buckets, with its users and the history of its deleted buckets.",
             mixinStandardHelpOptions = true)
     int delete(@Mixin AdminCommandMixin admin, @Mixin NameOption name) {
         String tenant = name.value();

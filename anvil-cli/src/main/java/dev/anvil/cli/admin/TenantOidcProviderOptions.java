@@ -1,11 +1,12 @@
 package dev.anvil.cli.admin;
 
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options that select an OpenID Connect provider of a tenant. */
 final class TenantOidcProviderOptions {
-    @Option(names = "--tenant", paramLabel = "TENANT", required = true, description = "The provider's tenant.")
-    private String tenant = "";
+    @Mixin
+    private final TenantOption tenant = new TenantOption();
 
     @Option(
             names = "--issuer",
@@ -14,7 +15,7 @@ final class TenantOidcProviderOptions {
             description = "The URL of the issuer, exactly as in the claim 'iss' of its tokens.")
     private String issuer = "";
 
-    String tenant() {
+    TenantOption tenant() {
         return tenant;
     }
 

@@ -1,5 +1,6 @@
 package dev.anvil.cli.admin;
 
+import dev.anvil.cli.output.StatusLine;
 import dev.anvil.cli.output.HumanReadableBytes;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.CatalogueVerificationResult;
@@ -31,7 +32,10 @@ final class VerifyCatalogueCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        CatalogueVerificationResult verification = admin.send(server -> server.verify(Math.max(0, limit)));
+        CatalogueVerificationResult verification;
+        try (StatusLine status = new StatusLine()) {
+            verification = admin.send(server -> server.verify(Math.max(0, limit), status::show));
+        }
         admin.show(verification, VerifyCatalogueCommand::text);
         return verification.blobs().lost() + verification.blobs().uncertain() == 0
                         && verification.silent().isEmpty()

@@ -50,7 +50,7 @@ public final class ConfigureCommand implements Callable<Integer> {
     @Option(
             names = "--client-id",
             paramLabel = "ID",
-            description = "The client id of the app, which is its access key id.")
+            description = "The access key of the user.")
     private @Nullable String clientId;
 
     @Option(names = "--data", paramLabel = "DIR", description = "Copy all values from the instance in DIR.")

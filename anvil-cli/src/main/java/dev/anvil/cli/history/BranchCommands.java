@@ -38,8 +38,8 @@ public final class BranchCommands {
             footer = {
                 "",
                 "Examples:",
-                "  anvil bucket branch create photos photos-test",
-                "  eval \"$(anvil bucket branch create data job-17 --credentials --expires 2h)\""
+                "  anvil branch create photos photos-test",
+                "  eval \"$(anvil branch create data job-17 --credentials --expires 2h)\""
             })
     int create(
             @Mixin HistoryCommandMixin history,
@@ -98,7 +98,7 @@ public final class BranchCommands {
                 + (branch.expires() == null
                         ? ""
                         : "; it is deleted at " + HistoryOutputFormatter.time(branch.expires()));
-        String review = "to review its changes: " + history.command("bucket", "merge", branch.name(), "--dry-run");
+        String review = "to review its changes: " + history.command("merge", branch.name(), "--dry-run");
         CreatedBranch.Credentials keys = created.credentials();
         if (keys == null) {
             return summary + "\n" + review;
@@ -144,7 +144,7 @@ public final class BranchCommands {
                     HistoryOutputFormatter.time(branch.lastMerged()),
                     HistoryOutputFormatter.time(branch.expires())));
             return branches.isEmpty()
-                    ? "no branches; create one with `anvil bucket branch create " + bucket + " NAME`"
+                    ? "no branches; create one with `anvil branch create " + bucket + " NAME`"
                     : table.render();
         });
     }

@@ -20,8 +20,8 @@ import picocli.CommandLine.Parameters;
             "An object that was written again differs, even if its content is the same.",
             "",
             "Examples:",
-            "  anvil bucket diff photos photos-test",
-            "  anvil bucket diff 'photos@2h ago' photos --prefix 2026/"
+            "  anvil diff photos photos-test",
+            "  anvil diff 'photos@2h ago' photos --prefix 2026/"
         })
 public final class BucketDiffCommand implements Callable<Integer> {
     @Mixin

@@ -86,7 +86,7 @@ public final class BucketHistoryCommand implements Callable<Integer> {
                 .findFirst()
                 .orElseThrow(() ->
                         new ClientFailure("nothing was cancelled: no restore or merge of " + bucket + " is running. `"
-                                + history.command("bucket", "history", bucket) + "` shows how to undo the last ones"));
+                                + history.command("history", bucket) + "` shows how to undo the last ones"));
         server.cancel(bucket, running.id());
         return "cancelled the " + HistoryOutputFormatter.lowerCase(running.kind()) + " that started at "
                 + HistoryOutputFormatter.time(running.started()) + "; it has changed nothing\n\n";
@@ -139,7 +139,7 @@ public final class BucketHistoryCommand implements Callable<Integer> {
         if (deletion == null) {
             return "";
         }
-        String undo = history.restoreCommand(ObjectSelection.wholeBucket(bucket), deletion.undoAt());
+        String undo = history.command("restore", bucket, "--to", deletion.undoAt(), "--keep-new");
         return "\nwarning: " + HumanReadableText.count(deletion.objects(), "object")
                 + " were deleted or overwritten since "
                 + HistoryOutputFormatter.time(deletion.started()) + "\nto list them: " + undo

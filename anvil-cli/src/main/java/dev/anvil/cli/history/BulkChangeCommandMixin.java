@@ -100,7 +100,7 @@ final class BulkChangeCommandMixin {
             }
             throw new ClientFailure(
                     "the change continues on the server, but its progress is not available (" + e.getMessage()
-                            + "). `anvil bucket history " + bucket + "` shows its state",
+                            + "). `anvil history " + bucket + "` shows its state",
                     e);
         }
     }

@@ -54,7 +54,7 @@ final class HistoryCommandMixin {
     /** Returns the command that puts objects back to a point in time. */
     String restoreCommand(ObjectSelection objects, String at) {
         return objects.singleKey()
-                ? command("bucket", "restore", objects.toString(), "--single-key", "--to", at)
-                : command("bucket", "restore", objects.toString(), "--to", at);
+                ? command("restore", objects.toString(), "--single-key", "--to", at)
+                : command("restore", objects.toString(), "--to", at);
     }
 }

@@ -48,7 +48,7 @@ public final class MergeCommand implements Callable<Integer> {
         Branch branch = server.describe(name).branch();
         if (branch == null) {
             throw new ClientFailure(
-                    "bucket " + name + " is not a branch: `anvil bucket branch list " + name + "` lists its branches");
+                    "bucket " + name + " is not a branch: `anvil branch list " + name + "` lists its branches");
         }
         String target = branch.baseBucket();
         String subject = name + " into " + target;

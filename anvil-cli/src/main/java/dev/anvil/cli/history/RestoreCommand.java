@@ -31,9 +31,9 @@ import picocli.CommandLine.Parameters;
             "All objects change at the same moment. Objects that did not exist then are deleted, and stay in the history, so that the restore can be undone.",
             "",
             "Examples:",
-            "  anvil bucket restore photos --to '2h ago' --dry-run",
-            "  anvil bucket restore photos/2026/ --to 'yesterday 18:00'",
-            "  anvil bucket restore photos --to before-import --into photos-old"
+            "  anvil restore photos --to '2h ago' --dry-run",
+            "  anvil restore photos/2026/ --to 'yesterday 18:00'",
+            "  anvil restore photos --to before-import --into photos-old"
         })
 public final class RestoreCommand implements Callable<Integer> {
     @Mixin
@@ -55,6 +55,9 @@ public final class RestoreCommand implements Callable<Integer> {
 
     @Option(names = "--single-key", description = "Restore only the object whose key is PREFIX.")
     private boolean singleKey;
+
+    @Option(names = "--keep-new", description = "Do not delete the objects that were added since then.")
+    private boolean keepNew;
 
     @Option(
             names = "--into",
@@ -78,7 +81,7 @@ public final class RestoreCommand implements Callable<Integer> {
     }
 
     private int restore(HistoryServiceClient server, ObjectSelection objects) {
-        PendingBucketChange planned = change.withOptions(server.restore(objects, to.toString()));
+        PendingBucketChange planned = change.withOptions(server.restore(objects, to.toString(), keepNew));
         String subject = objects + " to " + HistoryOutputFormatter.point(to);
         if (change.isDryRun()) {
             DifferencePages.Summary summary = change.preview(planned);
@@ -89,7 +92,7 @@ public final class RestoreCommand implements Callable<Integer> {
                 objects,
                 BulkChangeCommandMixin.run(planned, objects.bucket()),
                 "restored " + subject,
-                "nothing to restore: " + objects + " has not changed since " + HistoryOutputFormatter.point(to));
+                "nothing to restore: " + objects + (keepNew ? " has lost nothing since " : " has not changed since ") + HistoryOutputFormatter.point(to));
     }
 
     private int restoreInto(GatewayConnection server, ObjectSelection objects, String target) {

@@ -94,7 +94,7 @@ public final class SnapshotCommands {
                     HistoryOutputFormatter.time(snapshot.expires()),
                     snapshot.bucketName().isEmpty() ? "-" : snapshot.bucketName()));
             return snapshots.isEmpty()
-                    ? "no snapshots; create one with `anvil bucket snapshot create " + bucket + "`"
+                    ? "no snapshots; create one with `anvil snapshot create " + bucket + "`"
                     : table.render();
         });
     }
@@ -195,9 +195,9 @@ public final class SnapshotCommands {
                 "A new schedule replaces the present one. Existing snapshots stay until they expire.",
                 "",
                 "Examples:",
-                "  anvil bucket snapshot schedule photos 'hourly for 2 days, daily for a month'",
-                "  anvil bucket snapshot schedule backups 'every 6h for 30 days locked'",
-                "  anvil bucket snapshot schedule photos off"
+                "  anvil snapshot schedule photos 'hourly for 2 days, daily for a month'",
+                "  anvil snapshot schedule backups 'every 6h for 30 days locked'",
+                "  anvil snapshot schedule photos off"
             })
     int schedule(
             @Mixin HistoryCommandMixin history,

@@ -75,7 +75,7 @@ public final class UndeleteBucketCommand implements Callable<Integer> {
             throw new ClientFailure(
                     "bucket " + name + " is back, but still empty (" + e.getMessage()
                             + "). To bring its objects back, run: "
-                            + history.command("object", "undelete", "--recursive", name)
+                            + history.command("undelete", "--recursive", name)
                             + (RefusalReasonTrailer.isEncryptionRefused(e) ? " --keep-encryption" : ""),
                     e);
         }

@@ -25,11 +25,11 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         footer = {
             "",
-            "For overwritten objects, and those that only a snapshot still has, use `anvil bucket restore`.",
+            "For overwritten objects, and those that only a snapshot still has, use `anvil restore`.",
             "",
             "Examples:",
-            "  anvil object undelete photos/cat.jpg",
-            "  anvil object undelete --recursive photos/2026/ --since '10m ago'"
+            "  anvil undelete photos/cat.jpg",
+            "  anvil undelete --recursive photos/2026/ --since '10m ago'"
         })
 public final class UndeleteObjectsCommand implements Callable<Integer> {
     @Mixin
@@ -91,8 +91,8 @@ public final class UndeleteObjectsCommand implements Callable<Integer> {
         return "the history has no object " + (recursive ? "in " : "") + objects + " that is deleted"
                 + (since == null ? "" : " since " + HistoryOutputFormatter.point(since)) + ". "
                 + (recursive ? "" : "For a folder add --recursive. ")
-                + "For overwritten objects, and those that only a snapshot still has, use `anvil bucket restore`;"
-                + " `anvil bucket history " + objects.bucket()
+                + "For overwritten objects, and those that only a snapshot still has, use `anvil restore`;"
+                + " `anvil history " + objects.bucket()
                 + "` shows how far the history goes back";
     }
 }

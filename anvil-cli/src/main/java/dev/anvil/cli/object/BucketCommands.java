@@ -1,5 +1,6 @@
 package dev.anvil.cli.object;
 
+import picocli.CommandLine;
 import dev.anvil.cli.argument.BucketNameConverter;
 import dev.anvil.cli.connection.ConnectionOptions;
 import dev.anvil.cli.history.BranchCommands;
@@ -28,9 +29,12 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "bucket",
         aliases = "buckets",
-        description = "Create, list, delete and restore buckets; snapshots, branches and public access.",
+        description = "List buckets, make one public, or bring a deleted one back.",
+        footer = {"", "`anvil mb` makes a bucket, and `anvil rb` removes one."},
         mixinStandardHelpOptions = true,
         subcommands = {
+            BucketCommands.Create.class,
+            BucketCommands.Remove.class,
             RestoreCommand.class,
             UndeleteBucketCommand.class,
             BucketHistoryCommand.class,
@@ -39,44 +43,25 @@ import picocli.CommandLine.Parameters;
             BucketDiffCommand.class,
             MergeCommand.class
         },
-        modelTransformer = BucketCommands.BasicCommandsFirst.class)
+        modelTransformer = BucketCommands.HideFormerNames.class)
 public final class BucketCommands {
-    /** By default, the help lists the commands that are classes before those that are methods. */
-    static final class BasicCommandsFirst implements IModelTransformer {
+    @Command(name = "create", aliases = "mb")
+    static final class Create extends MakeBucketCommand {}
+
+    @Command(name = "rm", aliases = "delete")
+    static final class Remove extends RemoveBucketCommand {}
+
+    /** These commands are at the top. Scripts may still call them here. */
+    static final class HideFormerNames implements IModelTransformer {
+        private static final List<String> NAMES = List.of("create", "rm", "restore", "history", "snapshot", "branch", "diff", "merge");
+
         @Override
         public CommandSpec transform(CommandSpec bucket) {
-            for (String name : List.of("restore", "undelete", "history", "snapshot", "branch", "diff", "merge")) {
-                bucket.addSubcommand(name, bucket.removeSubcommand(name));
+            for (CommandLine command : bucket.subcommands().values()) {
+                command.getCommandSpec().usageMessage().hidden(NAMES.contains(command.getCommandName()));
             }
             return bucket;
         }
-    }
-
-    @Command(
-            name = "create",
-            aliases = "mb",
-            description =
-                    "Create a bucket. Its name is unique across all tenants: 3 to 63 characters of a-z, 0-9, '.' and '-'.",
-            mixinStandardHelpOptions = true)
-    int create(
-            @Mixin ConnectionOptions connection,
-            @Mixin CommandOutputMixin output,
-            @Parameters(
-                            paramLabel = "BUCKET",
-                            description = "The name of the new bucket.",
-                            converter = BucketNameConverter.class)
-                    String bucket,
-            @Option(
-                            names = "--region",
-                            paramLabel = "REGION",
-                            defaultValue = "",
-                            description = "The region that stores the objects (default: the region of the gateway).")
-                    String region) {
-        try (GatewayConnection server = connection.open()) {
-            server.buckets().create(bucket, region);
-        }
-        output.show(Map.of("bucket", bucket), () -> "bucket " + bucket + " created");
-        return 0;
     }
 
     @Command(
@@ -103,28 +88,8 @@ public final class BucketCommands {
                     TextStyle.FOLDER.cell(bucket.name()),
                     bucket.region(),
                     HumanReadableText.localTime(bucket.created())));
-            return buckets.isEmpty() ? "no buckets; create one with `anvil bucket create NAME`" : table.render();
+            return buckets.isEmpty() ? "no buckets; create one with `anvil mb NAME`" : table.render();
         });
-        return 0;
-    }
-
-    @Command(
-            name = "rm",
-            aliases = "delete",
-            description = "Delete a bucket. It must be empty: `anvil rm -r BUCKET` deletes its objects.",
-            mixinStandardHelpOptions = true)
-    int remove(
-            @Mixin ConnectionOptions connection,
-            @Mixin CommandOutputMixin output,
-            @Parameters(
-                            paramLabel = "BUCKET",
-                            description = "The bucket to delete.",
-                            converter = BucketNameConverter.class)
-                    String bucket) {
-        try (GatewayConnection server = connection.open()) {
-            server.buckets().delete(bucket);
-        }
-        output.show(Map.of("removed", bucket), () -> "bucket " + bucket + " deleted");
         return 0;
     }
 

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         footer = {
             "",
-            "`anvil object undelete` brings them back while the history of the bucket has them.",
+            "`anvil undelete` brings them back while the history of the bucket has them.",
             "",
             "Examples:",
             "  anvil rm photos/cat.jpg",

@@ -60,7 +60,7 @@ public final class ErrorMessageFormatter {
                         + ". Check --profile, or use --data DIR for an instance on this machine";
             case PERMISSION_DENIED ->
                 "permission denied" + inParentheses(description)
-                        + ". Add a policy to the app with `anvil admin policies grant`";
+                        + ". An administrator can allow it with `anvil user grant`";
             case UNIMPLEMENTED ->
                 description.contains("anvil.admin.")
                         ? "this gateway does not serve administration, or is an older version: use the endpoint of a"

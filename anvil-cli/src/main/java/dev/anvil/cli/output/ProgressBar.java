@@ -37,12 +37,10 @@ public final class ProgressBar implements LongConsumer, AutoCloseable {
         this.label = HumanReadableText.escaped(label);
     }
 
-    /** Shows the bar at once. Prints nothing if standard error is not a terminal. */
+    /** Shows the bar on a {@link StatusLine}. */
     public static ProgressBar start(String label) {
         ProgressBar bar = new ProgressBar(label);
-        if (StandardStream.ERR.isInteractive()) {
-            var _ = bar.timer.scheduleWithFixedDelay(bar::draw, 0, REDRAW_MILLIS, TimeUnit.MILLISECONDS);
-        }
+        var _ = bar.timer.scheduleWithFixedDelay(bar::draw, 0, REDRAW_MILLIS, TimeUnit.MILLISECONDS);
         return bar;
     }
 

@@ -1,15 +1,41 @@
 package dev.anvil.cli.output;
 
-/** A line of a terminal that shows what a command is waiting for. Prints nothing if the output is not a terminal. */
-public final class StatusLine implements AutoCloseable {
-    private final boolean visible = StandardStream.ERR.isInteractive();
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.function.LongSupplier;
 
-    /** The terminal cuts long text off, because a wrapped line cannot be redrawn. */
+/**
+ * Shows on standard error what a command is waiting for. A terminal gets one line that is redrawn. A pipe or a file
+ * gets a new line every ten seconds, and so none from a short command.
+ */
+public final class StatusLine implements AutoCloseable {
+    private static final Duration LINE_INTERVAL = Duration.ofSeconds(10);
+
+    private final PrintStream stream;
+    private final boolean terminal;
+    private final LongSupplier nanos;
+    private long printedAt;
+
+    public StatusLine() {
+        this(System.err, StandardStream.ERR.isInteractive(), System::nanoTime);
+    }
+
+    StatusLine(PrintStream stream, boolean terminal, LongSupplier nanos) {
+        this.stream = stream;
+        this.terminal = terminal;
+        this.nanos = nanos;
+        this.printedAt = nanos.getAsLong();
+    }
+
     public void show(String text) {
-        if (visible) {
-            System.err.print("\r\u001b[K\u001b[?7l" + text + "\u001b[?7h");
-            System.err.flush();
+        if (terminal) {
+            // The terminal cuts long text off, because a wrapped line cannot be redrawn.
+            stream.print("\r\u001b[K\u001b[?7l" + text + "\u001b[?7h");
+        } else if (!text.isEmpty() && nanos.getAsLong() - printedAt >= LINE_INTERVAL.toNanos()) {
+            printedAt = nanos.getAsLong();
+            stream.println(text);
         }
+        stream.flush();
     }
 
     @Override

@@ -31,8 +31,8 @@ public final class AotCacheTrainingRun {
             "rm bucket/a",
             "rm -r bucket",
             "object head bucket/a",
-            "bucket create bucket",
-            "bucket snapshot list bucket",
+            "mb bucket",
+            "snapshot list bucket",
             "admin tenants list",
             "admin audit");
 

@@ -1,5 +1,9 @@
 package dev.anvil.cli.output;
 
+import java.util.concurrent.atomic.AtomicLong;
+import java.nio.charset.StandardCharsets;
+import java.io.PrintStream;
+import java.io.ByteArrayOutputStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.PrintWriter;
@@ -95,5 +99,19 @@ class TerminalOutputTest {
         assertThat(StandardStream.hasColours(true, Map.of("NO_COLOR", ""))).isTrue();
         assertThat(StandardStream.hasColours(true, Map.of("NO_COLOR", "1"))).isFalse();
         assertThat(StandardStream.hasColours(false, Map.of())).isFalse();
+    }
+
+    @Test
+    void pipeGetsALineOfProgressEveryTenSeconds() {
+        ByteArrayOutputStream pipe = new ByteArrayOutputStream();
+        AtomicLong seconds = new AtomicLong();
+
+        try (StatusLine status = new StatusLine(new PrintStream(pipe, true, StandardCharsets.UTF_8), false, () -> seconds.get() * 1_000_000_000)) {
+            while (seconds.incrementAndGet() < 30) {
+                status.show("second " + seconds);
+            }
+        }
+
+        assertThat(pipe.toString(StandardCharsets.UTF_8)).isEqualTo("second 10\nsecond 20\n");
     }
 }

@@ -66,16 +66,18 @@ final class RestoreController {
             @PathVariable String bucket,
             @RequestParam(defaultValue = "") String prefix,
             @RequestParam PointInTime at,
+            @RequestParam(defaultValue = "false") boolean keepNew,
             ConsoleSession session,
             Model model) {
         HistoryServiceClient history = api.history(session);
         ObjectSelection objects = new ObjectSelection(bucket, prefix, false);
         model.addAttribute("objects", objects);
         model.addAttribute("at", at);
+        model.addAttribute("keepNew", keepNew);
         model.addAttribute("undoable", history.describe(bucket).isOn());
         model.addAttribute(
                 "summary",
-                TimeLimitedRestoreAndMergeRunner.preview(history.restore(objects, at.toString()), MAX_LISTED));
+                TimeLimitedRestoreAndMergeRunner.preview(history.restore(objects, at.toString(), keepNew), MAX_LISTED));
         return "history/restore :: preview";
     }
 
@@ -92,12 +94,13 @@ final class RestoreController {
     RestoreOrMergeResult restore(
             @PathVariable String bucket,
             @RequestParam(defaultValue = "false") boolean keepEncryption,
+            @RequestParam(defaultValue = "false") boolean keepNew,
             @RequestBody Selection selection,
             ConsoleSession session) {
         return change(
                 bucket,
                 selection,
-                objects -> api.history(session).restore(objects, selection.at()).keepingEncryption(keepEncryption));
+                objects -> api.history(session).restore(objects, selection.at(), keepNew).keepingEncryption(keepEncryption));
     }
 
     @PostMapping("/buckets/{bucket}/history/undelete")
@@ -161,7 +164,7 @@ final class RestoreController {
                     HttpStatus.CONFLICT,
                     "The bucket " + bucket + " is back, but still empty",
                     "Its encryption settings do not allow some of its files. To restore them as they were, run:"
-                            + " anvil object undelete --recursive --keep-encryption " + bucket);
+                            + " anvil undelete --recursive --keep-encryption " + bucket);
         }
         FlashMessage.success(
                 response,

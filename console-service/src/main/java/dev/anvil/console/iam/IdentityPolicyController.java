@@ -1,5 +1,6 @@
 package dev.anvil.console.iam;
 
+import dev.anvil.client.FolderPermission;
 import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.EmptyIfAccessDenied;
@@ -98,7 +99,7 @@ final class IdentityPolicyController {
             @RequestParam(defaultValue = "") String folder,
             SelectedAccount account,
             HttpServletResponse response) {
-        FolderPermission permission = FolderPermission.of(level, bucket, folder);
+        FolderPermission permission = permission(level, bucket, folder);
         account.identities().addPolicy(IamIdentityType.of(kinds), name, permission.name(), permission.document());
         FlashMessage.success(response, name + " may " + permission.text());
         return "redirect:/access/{kinds}/{name}";
@@ -117,7 +118,7 @@ final class IdentityPolicyController {
                 model.addAttribute(
                         "document",
                         PolicyFormatter.format(
-                                FolderPermission.of(level, bucket, folder).document()));
+                                permission(level, bucket, folder).document()));
             }
         } catch (ProblemException incomplete) {
             model.addAttribute("mistake", incomplete.problem());
@@ -167,5 +168,14 @@ final class IdentityPolicyController {
         account.identities().updateTrustPolicy(name, document);
         FlashMessage.success(response, "Saved the trust policy");
         return "redirect:/access/roles/{name}";
+    }
+
+    /** Reads the fields of a form. */
+    static FolderPermission permission(FolderPermission.Level level, String bucket, String folder) {
+        try {
+            return FolderPermission.of(level, bucket, folder);
+        } catch (IllegalArgumentException e) {
+            throw new ProblemException(HttpStatus.BAD_REQUEST, "This permission is not valid", String.valueOf(e.getMessage()));
+        }
     }
 }

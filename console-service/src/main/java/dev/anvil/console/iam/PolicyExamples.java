@@ -1,5 +1,6 @@
 package dev.anvil.console.iam;
 
+import dev.anvil.client.FolderPermission;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;

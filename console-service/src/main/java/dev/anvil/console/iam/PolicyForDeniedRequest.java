@@ -1,5 +1,6 @@
 package dev.anvil.console.iam;
 
+import dev.anvil.client.AllowPolicyBuilder;
 import dev.anvil.client.RequestInfo.DenialInfo;
 import dev.anvil.model.AppPolicy;
 import java.util.ArrayList;

@@ -1,5 +1,7 @@
 package dev.anvil.console.iam;
 
+import dev.anvil.client.AllowPolicyBuilder;
+import dev.anvil.client.FolderPermission;
 import java.util.List;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -22,7 +24,7 @@ public record PolicyInWords(String name, List<String> sentences) {
         JsonNode policy = JsonMapper.shared().readTree(document);
         return new PolicyInWords(
                 name,
-                FolderPermission.recognise(policy)
+                FolderPermission.recognise(document)
                         .map(permission -> List.of("May " + permission.text()))
                         .orElseGet(
                                 () -> sentences(items(policy.path("Statement")).toList())));

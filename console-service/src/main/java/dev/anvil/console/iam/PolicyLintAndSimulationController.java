@@ -1,5 +1,6 @@
 package dev.anvil.console.iam;
 
+import dev.anvil.client.AllowPolicyBuilder;
 import dev.anvil.client.ShellArgumentQuoter;
 import java.util.HashMap;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.anvil.console.iam;
 
+import dev.anvil.client.FolderPermission;
 import dev.anvil.client.AppAdminRole;
 import dev.anvil.client.AppCredentials;
 import dev.anvil.client.AppInfo;
@@ -37,7 +38,7 @@ final class UserKeysAndAdminRoleController {
             HttpServletResponse response,
             Model model) {
         FolderPermission grant =
-                bucket.isBlank() && folder.isBlank() ? null : FolderPermission.of(level, bucket, folder);
+                bucket.isBlank() && folder.isBlank() ? null : IdentityPolicyController.permission(level, bucket, folder);
         IdentityClient identities = account.identities();
         identities.create(IamIdentityType.USER, name, "");
         try {

@@ -63,7 +63,7 @@ public record FolderQuery(Folder folder, String filter, SortOrder order, boolean
 
     /** Returns the command that lists the deleted files in the history. */
     public String undeleteCommand() {
-        return "anvil object undelete --recursive --dry-run "
+        return "anvil undelete --recursive --dry-run "
                 + ShellArgumentQuoter.of(folder.bucket() + "/" + folder.prefix());
     }
 

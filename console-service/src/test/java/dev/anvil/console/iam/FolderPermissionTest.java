@@ -1,5 +1,6 @@
 package dev.anvil.console.iam;
 
+import dev.anvil.client.FolderPermission;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -55,9 +56,9 @@ class FolderPermissionTest {
                         .document())
                 .contains("team-files/carla/*", "\"s3:prefix\":\"carla/*\"")
                 .containsOnlyOnce("s3:*");
-        assertThatThrownBy(() -> FolderPermission.of(FolderPermission.Level.READ, "*", "carla"))
+        assertThatThrownBy(() -> IdentityPolicyController.permission(FolderPermission.Level.READ, "*", "carla"))
                 .isInstanceOf(ProblemException.class);
-        assertThatThrownBy(() -> FolderPermission.of(FolderPermission.Level.READ, "team*", ""))
+        assertThatThrownBy(() -> IdentityPolicyController.permission(FolderPermission.Level.READ, "team*", ""))
                 .isInstanceOf(ProblemException.class);
     }
 

@@ -78,7 +78,7 @@ public final class Authorizer {
             return null;
         }
         return "The bucket policy denies this, and also its own deletion. A super-admin can delete it with"
-                + " 'anvil admin buckets delete-policy --name " + bucket.name() + "'";
+                + " 'anvil admin buckets delete-policy " + bucket.name() + "'";
     }
 
     /** Describes an action that {@link #allows(Caller, RequiredPermission, Resource, ConditionContext)} has refused. */

@@ -144,7 +144,7 @@ record ApiCaller(
         ConditionContext conditions = reads ? new ConditionKeysWithoutObjectTags(conditionKeys) : conditionKeys;
         if (!allows(authorizer, requirement, resource, conditions)) {
             throw denied(
-                    "the policies of app '" + app.name() + "' and of the bucket do not allow "
+                    "the policies of user '" + app.name() + "' and of the bucket do not allow "
                             + requirement.action().policyName() + " (" + requirement.policyAction() + ") here",
                     denial(authorizer, requirement, resource, conditions));
         }
@@ -162,7 +162,7 @@ record ApiCaller(
     /** A token with scopes is not valid for administration. */
     void requireRole(AdminRole min) {
         if (!scopes.isEmpty() || adminRole.compareTo(min) < 0) {
-            throw denied("this call requires an app with the admin role " + min);
+            throw denied("this call requires a user with the admin role " + min);
         }
     }
 

@@ -78,7 +78,7 @@ final class BearerInterceptor implements ServerInterceptor {
                     headers.get(AUTHORIZATION), GrpcCallConditionKeys.of(call, headers, clients, clock.instant()));
             ApiCaller caller = lookUp.get();
             if (!rateLimiter.admits(caller.app().id())) {
-                throw slowDown("too many requests from this app: try again later");
+                throw slowDown("too many requests from this user: try again later");
             }
             if (!GrpcCallMemoryLimiter.tokenVerified()) {
                 throw slowDown("too many open calls: try again later");
@@ -139,7 +139,7 @@ final class BearerInterceptor implements ServerInterceptor {
                         .findFirst()
                         .map(secret -> new ApiCaller(credential, secret, scopes, keys, conditionKeys)))
                 .orElseThrow(() -> invalidToken(
-                        "the app of this access token was deleted or disabled, or its secret was replaced"));
+                        "the user of this access token was deleted or disabled, or its secret was replaced"));
     }
 
     private ApiCaller sessionCaller(

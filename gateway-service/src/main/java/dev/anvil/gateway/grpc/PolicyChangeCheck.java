@@ -29,11 +29,11 @@ final class PolicyChangeCheck {
         Policy policy = request.getPolicy();
         boolean sameTenant = caller.app().tenant().name().equals(request.getTenant());
         if (!sameTenant || !covers(caller, GRANT, policy.getResource())) {
-            throw denied("this call requires an app with the admin role SUPER_ADMIN, or an app of tenant '"
+            throw denied("this call requires a user with the admin role SUPER_ADMIN, or a user of tenant '"
                     + request.getTenant() + "' with the policy " + GRANT + "|" + policy.getResource());
         }
         if (!covers(caller, policy.getAction(), policy.getResource()) || exceedsRestrictions(caller, policy)) {
-            throw denied("app '" + caller.app().name() + "' has no permission for " + policy.getAction() + " on "
+            throw denied("user '" + caller.app().name() + "' has no permission for " + policy.getAction() + " on "
                     + policy.getResource() + " and cannot grant it");
         }
     }

@@ -40,7 +40,7 @@ final class PolicyExplainer {
                 .find(app.getClientId())
                 .map(credential -> explain(question(keys.ownerOf(credential), requested)))
                 .orElseGet(() -> response(
-                        false, "the oldest access key of app '" + app.getName() + "' is disabled or has expired"));
+                        false, "the oldest access key of user '" + app.getName() + "' is disabled or has expired"));
     }
 
     private TestPolicyResponse explain(SimulationRequest request) {

@@ -1,5 +1,6 @@
 package dev.anvil.client;
 
+import java.util.function.Consumer;
 import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.admin.v1.CallIamRequest;
 import dev.anvil.admin.v1.CountNodeShardsRequest;
@@ -689,8 +690,8 @@ public final class AdminServiceClient {
     }
 
     /** Compares the catalogue with the drives, and lists a limited number of findings of each kind. */
-    public CatalogueVerificationResult verify(int limit) {
-        return new CatalogueVerifier(this::withDeadline, limit).run();
+    public CatalogueVerificationResult verify(int limit, Consumer<String> progress) {
+        return new CatalogueVerifier(this::withDeadline, limit, progress).run();
     }
 
     /** Returns the number of shards on each drive of a node. */

@@ -19,12 +19,9 @@ public record AppInfo(
         int retiringSecrets) {
     /** Formats the app for humans. */
     public String text() {
-        return "app            " + tenant + "/" + name + "\nclientId       " + clientId + "\nrole           " + role
+        return "user           " + tenant + "/" + name + "\naccess key     " + clientId + "\nrole           " + role
                 + "\nenabled        " + enabled + "\nexpires        " + (expires == null ? "never" : expires)
-                + "\nolder secrets  " + retiringSecrets + "\ncreated        " + created + "\npolicies       "
-                + (policies.isEmpty()
-                        ? "none here (policies of IAM are listed by `aws iam`)"
-                        : policies.stream().map(AppPolicy::toString).collect(Collectors.joining("\n               ")));
+                + "\nolder secrets  " + retiringSecrets + "\ncreated        " + created;
     }
 
     static AppInfo of(dev.anvil.metadata.v1.App app) {

@@ -1,5 +1,6 @@
 package dev.anvil.client;
 
+import java.util.function.Consumer;
 import com.google.protobuf.ByteString;
 import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.admin.v1.DamagedBlob;
@@ -32,6 +33,7 @@ final class CatalogueVerifier {
 
     private final Supplier<AdminServiceBlockingStub> stub;
     private final int limit;
+    private final Consumer<String> progress;
     private final Map<String, String> silent = new LinkedHashMap<>();
     private final Map<ByteString, CatalogueVerificationResult.Damaged> damaged = new LinkedHashMap<>();
     private final List<CatalogueVerificationResult.DriveFindings> drives = new ArrayList<>();
@@ -41,7 +43,8 @@ final class CatalogueVerifier {
     private long lost;
     private boolean catalogueWentBack;
 
-    CatalogueVerifier(Supplier<AdminServiceBlockingStub> stub, int limit) {
+    CatalogueVerifier(Supplier<AdminServiceBlockingStub> stub, int limit, Consumer<String> progress) {
+        this.progress = progress;
         this.stub = stub;
         this.limit = limit;
     }
@@ -92,6 +95,7 @@ final class CatalogueVerifier {
             page.getSilentList().forEach(drive -> silent.putIfAbsent(drive.getDriveId(), drive.getProblem()));
             page.getDamagedList().forEach(this::addDamaged);
             blobs += page.getBlobs();
+            progress.accept("checked %,d blobs".formatted(blobs));
             after = page.getNext();
             more = page.getMore();
         }
@@ -163,6 +167,7 @@ final class CatalogueVerifier {
                 }
                 catalogueWentBack |= page.getCatalogueWentBack();
                 shards += page.getShards();
+                progress.accept("checked %,d drives, and %,d shards of the next".formatted(drives.size(), shards));
                 corrupt = page.getCorrupt();
                 after = page.getNext();
                 more = page.getMore();

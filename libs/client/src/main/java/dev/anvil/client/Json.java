@@ -72,7 +72,8 @@ public final class Json {
         }
     }
 
-    private static Map<String, @Nullable Object> components(Record record) {
+    /** Returns the fields that {@link #of} writes for a record, in a map to which more can be added. */
+    public static Map<String, @Nullable Object> components(Record record) {
         Map<String, @Nullable Object> values = new java.util.LinkedHashMap<>();
         for (RecordComponent component : record.getClass().getRecordComponents()) {
             try {

@@ -51,11 +51,11 @@ final class FirstAdminCreator {
                 null,
                 false)));
         if (created) {
-            LOG.info("Created the first administrator: app '{}' of tenant '{}', client id {}", APP, TENANT, id);
+            LOG.info("Created the first administrator: user '{}' of tenant '{}', client id {}", APP, TENANT, id);
         } else if (!isCurrent(id, secret)) {
             // They are not applied, because the secret may have been changed after it was exposed.
             LOG.warn(
-                    "{} and {} have no effect, because the app '{}' of tenant '{}' was created with, or now has, other"
+                    "{} and {} have no effect, because the user '{}' of tenant '{}' was created with, or now has, other"
                             + " credentials",
                     FirstAdminSettings.ID_VARIABLE,
                     FirstAdminSettings.SECRET_VARIABLE,

@@ -9,7 +9,7 @@ public record AppName(String value) {
     public AppName {
         if (!PATTERN.matcher(value).matches()) {
             throw new IllegalArgumentException(
-                    "invalid app name: '" + value + "' (1 to 64 letters, digits and characters of '_+=,.@-')");
+                    "invalid user name: '" + value + "' (1 to 64 letters, digits and characters of '_+=,.@-')");
         }
     }
 

@@ -30,7 +30,7 @@ public record NewApp(
     /** Each request of an app needs all of its policies, and so does each page that lists the app. */
     private static final int MAX_RESOURCE_BYTES = 64 << 10;
 
-    static final String POLICY_LIMITS = "an app has at most " + MAX_POLICIES
+    static final String POLICY_LIMITS = "a user has at most " + MAX_POLICIES
             + " policies, whose resources have at most " + MAX_RESOURCE_BYTES + " bytes together";
 
     public NewApp {

@@ -93,7 +93,7 @@ public final class TenantAppStore {
         } catch (DuplicateKeyException e) {
             throw RefusalReason.ALREADY_EXISTS.failure(
                     (newApp.root() ? "a root user of tenant '" + newApp.tenant() + "', " : "")
-                            + "an app or user '" + newApp.name() + "' of tenant '" + newApp.tenant()
+                            + "a user '" + newApp.name() + "' of tenant '" + newApp.tenant()
                             + "'"
                             + newApp.clientId()
                                     .map(id -> " or with the client id " + id)
@@ -336,6 +336,6 @@ public final class TenantAppStore {
     }
 
     private static ServiceFailure unknown(TenantName tenant, AppName name) {
-        return RefusalReason.NOT_FOUND.failure("unknown app '" + name + "' of tenant '" + tenant + "'");
+        return RefusalReason.NOT_FOUND.failure("unknown user '" + name + "' of tenant '" + tenant + "'");
     }
 }

@@ -52,6 +52,6 @@ final class CatalogueHealthIndicator implements HealthIndicator {
     private static String consequence(DatabaseState state) {
         return state.required()
                 ? "requests are rejected until it is available again"
-                : "objects can be read and written, but buckets, tenants and apps cannot be changed, and background tasks wait";
+                : "objects can be read and written, but buckets, tenants and users cannot be changed, and background tasks wait";
     }
 }

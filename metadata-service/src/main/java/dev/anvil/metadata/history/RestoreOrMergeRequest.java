@@ -1,5 +1,6 @@
 package dev.anvil.metadata.history;
 
+import java.util.stream.Stream;
 import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.PointInTime;
@@ -28,7 +29,10 @@ public record RestoreOrMergeRequest(
         NO_PLAIN_TEXT,
         NO_CUSTOMER_KEYS,
         NO_PUBLIC_ACLS,
-        NO_ACLS
+        NO_ACLS,
+
+        /** Not a setting, but the wish of the caller that a restore keeps new objects. */
+        NO_DELETIONS
     }
 
     /** The source is a bucket at a point in time. */
@@ -53,8 +57,9 @@ public record RestoreOrMergeRequest(
                 RestoreOrMergeJob.Kind.EXTRACT, target, stagingBucket, "", false, true, List.of());
     }
 
-    public RestoreOrMergeRequest with(List<Restriction> ofTarget) {
-        return new RestoreOrMergeRequest(kind, target, source, prefix, singleKey, overwrite, List.copyOf(ofTarget));
+    public RestoreOrMergeRequest with(List<Restriction> further) {
+        List<Restriction> all = Stream.concat(restrictions.stream(), further.stream()).toList();
+        return new RestoreOrMergeRequest(kind, target, source, prefix, singleKey, overwrite, all);
     }
 
     String[] restrictionNames() {

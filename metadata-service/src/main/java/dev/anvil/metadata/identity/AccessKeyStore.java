@@ -87,7 +87,7 @@ public final class AccessKeyStore {
                 .update();
         if (retiring(id).size() >= MAX_RETIRING) {
             throw RefusalReason.LIMIT_EXCEEDED.failure("access key " + id + " has " + (MAX_RETIRING + 1)
-                    + " valid secrets, which is the maximum; wait until one expires, or reset the secret of the app");
+                    + " valid secrets, which is the maximum; wait until one expires, or reset the secret of the user");
         }
         jdbc.sql("""
                         insert into retiring_secret (access_key_id, secret, secret_key_id, retires)

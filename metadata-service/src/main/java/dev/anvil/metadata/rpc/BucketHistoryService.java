@@ -171,6 +171,10 @@ final class BucketHistoryService extends UnaryGrpcService {
                 prefix(request.getPrefix()),
                 request.getSingleKey());
         String detail = source.name() + "/" + change.prefix() + " as it was at " + (at == null ? "the present" : at);
+        if (request.getKeepNew()) {
+            change = change.with(List.of(RestoreOrMergeRequest.Restriction.NO_DELETIONS));
+            detail += ", keeping new objects";
+        }
         return execute(change, request.getOptions(), "bucket.restore", target, detail);
     }
 

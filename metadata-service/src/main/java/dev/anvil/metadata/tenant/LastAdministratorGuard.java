@@ -26,7 +26,7 @@ public final class LastAdministratorGuard {
     public void requireRemainingAdministrator() {
         if (!anyAdministrator()) {
             throw RefusalReason.LAST_ADMIN.failure(
-                    "this is the last enabled app with the role super-admin: assign the role to another app first");
+                    "this is the last enabled user with the role super-admin: assign the role to another user first");
         }
     }
 

@@ -162,7 +162,7 @@ public final class TenantStore {
             jdbc.sql("delete from tenant where tenant_id = ?").param(id).update();
             if (hadAdministrator && !administratorGuard.anyAdministrator()) {
                 throw RefusalReason.LAST_ADMIN.failure("tenant '" + name + "' has the last enabled super-admin:"
-                        + " assign the role to an app of another tenant first");
+                        + " assign the role to a user of another tenant first");
             }
             notifier.identitiesChanged(id);
         });

@@ -251,7 +251,7 @@ public final class BackupCommands {
                         a restore undoes every change since the backup, in all buckets, and replaces the copies of the \
                         catalogue on the drives.
                           - If the system disk has died, `anvil recover` gets the latest catalogue from the drives.
-                          - For a mistake in one bucket, try `anvil bucket restore` first.
+                          - For a mistake in one bucket, try `anvil restore` first.
                           - To restore the backup, repeat the command with --yes""");
             }
             DataFolder folder = environment.folder();

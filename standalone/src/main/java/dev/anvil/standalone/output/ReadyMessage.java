@@ -104,7 +104,7 @@ public record ReadyMessage(
     /** A node that is added to a cluster serves the buckets that exist already. */
     private String suggestions() {
         String commands = settings.cluster().bootstrap().isEmpty() ? """
-                  %1$s bucket create first --data %2$s
+                  %1$s mb first --data %2$s
                   echo hello | %1$s cp - s3://first/hello --data %2$s
                   (set -a; . %3$s; aws --endpoint-url $ANVIL_S3_ENDPOINT s3 ls s3://first)
                   """ : """

@@ -396,7 +396,7 @@ class FaultyDrivesIT {
         // A report that arrives during a repair of its blob takes effect only when the census repeats the request.
         Waiting.until("no shard is missing or corrupt", REPAIRED.multipliedBy(3), () -> {
             CatalogueVerificationResult.BlobCounts blobs =
-                    server.administration().verify(0).blobs();
+                    server.administration().verify(0, _ -> {}).blobs();
             return blobs.fine() == blobs.total();
         });
     }

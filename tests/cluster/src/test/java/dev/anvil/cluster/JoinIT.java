@@ -87,7 +87,7 @@ class JoinIT {
                                 .succeeded()
                                 .output())
                         .contains("Only first has the catalogue", "add a third", " ls --data ")
-                        .doesNotContain("bucket create");
+                        .doesNotContain("mb first");
                 assertThat(anvil(machines, 1, "join", invitation.group(1)).output())
                         .contains("already contains a node");
                 anvil(machines, 1, "object", "get", "shared/object", copy.toString())

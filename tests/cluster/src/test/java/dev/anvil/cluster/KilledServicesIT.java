@@ -207,7 +207,7 @@ class KilledServicesIT {
                             .noneMatch(count ->
                                     Set.of("reclaim-blob", "repair-blob").contains(count.type()));
         });
-        CatalogueVerificationResult found = administration(administration -> administration.verify(10));
+        CatalogueVerificationResult found = administration(administration -> administration.verify(10, _ -> {}));
         assertThat(found.fine()).as("%s", found).isTrue();
     }
 

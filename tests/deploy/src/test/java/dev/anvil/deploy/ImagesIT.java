@@ -135,7 +135,7 @@ class ImagesIT {
             assertThat(exec(database, """
                             export ANVIL_ENDPOINT=http://127.0.0.1:50051 AWS_ACCESS_KEY_ID=%s AWS_SECRET_ACCESS_KEY=%s
                             unset ANVIL_DATA
-                            anvil bucket create photos && seq 100000 | anvil object put - photos/numbers \\
+                            anvil mb photos && seq 100000 | anvil object put - photos/numbers \\
                                 && anvil object get photos/numbers - | tail -1""".formatted(KEY_ID, SECRET_KEY))).contains("100000");
         } finally {
             podman("rm", "-f", "-v", "--depend", "--time=0", database);
@@ -149,7 +149,7 @@ class ImagesIT {
         try {
             node(1, "-d", "--env=ANVIL_NETWORK=10.91.8.11", IMAGE);
             awaitStart(nodeName(1));
-            exec(nodeName(1), "anvil bucket create photos && echo hello | anvil object put - photos/hello");
+            exec(nodeName(1), "anvil mb photos && echo hello | anvil object put - photos/hello");
             String token = exec(nodeName(1), "anvil admin nodes invite | sed -n 's/^ *anvil join //p'")
                     .strip();
 

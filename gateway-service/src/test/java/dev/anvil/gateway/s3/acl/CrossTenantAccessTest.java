@@ -134,7 +134,7 @@ class CrossTenantAccessTest {
 
     @Test
     void onlyCallersWhoAreLockedOutLearnTheWayOut() {
-        String command = "anvil admin buckets delete-policy --name photos";
+        String command = "anvil admin buckets delete-policy photos";
         gateway.send("PUT", "/photos?policy", policy("Deny", "*", "s3:ListBucket", "*"));
         assertThat(gateway.send("GET", "/photos").text()).contains("Denied").doesNotContain(command);
 

@@ -74,9 +74,19 @@ public final class HistoryServiceClient {
         return restoreInto(objects, at, objects.bucket());
     }
 
+    /** With {@code keepNew}, the objects that did not exist at that time are not deleted. */
+    public PendingBucketChange restore(ObjectSelection objects, String at, boolean keepNew) {
+        return restoring(objects, at, objects.bucket(), keepNew);
+    }
+
     /** Restores into another bucket, which must have no objects with the prefix. */
     public PendingBucketChange restoreInto(ObjectSelection objects, String at, String target) {
+        return restoring(objects, at, target, false);
+    }
+
+    private PendingBucketChange restoring(ObjectSelection objects, String at, String target, boolean keepNew) {
         RestoreRequest request = RestoreRequest.newBuilder()
+                .setKeepNew(keepNew)
                 .setBucket(objects.bucket())
                 .setPrefix(objects.prefix())
                 .setSingleKey(objects.singleKey())

@@ -1006,6 +1006,7 @@ class ConsoleIT {
     void massDeletionIsShownWithAButtonThatUndoesIt() throws SQLException {
         List<String> keys = IntStream.range(100, 220).mapToObj(i -> i + ".txt").toList();
         createPlainBucket("cleared", keys.toArray(String[]::new)).delete("cleared", keys);
+        data().put("cleared", "0-new.txt", "text/plain", "of a colleague");
         // The upkeep would do this within half a minute.
         execute("begin; lock usage_delta; select fold_usage(1000000); commit; select note_mass_deletions()");
 
@@ -1015,6 +1016,7 @@ class ConsoleIT {
         clickInDialog("Restore");
 
         assertThat(link("100.txt")).isVisible();
+        assertThat(link("0-new.txt")).isVisible();
         assertThat(page.getByText("That is unusual")).hasCount(0);
     }
 

@@ -1,15 +1,14 @@
-package dev.anvil.console.iam;
+package dev.anvil.client;
 
-import dev.anvil.console.page.ProblemException;
+import com.google.gson.JsonPrimitive;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonArray;
 import dev.anvil.model.BucketName;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.springframework.http.HttpStatus;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A permission as people say it: "may write team-files/carla/". Only its {@link #document} is stored.
@@ -17,7 +16,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param bucket a name, or an asterisk for all buckets
  * @param prefix empty for the whole bucket; otherwise it ends with a slash
  */
-record FolderPermission(Level level, String bucket, String prefix) {
+public record FolderPermission(Level level, String bucket, String prefix) {
     private static final String ALL_BUCKETS = "*";
     private static final int MAX_PREFIX = 500;
     private static final List<String> READ =
@@ -25,7 +24,7 @@ record FolderPermission(Level level, String bucket, String prefix) {
     private static final List<String> UPLOAD =
             List.of("s3:PutObject", "s3:AbortMultipartUpload", "s3:ListMultipartUploadParts");
 
-    enum Level {
+    public enum Level {
         READ("read"),
         WRITE("read and write"),
         UPLOAD("upload to"),
@@ -38,30 +37,39 @@ record FolderPermission(Level level, String bucket, String prefix) {
         }
     }
 
-    /** Reads the fields of a form. */
-    static FolderPermission of(Level level, String bucket, String folder) {
+    /** Reads {@code BUCKET} or {@code BUCKET/FOLDER}, which may begin with {@code s3://}. */
+    public static FolderPermission parse(Level level, String place) {
+        String[] parts = place.replaceFirst("^s3://", "").split("/", 2);
+        return of(level, parts[0], parts.length > 1 ? parts[1] : "");
+    }
+
+    /** @throws IllegalArgumentException with a message for people, if the bucket or the folder is not valid */
+    public static FolderPermission of(Level level, String bucket, String folder) {
         String name = bucket.strip();
         String path = folder.strip().replaceAll("^/+", "");
         if (!name.equals(ALL_BUCKETS) && !BucketName.isValid(name)) {
-            throw invalid("'" + name + "' is not the name of a bucket", "Write a name, or * for all buckets.");
+            throw new IllegalArgumentException("'" + name + "' is not the name of a bucket. Write a name, or * for all buckets.");
         }
         if (path.length() > MAX_PREFIX || path.contains("*") || path.chars().anyMatch(Character::isISOControl)) {
-            throw invalid("This is not the name of a folder", "Write it without an asterisk, such as reports/2026/.");
+            throw new IllegalArgumentException("'" + path + "' is not the name of a folder. Write it without an asterisk, such as reports/2026/.");
         }
         if (name.equals(ALL_BUCKETS) && !path.isEmpty()) {
             // The asterisk would also match folders, so the permission would apply at any depth.
-            throw invalid("A folder needs a bucket", "Choose one bucket, or leave the folder empty.");
+            throw new IllegalArgumentException("A folder needs a bucket. Choose one bucket, or leave the folder empty.");
         }
         return new FolderPermission(level, name, path.isEmpty() || path.endsWith("/") ? path : path + "/");
     }
 
-    private static ProblemException invalid(String title, String explanation) {
-        return new ProblemException(HttpStatus.BAD_REQUEST, title, explanation);
-    }
-
     /** Returns the permission whose document has exactly this content. */
-    static Optional<FolderPermission> recognise(JsonNode policy) {
-        String resource = policy.at("/Statement/0/Resource").asString("");
+    public static Optional<FolderPermission> recognise(String document) {
+        JsonObject policy = Json.parseObject(document);
+        if (!(policy.get("Statement") instanceof JsonArray statements
+                && !statements.isEmpty()
+                && statements.get(0) instanceof JsonObject first
+                && first.get("Resource") instanceof JsonPrimitive arn)) {
+            return Optional.empty();
+        }
+        String resource = arn.getAsString();
         int slash = resource.indexOf('/');
         if (!resource.startsWith(AllowPolicyBuilder.ARN) || slash < 0 || !resource.endsWith("*")) {
             return Optional.empty();
@@ -71,21 +79,21 @@ record FolderPermission(Level level, String bucket, String prefix) {
         return Arrays.stream(Level.values())
                 .map(level -> new FolderPermission(level, bucket, prefix))
                 .filter(permission ->
-                        JsonMapper.shared().readTree(permission.document()).equals(policy))
+                        Json.parseObject(permission.document()).equals(policy))
                 .findFirst();
     }
 
-    String name() {
+    public String name() {
         return AllowPolicyBuilder.name(level.name().toLowerCase(Locale.ROOT) + " " + bucket + "/" + prefix);
     }
 
     /** Returns the words after "may". */
-    String text() {
+    public String text() {
         return level.verb + " " + (bucket.equals(ALL_BUCKETS) ? "all buckets" : bucket)
                 + (prefix.isEmpty() ? "" : "/" + prefix);
     }
 
-    String document() {
+    public String document() {
         String arn = AllowPolicyBuilder.ARN + bucket;
         AllowPolicyBuilder policy =
                 new AllowPolicyBuilder().allow(objectActions(), arn + "/" + AllowPolicyBuilder.startingWith(prefix));

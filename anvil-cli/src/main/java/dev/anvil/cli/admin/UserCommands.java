@@ -1,0 +1,272 @@
+package dev.anvil.cli.admin;
+
+import picocli.CommandLine.Parameters;
+import java.util.function.Consumer;
+import java.util.Map;
+import dev.anvil.client.PolicyTestResult;
+import dev.anvil.client.Json;
+import dev.anvil.client.AdminServiceClient;
+import dev.anvil.cli.argument.DurationConverter;
+import dev.anvil.cli.argument.Expiry;
+import dev.anvil.cli.output.Table;
+import dev.anvil.client.AppAdminRole;
+import dev.anvil.client.AppCredentials;
+import dev.anvil.client.AppInfo;
+import dev.anvil.client.ClientFailure;
+import dev.anvil.model.AppPolicy;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The commands for people and programs. The administration API calls a user an app. */
+@Command(
+        name = "user",
+        description = "Manage the people and programs that have an access key, and their permissions.",
+        mixinStandardHelpOptions = true,
+        footer = {
+            "",
+            "Examples:",
+            "  anvil user create web --write photos --read documents/public",
+            "  anvil user grant web --policy ./backups.json",
+            "  anvil user test web s3:GetObject photos/cat.jpg",
+            "  anvil user create alice --role super-admin --manage '*'"
+        })
+public class UserCommands {
+    /** The credentials of a user that exists at another site, so that its clients can use both. */
+    static final class ExistingCredentials {
+        @Option(
+                names = {"--access-key", "--client-id"},
+                paramLabel = "ID",
+                required = true,
+                description = "Use this access key instead of a new one, for example that of the user at another site.")
+        private String clientId = "";
+
+        @Option(
+                names = {"--secret-key", "--client-secret"},
+                paramLabel = "SECRET",
+                required = true,
+                interactive = true,
+                arity = "0..1",
+                prompt = "Secret key: ",
+                description = "The secret for it. Without a value, the command asks for it.")
+        private String clientSecret = "";
+    }
+
+    @Command(
+            name = "create",
+            description = "Create a user. Prints its access key and its secret key, which cannot be shown again.",
+            mixinStandardHelpOptions = true)
+    int create(
+            @Mixin AdminCommandMixin admin,
+            @Mixin NameOption name,
+            @Mixin TenantOption tenant,
+            @Option(
+                            names = "--role",
+                            paramLabel = "ROLE",
+                            defaultValue = "none",
+                            description = "Its administrative role: none, read-only-viewer or super-admin"
+                                    + " (default: ${DEFAULT-VALUE}).")
+                    AppAdminRole role,
+            @Mixin PermissionOptions permissions,
+            @Option(
+                            names = "--expires",
+                            paramLabel = "WHEN",
+                            converter = Expiry.Converter.class,
+                            description = "When its credentials expire: 2027-01-31, 30d, or never.")
+                    @Nullable
+                    Expiry expires,
+            @Option(
+                            names = "--root",
+                            description = "It is the root user of the tenant, which has all permissions in it."
+                                    + " A tenant has at most one.")
+                    boolean root,
+            @ArgGroup(exclusive = false) @Nullable ExistingCredentials existing) {
+        String user = name.value();
+        List<UserPolicies.Requested> policies = permissions.policies();
+        return admin.run(
+                server -> {
+                    AppCredentials created = server.createApp(
+                            tenant.name(server),
+                            user,
+                            role,
+                            List.of(),
+                            expires == null ? Optional.empty() : expires.at(),
+                            root,
+                            existing == null ? "" : existing.clientId,
+                            existing == null ? "" : existing.clientSecret);
+                    grantOrDelete(server, created, policies);
+                    return created;
+                },
+                this::text);
+    }
+
+    /** A policy that is refused must not leave a user behind whose secret was never shown. */
+    private static void grantOrDelete(AdminServiceClient server, AppCredentials created, List<UserPolicies.Requested> policies) {
+        try {
+            new UserPolicies(server, created.tenant(), created.name()).grant(policies);
+        } catch (RuntimeException e) {
+            server.deleteApp(created.tenant(), created.name());
+            throw e;
+        }
+    }
+
+    String text(AppCredentials key) {
+        return "user " + key.name() + " of tenant " + key.tenant()
+                + "\naccess key  " + key.clientId()
+                + "\nsecret key  " + key.clientSecret()
+                + "\nStore the secret key now: it cannot be shown again.";
+    }
+
+    @Command(name = "list", aliases = "ls", description = "List the users.", mixinStandardHelpOptions = true)
+    int list(@Mixin AdminCommandMixin admin, @Mixin TenantOption tenant) {
+        return admin.run(server -> server.apps(tenant.name(server)), users -> {
+            Table table = new Table("NAME", "ACCESS KEY", "ROLE", "ENABLED", "EXPIRES");
+            users.forEach(user -> table.row(
+                    user.name(), user.clientId(), user.role(), user.enabled(), user.expires() == null ? "never" : user.expires()));
+            return table.render();
+        });
+    }
+
+    @Command(name = "show", description = "Show a user and its permissions.", mixinStandardHelpOptions = true)
+    int show(@Mixin AdminCommandMixin admin, @Mixin NameOption name, @Mixin TenantOption tenant) {
+        return changeAndShow(admin, name.value(), tenant, _ -> {});
+    }
+
+    @Command(name = "grant", description = "Give a user further permissions.", mixinStandardHelpOptions = true)
+    int grant(@Mixin AdminCommandMixin admin, @Mixin NameOption name, @Mixin TenantOption tenant, @Mixin PermissionOptions permissions) {
+        List<UserPolicies.Requested> requested = permissions.atLeastOnePolicy();
+        return changeAndShow(admin, name.value(), tenant, policies -> policies.grant(requested));
+    }
+
+    @Command(name = "revoke", description = "Take permissions back, with the options that granted them.", mixinStandardHelpOptions = true)
+    int revoke(@Mixin AdminCommandMixin admin, @Mixin NameOption name, @Mixin TenantOption tenant, @Mixin PermissionOptions permissions) {
+        List<UserPolicies.Requested> requested = permissions.atLeastOnePolicy();
+        return changeAndShow(admin, name.value(), tenant, policies -> policies.revoke(requested));
+    }
+
+    private static int changeAndShow(AdminCommandMixin admin, String name, TenantOption tenant, Consumer<UserPolicies> change) {
+        return admin.send(server -> {
+            UserPolicies policies = new UserPolicies(server, tenant.name(server), name);
+            change.accept(policies);
+            AppInfo user = server.app(tenant.name(server), name);
+            List<String> permissions = policies.inWords();
+            Map<String, @Nullable Object> fields = Json.components(user);
+            fields.put("permissions", permissions);
+            return admin.show(fields, _ -> user.text() + "\npermissions    " + UserPolicies.text(permissions, "\n               "));
+        });
+    }
+
+    @Command(
+            name = "test",
+            description = {
+                "Say whether a user may do something, and why. Exit code 0: allowed; 1: denied.",
+                "All policies count: those of the user, its groups and the bucket, and the permissions boundary."
+            },
+            mixinStandardHelpOptions = true)
+    int test(
+            @Mixin AdminCommandMixin admin,
+            @Parameters(paramLabel = "NAME", description = "The user.") String user,
+            @Parameters(paramLabel = "ACTION", description = "An action of IAM, such as s3:GetObject.") String action,
+            @Parameters(paramLabel = "BUCKET[/KEY]", description = "The bucket or the object.") String resource,
+            @Mixin TenantOption tenant) {
+        PolicyTestResult answer = admin.send(server -> server.testPolicy(tenant.name(server), user, new AppPolicy(action, resource)));
+        admin.show(answer, result -> (result.allowed() ? "allowed: " : "denied: ") + result.reason());
+        return answer.allowed() ? 0 : 1;
+    }
+
+    /** Mutually exclusive options. */
+    static final class State {
+        @Option(names = "--disable", required = true, description = "Reject its credentials.")
+        private boolean disable;
+
+        @Option(names = "--enable", required = true, description = "Accept its credentials again.")
+        private boolean enable;
+    }
+
+    @Command(
+            name = "update",
+            description = "Enable or disable a user, or change its role or expiry. Takes effect within two seconds.",
+            mixinStandardHelpOptions = true)
+    int update(
+            @Mixin AdminCommandMixin admin,
+            @Mixin NameOption name,
+            @Mixin TenantOption tenant,
+            @ArgGroup @Nullable State state,
+            @Option(
+                            names = "--role",
+                            paramLabel = "ROLE",
+                            description = "Its administrative role: none, read-only-viewer or super-admin.")
+                    @Nullable
+                    AppAdminRole role,
+            @Option(
+                            names = "--expires",
+                            paramLabel = "WHEN",
+                            converter = Expiry.Converter.class,
+                            description =
+                                    "When its credentials expire: 2027-01-31, 2027-01-31T12:00:00Z, 30d, or never.")
+                    @Nullable
+                    Expiry expires) {
+        String user = name.value();
+        if (state == null && role == null && expires == null) {
+            throw new ClientFailure("nothing to change: give --enable, --disable, --role or --expires");
+        }
+        return admin.run(
+                server -> server.updateApp(
+                        tenant.name(server),
+                        user,
+                        state == null ? null : state.enable,
+                        role,
+                        expires == null ? null : expires.at()),
+                AppInfo::text);
+    }
+
+    @Command(
+            name = "reset-secret",
+            description = "Replace the secret of a user. The old one is invalid immediately.",
+            mixinStandardHelpOptions = true)
+    int resetSecret(@Mixin AdminCommandMixin admin, @Mixin NameOption name, @Mixin TenantOption tenant) {
+        String user = name.value();
+        return admin.run(server -> server.resetSecret(tenant.name(server), user), this::text);
+    }
+
+    @Command(
+            name = "rotate",
+            description = "Create a new secret for a user. The old secrets stay valid for a limited time.",
+            mixinStandardHelpOptions = true)
+    int rotate(
+            @Mixin AdminCommandMixin admin,
+            @Mixin NameOption name,
+            @Mixin TenantOption tenant,
+            @Option(
+                            names = "--overlap",
+                            paramLabel = "DURATION",
+                            defaultValue = "24h",
+                            converter = DurationConverter.class,
+                            description =
+                                    "How long the old secrets stay valid, at most 90d (default: ${DEFAULT-VALUE}).")
+                    Duration overlap) {
+        String user = name.value();
+        return admin.run(
+                server -> server.rotateSecret(tenant.name(server), user, overlap),
+                secret -> text(secret)
+                        + " Older secrets expire automatically; `anvil user reset-secret` invalidates them immediately.");
+    }
+
+    @Command(
+            name = "delete",
+            description = "Delete a user. Its credentials stop working.",
+            mixinStandardHelpOptions = true)
+    int delete(@Mixin AdminCommandMixin admin, @Mixin NameOption name, @Mixin TenantOption tenant) {
+        String user = name.value();
+        return admin.delete(
+                user,
+                server -> server.deleteApp(tenant.name(server), user),
+                "user " + user + " deleted");
+    }
+}

@@ -1,0 +1,98 @@
+package dev.anvil.standalone;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.anvil.cli.AnvilCli;
+import dev.anvil.testkit.Checkout;
+import dev.anvil.testkit.Instance;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.SharedInstance;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+@ExtendWith(SharedInstance.class)
+@RunsIn(Level.CI)
+class UserCommandsIT {
+    private static final String POLICY = """
+            {"Version": "2012-10-17", "Statement": {"Effect": "%s", "Action": "s3:GetObject", "Resource": "*"}}""";
+
+    private final Instance up;
+
+    @TempDir
+    private Path folder;
+
+    UserCommandsIT(Instance up) {
+        this.up = up;
+    }
+
+    @Test
+    void commandsOfTheDocumentWork() throws IOException {
+        Files.readAllLines(Checkout.root().resolve("docs/operations/administration.md")).stream()
+                .dropWhile(line -> !line.startsWith("anvil "))
+                .takeWhile(line -> line.startsWith("anvil "))
+                .forEach(line -> anvil(0, line.substring("anvil ".length())));
+
+        assertThat(anvil(0, "user show shop")).contains("may read shop-images", "read and write shop-images/uploads/");
+        assertThat(anvil(0, "user list")).containsPattern("auditor .* read-only-viewer");
+        anvil(0, "user test shop s3:PutObject shop-images/uploads/a.png");
+        assertThat(anvil(1, "user test shop s3:PutObject shop-images/logo.png")).startsWith("denied");
+
+        anvil(0, "user revoke shop --read shop-images");
+        await().untilAsserted(() -> anvil(1, "user test shop s3:GetObject shop-images/logo.png"));
+        anvil(0, "user delete shop");
+        anvil(0, "user delete auditor");
+        anvil(0, "rb shop-images");
+    }
+
+    @Test
+    void policiesAreGivenByNameOrAsAFile() throws IOException {
+        Path file = Files.writeString(folder.resolve("downloads.json"), POLICY.formatted("Allow"));
+        anvil(0, "admin tenants create publishers");
+
+        anvil(0, "user create editor --tenant publishers --policy writeonly --policy " + file);
+
+        assertThat(anvil(0, "user list")).doesNotContain("editor");
+        assertThat(anvil(1, "user revoke editor --tenant publishers --policy writeonly --read photos"))
+                .contains("'may read photos'", "policy downloads, policy writeonly");
+        assertThat(anvil(0, "user revoke editor --tenant publishers --policy writeonly --policy downloads"))
+                .containsPattern("permissions +none");
+        anvil(0, "admin tenants delete publishers");
+    }
+
+    @Test
+    void wrongPermissionIsNamedAndLeavesNoUser() throws IOException {
+        Path file = Files.writeString(folder.resolve("wrong.json"), POLICY.formatted("Perhaps"));
+
+        assertThat(anvil(1, "user create unborn --read Photos!")).contains("'Photos!'");
+        assertThat(anvil(1, "user create unborn --policy readall")).contains("'readall'");
+        assertThat(anvil(1, "user create unborn --policy missing.json")).contains("missing.json");
+        assertThat(anvil(1, "user create unborn --read photos --policy " + file)).contains("Effect");
+
+        assertThat(anvil(0, "user list")).doesNotContain("unborn");
+    }
+
+    @Test
+    void formerCommandsKeepWorking() {
+        assertThat(anvil(0, "admin apps create --tenant default --name former --policy object:read|photos/*"))
+                .contains("clientId", "clientSecret");
+        assertThat(anvil(0, "admin policies list --app former")).containsPattern("object:read +photos/");
+        anvil(0, "admin apps delete --tenant default --name former");
+    }
+
+    private String anvil(int status, String line) {
+        String[] arguments = (line + " --data " + up.data()).split(" ");
+        StringWriter output = new StringWriter();
+        PrintWriter writer = new PrintWriter(output);
+        int actual = AnvilCli.commandLine(arguments).setOut(writer).setErr(writer).execute(arguments);
+        assertThat(actual).as("%s: %s", line, output).isEqualTo(status);
+        return output.toString();
+    }
+}
