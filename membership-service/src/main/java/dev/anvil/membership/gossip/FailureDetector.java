@@ -482,10 +482,13 @@ public final class FailureDetector {
         schedule.publishSoon();
     }
 
-    /** For events that many members see at the same time. A large cluster would be flooded if they all published. */
+    /**
+     * For events that many members see at the same time, such as a join. A large cluster would be flooded if they all
+     * published. In a small one, they together publish no more than the largest small cluster does at rest.
+     */
     public void publishSoonIfSmall() {
         if (intervalFactor == 1) {
-            publishSoon();
+            schedule.shortenInterval(timings.gossipEvery().multipliedBy(peers.size() + 1L).dividedBy(MAX_SMALL_CLUSTER));
         }
     }
 

@@ -32,6 +32,11 @@ final class HeartbeatSchedule {
         urgent = true;
     }
 
+    /** Requests that the next heartbeat follows the last one after this time at the latest. */
+    void shortenInterval(Duration limit) {
+        interval = Duration.ofNanos(Math.min(interval.toNanos(), Math.max(limit.toNanos(), MIN_INTERVAL.toNanos())));
+    }
+
     boolean isDue(Instant now) {
         // The clock may have been set back.
         publishedAt = FailureDetector.earlier(publishedAt, now);
