@@ -4,7 +4,6 @@ import dev.anvil.cli.connection.ConnectionOptions;
 import dev.anvil.cli.output.CommandOutputMixin;
 import dev.anvil.cli.output.ErrorMessageFormatter;
 import dev.anvil.client.AppAdminRole;
-import dev.anvil.model.AppPolicy;
 import java.util.List;
 import java.util.logging.Level;
 import java.util.logging.Logger;

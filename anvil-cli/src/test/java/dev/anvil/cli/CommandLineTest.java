@@ -78,10 +78,10 @@ class CommandLineTest {
                 "admin users create alice --role read-only-viewer --expires 2027-01-31T12:00:00Z",
                 "admin tenants update t --quota-bytes 2TiB --quota-objects none",
                 "admin region create europe-west-1",
-"admin regions create --name europe-west-1",
-"bucket create photos",
-"bucket snapshot create photos first",
-"object undelete photos/cat.jpg",
+                "admin regions create --name europe-west-1",
+                "bucket create photos",
+                "bucket snapshot create photos first",
+                "object undelete photos/cat.jpg",
                 "admin tasks list --type reclaim-blob --state dead-letter",
                 "admin policies test --tenant t --app a --action object:read --resource b/k"
             })

@@ -178,8 +178,7 @@ class HistoryCommandsIT {
 
         assertThat(anvil("restore restored --into restored-copy --dry-run --to", time))
                 .contains("3 added and 0 replaced (14 B)");
-        assertThat(anvil("restore restored --into restored-copy --to", time))
-                .contains("3 objects");
+        assertThat(anvil("restore restored --into restored-copy --to", time)).contains("3 objects");
         assertThat(content("restored-copy")).isEqualTo(before);
         assertThat(anvil("history restored")).containsPattern("restore +in/ +done");
         assertThat(anvil("admin audit")).containsPattern("bucket.restore +restored +restored/in/ as it was at");
@@ -200,10 +199,8 @@ class HistoryCommandsIT {
                 .build();
         s3.putBucketEncryption(put -> put.bucket("stricter").serverSideEncryptionConfiguration(all -> all.rules(rule)));
 
-        for (String command : List.of(
-                "undelete stricter/deleted",
-                "restore stricter --to plain",
-                "merge stricter-next")) {
+        for (String command :
+                List.of("undelete stricter/deleted", "restore stricter --to plain", "merge stricter-next")) {
             assertThat(refused(command + " --dry-run")).contains("added, ENCRYPTION REFUSED", "do not allow 1 object");
             assertThat(refused(command)).contains("are not encrypted", "--keep-encryption");
         }

@@ -74,7 +74,8 @@ class UserCommandsIT {
         assertThat(anvil(1, "user create unborn --read Photos!")).contains("'Photos!'");
         assertThat(anvil(1, "user create unborn --policy readall")).contains("'readall'");
         assertThat(anvil(1, "user create unborn --policy missing.json")).contains("missing.json");
-        assertThat(anvil(1, "user create unborn --read photos --policy " + file)).contains("Effect");
+        assertThat(anvil(1, "user create unborn --read photos --policy " + file))
+                .contains("Allow or Deny");
 
         assertThat(anvil(0, "user list")).doesNotContain("unborn");
     }
@@ -91,7 +92,8 @@ class UserCommandsIT {
         String[] arguments = (line + " --data " + up.data()).split(" ");
         StringWriter output = new StringWriter();
         PrintWriter writer = new PrintWriter(output);
-        int actual = AnvilCli.commandLine(arguments).setOut(writer).setErr(writer).execute(arguments);
+        int actual =
+                AnvilCli.commandLine(arguments).setOut(writer).setErr(writer).execute(arguments);
         assertThat(actual).as("%s: %s", line, output).isEqualTo(status);
         return output.toString();
     }

@@ -3,7 +3,6 @@ package dev.anvil.cli.admin;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.AppInfo;
 import dev.anvil.client.ClientFailure;
-import dev.anvil.client.PolicyTestResult;
 import dev.anvil.model.AppPolicy;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -73,6 +72,12 @@ final class AppPolicyCommands {
                 "  anvil admin policies test --tenant acme --app web --action s3:PutBucketPolicy --resource photos"
             })
     int test(@Mixin AdminCommandMixin admin, @Mixin AppPolicyOptions options) {
-        return new UserCommands().test(admin, options.app(), options.policy().action(), options.policy().resource(), options.tenant());
+        return new UserCommands()
+                .test(
+                        admin,
+                        options.app(),
+                        options.policy().action(),
+                        options.policy().resource(),
+                        options.tenant());
     }
 }

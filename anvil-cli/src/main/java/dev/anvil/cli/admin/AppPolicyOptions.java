@@ -1,7 +1,7 @@
 package dev.anvil.cli.admin;
 
-import picocli.CommandLine.Mixin;
 import dev.anvil.model.AppPolicy;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options that select the app of a policy. */

@@ -37,7 +37,9 @@ final class IdentityProviderCommands {
                             description = "A client whose tokens are accepted. Can be repeated.")
                     List<String> clientIds) {
         return admin.run(
-                server -> Map.of("arn", server.createIdentityProvider(provider.tenant().name(server), provider.issuer(), clientIds)),
+                server -> Map.of(
+                        "arn",
+                        server.createIdentityProvider(provider.tenant().name(server), provider.issuer(), clientIds)),
                 created -> "created " + created.get("arn"));
     }
 

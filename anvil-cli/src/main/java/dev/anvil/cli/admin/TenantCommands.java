@@ -125,7 +125,8 @@ final class TenantCommands {
 
     @Command(
             name = "delete",
-            description = "Delete a tenant that owns no buckets, with its users and the history of its deleted buckets.",
+            description =
+                    "Delete a tenant that owns no buckets, with its users and the history of its deleted buckets.",
             mixinStandardHelpOptions = true)
     int delete(@Mixin AdminCommandMixin admin, @Mixin NameOption name) {
         String tenant = name.value();

@@ -1,28 +1,27 @@
 package dev.anvil.cli.admin;
 
-import picocli.CommandLine.Parameters;
-import java.util.function.Consumer;
-import java.util.Map;
-import dev.anvil.client.PolicyTestResult;
-import dev.anvil.client.Json;
-import dev.anvil.client.AdminServiceClient;
 import dev.anvil.cli.argument.DurationConverter;
 import dev.anvil.cli.argument.Expiry;
 import dev.anvil.cli.output.Table;
+import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.AppAdminRole;
 import dev.anvil.client.AppCredentials;
 import dev.anvil.client.AppInfo;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.client.Json;
+import dev.anvil.client.PolicyTestResult;
 import dev.anvil.model.AppPolicy;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** The commands for people and programs. The administration API calls a user an app. */
 @Command(
@@ -107,7 +106,8 @@ public class UserCommands {
     }
 
     /** A policy that is refused must not leave a user behind whose secret was never shown. */
-    private static void grantOrDelete(AdminServiceClient server, AppCredentials created, List<UserPolicies.Requested> policies) {
+    private static void grantOrDelete(
+            AdminServiceClient server, AppCredentials created, List<UserPolicies.Requested> policies) {
         try {
             new UserPolicies(server, created.tenant(), created.name()).grant(policies);
         } catch (RuntimeException e) {
@@ -128,7 +128,11 @@ public class UserCommands {
         return admin.run(server -> server.apps(tenant.name(server)), users -> {
             Table table = new Table("NAME", "ACCESS KEY", "ROLE", "ENABLED", "EXPIRES");
             users.forEach(user -> table.row(
-                    user.name(), user.clientId(), user.role(), user.enabled(), user.expires() == null ? "never" : user.expires()));
+                    user.name(),
+                    user.clientId(),
+                    user.role(),
+                    user.enabled(),
+                    user.expires() == null ? "never" : user.expires()));
             return table.render();
         });
     }
@@ -139,18 +143,30 @@ public class UserCommands {
     }
 
     @Command(name = "grant", description = "Give a user further permissions.", mixinStandardHelpOptions = true)
-    int grant(@Mixin AdminCommandMixin admin, @Mixin NameOption name, @Mixin TenantOption tenant, @Mixin PermissionOptions permissions) {
+    int grant(
+            @Mixin AdminCommandMixin admin,
+            @Mixin NameOption name,
+            @Mixin TenantOption tenant,
+            @Mixin PermissionOptions permissions) {
         List<UserPolicies.Requested> requested = permissions.atLeastOnePolicy();
         return changeAndShow(admin, name.value(), tenant, policies -> policies.grant(requested));
     }
 
-    @Command(name = "revoke", description = "Take permissions back, with the options that granted them.", mixinStandardHelpOptions = true)
-    int revoke(@Mixin AdminCommandMixin admin, @Mixin NameOption name, @Mixin TenantOption tenant, @Mixin PermissionOptions permissions) {
+    @Command(
+            name = "revoke",
+            description = "Take permissions back, with the options that granted them.",
+            mixinStandardHelpOptions = true)
+    int revoke(
+            @Mixin AdminCommandMixin admin,
+            @Mixin NameOption name,
+            @Mixin TenantOption tenant,
+            @Mixin PermissionOptions permissions) {
         List<UserPolicies.Requested> requested = permissions.atLeastOnePolicy();
         return changeAndShow(admin, name.value(), tenant, policies -> policies.revoke(requested));
     }
 
-    private static int changeAndShow(AdminCommandMixin admin, String name, TenantOption tenant, Consumer<UserPolicies> change) {
+    private static int changeAndShow(
+            AdminCommandMixin admin, String name, TenantOption tenant, Consumer<UserPolicies> change) {
         return admin.send(server -> {
             UserPolicies policies = new UserPolicies(server, tenant.name(server), name);
             change.accept(policies);
@@ -158,7 +174,9 @@ public class UserCommands {
             List<String> permissions = policies.inWords();
             Map<String, @Nullable Object> fields = Json.components(user);
             fields.put("permissions", permissions);
-            return admin.show(fields, _ -> user.text() + "\npermissions    " + UserPolicies.text(permissions, "\n               "));
+            return admin.show(
+                    fields,
+                    _ -> user.text() + "\npermissions    " + UserPolicies.text(permissions, "\n               "));
         });
     }
 
@@ -175,7 +193,8 @@ public class UserCommands {
             @Parameters(paramLabel = "ACTION", description = "An action of IAM, such as s3:GetObject.") String action,
             @Parameters(paramLabel = "BUCKET[/KEY]", description = "The bucket or the object.") String resource,
             @Mixin TenantOption tenant) {
-        PolicyTestResult answer = admin.send(server -> server.testPolicy(tenant.name(server), user, new AppPolicy(action, resource)));
+        PolicyTestResult answer =
+                admin.send(server -> server.testPolicy(tenant.name(server), user, new AppPolicy(action, resource)));
         admin.show(answer, result -> (result.allowed() ? "allowed: " : "denied: ") + result.reason());
         return answer.allowed() ? 0 : 1;
     }
@@ -264,9 +283,6 @@ public class UserCommands {
             mixinStandardHelpOptions = true)
     int delete(@Mixin AdminCommandMixin admin, @Mixin NameOption name, @Mixin TenantOption tenant) {
         String user = name.value();
-        return admin.delete(
-                user,
-                server -> server.deleteApp(tenant.name(server), user),
-                "user " + user + " deleted");
+        return admin.delete(user, server -> server.deleteApp(tenant.name(server), user), "user " + user + " deleted");
     }
 }

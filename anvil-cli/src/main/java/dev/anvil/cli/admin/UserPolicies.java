@@ -55,8 +55,8 @@ final class UserPolicies {
             case ShortForm(AppPolicy policy) -> () -> server.grant(tenant, user, policy);
             case Named(String name) -> {
                 String arn = find(list("ListPolicies", "Policies"), "Arn", name)
-                        .orElseThrow(() -> new ClientFailure("there is no policy '" + name
-                                + "'; the name of a file must end with .json"));
+                        .orElseThrow(() -> new ClientFailure(
+                                "there is no policy '" + name + "'; the name of a file must end with .json"));
                 yield () -> call("AttachUserPolicy", Map.of(ARN, arn));
             }
         };

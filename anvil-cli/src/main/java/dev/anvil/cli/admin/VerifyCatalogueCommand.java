@@ -1,7 +1,7 @@
 package dev.anvil.cli.admin;
 
-import dev.anvil.cli.output.StatusLine;
 import dev.anvil.cli.output.HumanReadableBytes;
+import dev.anvil.cli.output.StatusLine;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.CatalogueVerificationResult;
 import java.util.concurrent.Callable;

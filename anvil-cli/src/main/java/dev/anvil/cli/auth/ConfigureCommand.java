@@ -47,10 +47,7 @@ public final class ConfigureCommand implements Callable<Integer> {
             description = "A PEM file with the CA that signed the gateway's certificate.")
     private @Nullable Path caFile;
 
-    @Option(
-            names = "--client-id",
-            paramLabel = "ID",
-            description = "The access key of the user.")
+    @Option(names = "--client-id", paramLabel = "ID", description = "The access key of the user.")
     private @Nullable String clientId;
 
     @Option(names = "--data", paramLabel = "DIR", description = "Copy all values from the instance in DIR.")

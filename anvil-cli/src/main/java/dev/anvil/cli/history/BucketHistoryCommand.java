@@ -10,7 +10,6 @@ import dev.anvil.client.history.BucketChangeInfo;
 import dev.anvil.client.history.BucketHistory;
 import dev.anvil.client.history.HistoryServiceClient;
 import dev.anvil.client.history.HumanDurationFormat;
-import dev.anvil.client.history.ObjectSelection;
 import dev.anvil.client.history.SnapshotSchedule;
 import java.time.Duration;
 import java.util.List;
@@ -84,9 +83,8 @@ public final class BucketHistoryCommand implements Callable<Integer> {
         BucketChangeInfo running = server.describe(bucket).changes().stream()
                 .filter(change -> !change.hasEnded())
                 .findFirst()
-                .orElseThrow(() ->
-                        new ClientFailure("nothing was cancelled: no restore or merge of " + bucket + " is running. `"
-                                + history.command("history", bucket) + "` shows how to undo the last ones"));
+                .orElseThrow(() -> new ClientFailure("nothing was cancelled: no restore or merge of " + bucket
+                        + " is running. `" + history.command("history", bucket) + "` shows how to undo the last ones"));
         server.cancel(bucket, running.id());
         return "cancelled the " + HistoryOutputFormatter.lowerCase(running.kind()) + " that started at "
                 + HistoryOutputFormatter.time(running.started()) + "; it has changed nothing\n\n";

@@ -92,7 +92,8 @@ public final class RestoreCommand implements Callable<Integer> {
                 objects,
                 BulkChangeCommandMixin.run(planned, objects.bucket()),
                 "restored " + subject,
-                "nothing to restore: " + objects + (keepNew ? " has lost nothing since " : " has not changed since ") + HistoryOutputFormatter.point(to));
+                "nothing to restore: " + objects + (keepNew ? " has lost nothing since " : " has not changed since ")
+                        + HistoryOutputFormatter.point(to));
     }
 
     private int restoreInto(GatewayConnection server, ObjectSelection objects, String target) {

@@ -1,6 +1,5 @@
 package dev.anvil.cli.object;
 
-import picocli.CommandLine;
 import dev.anvil.cli.argument.BucketNameConverter;
 import dev.anvil.cli.connection.ConnectionOptions;
 import dev.anvil.cli.history.BranchCommands;
@@ -18,6 +17,7 @@ import dev.anvil.client.BucketEntry;
 import dev.anvil.client.GatewayConnection;
 import java.util.List;
 import java.util.Map;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Mixin;
@@ -53,7 +53,8 @@ public final class BucketCommands {
 
     /** These commands are at the top. Scripts may still call them here. */
     static final class HideFormerNames implements IModelTransformer {
-        private static final List<String> NAMES = List.of("create", "rm", "restore", "history", "snapshot", "branch", "diff", "merge");
+        private static final List<String> NAMES =
+                List.of("create", "rm", "restore", "history", "snapshot", "branch", "diff", "merge");
 
         @Override
         public CommandSpec transform(CommandSpec bucket) {

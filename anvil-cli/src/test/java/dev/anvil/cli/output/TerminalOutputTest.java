@@ -1,16 +1,16 @@
 package dev.anvil.cli.output;
 
-import java.util.concurrent.atomic.AtomicLong;
-import java.nio.charset.StandardCharsets;
-import java.io.PrintStream;
-import java.io.ByteArrayOutputStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -106,7 +106,8 @@ class TerminalOutputTest {
         ByteArrayOutputStream pipe = new ByteArrayOutputStream();
         AtomicLong seconds = new AtomicLong();
 
-        try (StatusLine status = new StatusLine(new PrintStream(pipe, true, StandardCharsets.UTF_8), false, () -> seconds.get() * 1_000_000_000)) {
+        try (StatusLine status = new StatusLine(
+                new PrintStream(pipe, true, StandardCharsets.UTF_8), false, () -> seconds.get() * 1_000_000_000)) {
             while (seconds.incrementAndGet() < 30) {
                 status.show("second " + seconds);
             }

@@ -100,7 +100,9 @@ final class RestoreController {
         return change(
                 bucket,
                 selection,
-                objects -> api.history(session).restore(objects, selection.at(), keepNew).keepingEncryption(keepEncryption));
+                objects -> api.history(session)
+                        .restore(objects, selection.at(), keepNew)
+                        .keepingEncryption(keepEncryption));
     }
 
     @PostMapping("/buckets/{bucket}/history/undelete")

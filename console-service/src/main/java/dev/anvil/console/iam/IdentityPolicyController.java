@@ -117,8 +117,7 @@ final class IdentityPolicyController {
             if (!bucket.isBlank()) {
                 model.addAttribute(
                         "document",
-                        PolicyFormatter.format(
-                                permission(level, bucket, folder).document()));
+                        PolicyFormatter.format(permission(level, bucket, folder).document()));
             }
         } catch (ProblemException incomplete) {
             model.addAttribute("mistake", incomplete.problem());
@@ -175,7 +174,8 @@ final class IdentityPolicyController {
         try {
             return FolderPermission.of(level, bucket, folder);
         } catch (IllegalArgumentException e) {
-            throw new ProblemException(HttpStatus.BAD_REQUEST, "This permission is not valid", String.valueOf(e.getMessage()));
+            throw new ProblemException(
+                    HttpStatus.BAD_REQUEST, "This permission is not valid", String.valueOf(e.getMessage()));
         }
     }
 }

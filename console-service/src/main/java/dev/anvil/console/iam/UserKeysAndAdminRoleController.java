@@ -1,9 +1,9 @@
 package dev.anvil.console.iam;
 
-import dev.anvil.client.FolderPermission;
 import dev.anvil.client.AppAdminRole;
 import dev.anvil.client.AppCredentials;
 import dev.anvil.client.AppInfo;
+import dev.anvil.client.FolderPermission;
 import dev.anvil.client.XmlResponseElement;
 import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.peer.GatewaySettings;
@@ -37,8 +37,9 @@ final class UserKeysAndAdminRoleController {
             SelectedAccount account,
             HttpServletResponse response,
             Model model) {
-        FolderPermission grant =
-                bucket.isBlank() && folder.isBlank() ? null : IdentityPolicyController.permission(level, bucket, folder);
+        FolderPermission grant = bucket.isBlank() && folder.isBlank()
+                ? null
+                : IdentityPolicyController.permission(level, bucket, folder);
         IdentityClient identities = account.identities();
         identities.create(IamIdentityType.USER, name, "");
         try {

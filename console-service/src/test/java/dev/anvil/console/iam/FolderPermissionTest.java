@@ -1,9 +1,9 @@
 package dev.anvil.console.iam;
 
-import dev.anvil.client.FolderPermission;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anvil.client.FolderPermission;
 import dev.anvil.client.RequestInfo.DenialInfo;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.model.AppPolicy;

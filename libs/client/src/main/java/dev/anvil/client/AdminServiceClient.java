@@ -1,6 +1,5 @@
 package dev.anvil.client;
 
-import java.util.function.Consumer;
 import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.admin.v1.CallIamRequest;
 import dev.anvil.admin.v1.CountNodeShardsRequest;
@@ -84,6 +83,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 

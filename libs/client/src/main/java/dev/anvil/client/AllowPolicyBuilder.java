@@ -1,7 +1,7 @@
 package dev.anvil.client;
 
-import com.google.gson.JsonObject;
 import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
 import dev.anvil.model.AppPolicy;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -3,7 +3,6 @@ package dev.anvil.client;
 import dev.anvil.model.AppPolicy;
 import java.time.Instant;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** An app with its credentials and permissions. */

@@ -1,6 +1,5 @@
 package dev.anvil.client;
 
-import java.util.function.Consumer;
 import com.google.protobuf.ByteString;
 import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.admin.v1.DamagedBlob;
@@ -19,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Scans the catalogue and then each drive page by page, so that calls and memory stay bounded. */

@@ -1,8 +1,8 @@
 package dev.anvil.client;
 
-import com.google.gson.JsonPrimitive;
-import com.google.gson.JsonObject;
 import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import dev.anvil.model.BucketName;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -48,14 +48,17 @@ public record FolderPermission(Level level, String bucket, String prefix) {
         String name = bucket.strip();
         String path = folder.strip().replaceAll("^/+", "");
         if (!name.equals(ALL_BUCKETS) && !BucketName.isValid(name)) {
-            throw new IllegalArgumentException("'" + name + "' is not the name of a bucket. Write a name, or * for all buckets.");
+            throw new IllegalArgumentException(
+                    "'" + name + "' is not the name of a bucket. Write a name, or * for all buckets.");
         }
         if (path.length() > MAX_PREFIX || path.contains("*") || path.chars().anyMatch(Character::isISOControl)) {
-            throw new IllegalArgumentException("'" + path + "' is not the name of a folder. Write it without an asterisk, such as reports/2026/.");
+            throw new IllegalArgumentException(
+                    "'" + path + "' is not the name of a folder. Write it without an asterisk, such as reports/2026/.");
         }
         if (name.equals(ALL_BUCKETS) && !path.isEmpty()) {
             // The asterisk would also match folders, so the permission would apply at any depth.
-            throw new IllegalArgumentException("A folder needs a bucket. Choose one bucket, or leave the folder empty.");
+            throw new IllegalArgumentException(
+                    "A folder needs a bucket. Choose one bucket, or leave the folder empty.");
         }
         return new FolderPermission(level, name, path.isEmpty() || path.endsWith("/") ? path : path + "/");
     }
@@ -78,8 +81,7 @@ public record FolderPermission(Level level, String bucket, String prefix) {
         String prefix = resource.substring(slash + 1, resource.length() - 1).replaceAll("\\$\\{([$?])}", "$1");
         return Arrays.stream(Level.values())
                 .map(level -> new FolderPermission(level, bucket, prefix))
-                .filter(permission ->
-                        Json.parseObject(permission.document()).equals(policy))
+                .filter(permission -> Json.parseObject(permission.document()).equals(policy))
                 .findFirst();
     }
 

@@ -488,7 +488,8 @@ public final class FailureDetector {
      */
     public void publishSoonIfSmall() {
         if (intervalFactor == 1) {
-            schedule.shortenInterval(timings.gossipEvery().multipliedBy(peers.size() + 1L).dividedBy(MAX_SMALL_CLUSTER));
+            schedule.shortenInterval(
+                    timings.gossipEvery().multipliedBy(peers.size() + 1L).dividedBy(MAX_SMALL_CLUSTER));
         }
     }
 

@@ -1,11 +1,11 @@
 package dev.anvil.metadata.history;
 
-import java.util.stream.Stream;
 import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.PointInTime;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,7 +58,8 @@ public record RestoreOrMergeRequest(
     }
 
     public RestoreOrMergeRequest with(List<Restriction> further) {
-        List<Restriction> all = Stream.concat(restrictions.stream(), further.stream()).toList();
+        List<Restriction> all =
+                Stream.concat(restrictions.stream(), further.stream()).toList();
         return new RestoreOrMergeRequest(kind, target, source, prefix, singleKey, overwrite, all);
     }
 
