@@ -1,4 +1,4 @@
 # main.tf with provider.tf and backend.tf. The other files have resources for which the provider waits.
-rm settings.tf roles.tf
+rm -r sites settings.tf roles.tf
 . "$PROGRAMS/opentofu/create.sh"
 . "$PROGRAMS/opentofu/destroy.sh"

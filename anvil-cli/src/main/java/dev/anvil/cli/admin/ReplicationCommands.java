@@ -2,10 +2,7 @@ package dev.anvil.cli.admin;
 
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.AdminServiceClient;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.ReplicationInfo;
-import java.io.Console;
-import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -19,11 +16,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "replications",
         aliases = "replication",
-        description = "Replicate buckets to a second site, which can be Anvil or another S3 store.",
+        description = "Replicate buckets to other sites, which can be Anvil or other S3 stores.",
+        subcommands = ReplicationTargetCommands.class,
         mixinStandardHelpOptions = true)
 final class ReplicationCommands {
-    private static final String SECRET = "REPLICATION_SECRET_KEY";
-
     @Command(
             name = "create",
             description = "Copy all versions of a bucket to another store, and keep copying new ones.",
@@ -33,7 +29,8 @@ final class ReplicationCommands {
                 "Example:",
                 "  anvil admin replications create photos --to https://s3.site-b.example.com --access-key AKIA...",
                 "",
-                "The command asks for the secret key. Without a terminal it is read from " + SECRET + ".",
+                "The command asks for the secret key, or reads it from " + OtherStoreOptions.SECRET + ".",
+                "For several sites, run it once for each.",
                 "Use it on both sites, each with the other as the target, to write on both.",
                 "To copy everything again, repeat the command. Versions that were deleted for good at the other site",
                 "return only with --restore-deleted."
@@ -41,50 +38,31 @@ final class ReplicationCommands {
     int create(
             @Mixin AdminCommandMixin admin,
             @Parameters(paramLabel = "BUCKET", description = "The bucket, which needs versioning.") String bucket,
+            @Mixin OtherStoreOptions store,
             @Option(
-                            names = "--to",
-                            paramLabel = "URL",
-                            required = true,
-                            description =
-                                    "The S3 endpoint of the other store, followed by /BUCKET if the name there differs. The bucket is created if it does not exist.")
-                    URI target,
-            @Option(
-                            names = "--access-key",
-                            paramLabel = "ID",
-                            required = true,
-                            description =
-                                    "An access key of the other store with all permissions for the bucket and its objects.")
-                    String accessKey,
-            @Option(
-                            names = "--region",
-                            paramLabel = "REGION",
-                            defaultValue = "us-east-1",
-                            description = "The region of the other store (default: ${DEFAULT-VALUE}).")
-                    String region,
+                            names = "--prefix",
+                            paramLabel = "PREFIX",
+                            description = "Copy only keys with this prefix. Can be repeated.")
+                    @Nullable
+                    List<String> prefixes,
             @Option(
                             names = "--restore-deleted",
                             description = "Versions that were deleted for good in the other store return as well.")
                     boolean restoreDeleted) {
-        String secretKey = readSecret();
+        String secretKey = OtherStoreOptions.readSecret();
         return admin.run(
-                server -> server.putReplication(bucket, target, region, accessKey, secretKey, restoreDeleted),
-                replication -> "bucket " + replication.bucket() + " is replicated to " + replication.target()
+                server -> server.putReplication(
+                        bucket,
+                        store.url,
+                        store.region,
+                        store.accessKey,
+                        secretKey,
+                        restoreDeleted,
+                        prefixes == null ? List.of() : prefixes),
+                replication -> "bucket " + replication.bucket() + " is replicated to " + replication.destination()
                         + (replication.sameVersionIds()
                                 ? ""
                                 : "\nThe other store is not Anvil: copies get ids of their own, and of existing objects only the current version is copied."));
-    }
-
-    private static String readSecret() {
-        String fromEnvironment = System.getenv(SECRET);
-        if (fromEnvironment != null && !fromEnvironment.isBlank()) {
-            return fromEnvironment;
-        }
-        Console console = System.console();
-        char[] input = console == null || !console.isTerminal() ? null : console.readPassword("Secret key: ");
-        if (input == null || input.length == 0) {
-            throw new ClientFailure("the secret key is missing: enter it when asked, or set " + SECRET);
-        }
-        return new String(input);
     }
 
     @Command(
@@ -104,11 +82,11 @@ final class ReplicationCommands {
         for (ReplicationInfo replication : replications) {
             ReplicationInfo.Progress progress = replication.progress();
             if (progress == null) {
-                table.row(replication.bucket(), replication.target(), "-", "-", replication.state());
+                table.row(replication.bucket(), replication.destination(), "-", "-", replication.state());
             } else {
                 table.row(
                         replication.bucket(),
-                        replication.target(),
+                        replication.destination(),
                         progress.pendingVersions() + (progress.scanning() ? "+" : ""),
                         behind(progress.oldestPending(), now),
                         replication.state());
@@ -129,12 +107,20 @@ final class ReplicationCommands {
 
     @Command(
             name = "delete",
-            description = "Stop the replication of a bucket. Existing copies remain.",
+            description = "Stop a replication of a bucket. Existing copies remain.",
             mixinStandardHelpOptions = true)
     int delete(
             @Mixin AdminCommandMixin admin,
-            @Parameters(paramLabel = "BUCKET", description = "The replicated bucket.") String bucket) {
+            @Parameters(paramLabel = "BUCKET", description = "The replicated bucket.") String bucket,
+            @Option(
+                            names = "--to",
+                            paramLabel = "TARGET",
+                            defaultValue = "",
+                            description = "The URL or the name of the target, if the bucket has several.")
+                    String target) {
         return admin.delete(
-                bucket, server -> server.deleteReplication(bucket), "bucket " + bucket + " is no longer replicated");
+                bucket,
+                server -> server.deleteReplication(bucket, target),
+                "bucket " + bucket + " is no longer replicated" + (target.isEmpty() ? "" : " to " + target));
     }
 }

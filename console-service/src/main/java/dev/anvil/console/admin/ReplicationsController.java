@@ -1,7 +1,9 @@
 package dev.anvil.console.admin;
 
+import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.BucketEntry;
 import dev.anvil.client.ReplicationInfo;
+import dev.anvil.client.ReplicationTargetInfo;
 import dev.anvil.console.bucket.SettingsOverview;
 import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.ProblemException;
@@ -36,6 +38,7 @@ final class ReplicationsController {
     @GetMapping("/admin/replications")
     String replications(ConsoleSession session, Model model) {
         model.addAttribute("replications", client.administration(session).replications());
+        model.addAttribute("targets", client.administration(session).replicationTargets());
         // Buckets of other tenants can be typed.
         model.addAttribute(
                 "buckets",
@@ -49,8 +52,7 @@ final class ReplicationsController {
     /** The same for one bucket, among its settings. */
     @GetMapping("/buckets/{bucket}/settings/replication")
     String ofBucket(@PathVariable String bucket, ConsoleSession session, Model model) {
-        model.addAttribute(
-                "replication", overview.replicationOf(bucket, session).orElse(null));
+        model.addAttribute("replications", overview.replicationsOf(bucket, session));
         overview.add(bucket, session, model);
         return "admin/bucket-replication";
     }
@@ -63,12 +65,19 @@ final class ReplicationsController {
             @RequestParam String region,
             @RequestParam String accessKey,
             @RequestParam String secretKey,
+            @RequestParam(defaultValue = "") String prefixes,
             @RequestParam(defaultValue = "false") boolean inSettings,
             ConsoleSession session,
             HttpServletResponse response) {
         ReplicationInfo created = client.administration(session)
                 .putReplication(
-                        bucket.strip(), address(to.strip()), region.strip(), accessKey.strip(), secretKey, false);
+                        bucket.strip(),
+                        address(to.strip()),
+                        region.strip(),
+                        accessKey.strip(),
+                        secretKey,
+                        false,
+                        prefixes.lines().filter(line -> !line.isBlank()).toList());
         FlashMessage.success(response, "Bucket " + created.bucket() + " is replicated to " + created.target());
         return page(created.bucket(), inSettings);
     }
@@ -89,11 +98,47 @@ final class ReplicationsController {
     @PostMapping("/admin/replications/{bucket}/delete")
     String delete(
             @PathVariable String bucket,
+            @RequestParam String to,
             @RequestParam(defaultValue = "false") boolean inSettings,
             ConsoleSession session,
             HttpServletResponse response) {
-        client.administration(session).deleteReplication(bucket);
-        FlashMessage.success(response, "Bucket " + bucket + " is no longer replicated");
+        client.administration(session).deleteReplication(bucket, to);
+        FlashMessage.success(response, "Bucket " + bucket + " is no longer replicated to " + to);
         return page(bucket, inSettings);
+    }
+
+    @PostMapping("/admin/replication-targets")
+    String createTarget(
+            @RequestParam String tenant,
+            @RequestParam String name,
+            @RequestParam String to,
+            @RequestParam String region,
+            @RequestParam String accessKey,
+            @RequestParam String secretKey,
+            @RequestParam(defaultValue = "false") boolean objectLock,
+            ConsoleSession session,
+            HttpServletResponse response) {
+        AdminServiceClient admin = client.administration(session);
+        ReplicationTargetInfo created = admin.putReplicationTarget(
+                tenant.isBlank() ? admin.ownTenant() : tenant.strip(),
+                name.strip(),
+                address(to.strip()),
+                region.strip(),
+                accessKey.strip(),
+                secretKey,
+                objectLock);
+        FlashMessage.success(response, "Tenant " + created.tenant() + " can replicate to " + created.arn());
+        return "redirect:/admin/replications";
+    }
+
+    @PostMapping("/admin/replication-targets/delete")
+    String deleteTarget(
+            @RequestParam String tenant,
+            @RequestParam String name,
+            ConsoleSession session,
+            HttpServletResponse response) {
+        client.administration(session).deleteReplicationTarget(tenant, name);
+        FlashMessage.success(response, "Deleted the target " + name);
+        return "redirect:/admin/replications";
     }
 }

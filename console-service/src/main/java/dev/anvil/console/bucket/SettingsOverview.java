@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.BiFunction;
 import org.springframework.stereotype.Component;
 import org.springframework.ui.Model;
@@ -64,8 +63,9 @@ public final class SettingsOverview {
                     "replication",
                     "Replication",
                     "server",
-                    () -> replicationOf(bucket, session)
+                    () -> replicationsOf(bucket, session).stream()
                             .map(each -> "To " + each.target() + ": " + each.state())
+                            .reduce((first, second) -> first + "; " + second)
                             .orElse(OFF)));
             management.add(new SettingRow.Source(
                     "quota",
@@ -89,10 +89,10 @@ public final class SettingsOverview {
     }
 
     /** Needs an admin role. */
-    public Optional<ReplicationInfo> replicationOf(String bucket, ConsoleSession session) {
+    public List<ReplicationInfo> replicationsOf(String bucket, ConsoleSession session) {
         return api.administration(session).replications().stream()
                 .filter(each -> each.bucket().equals(bucket))
-                .findAny();
+                .toList();
     }
 
     private static String summary(BucketHistory history) {

@@ -22,6 +22,7 @@ import dev.anvil.gateway.catalogue.Tenant;
 import dev.anvil.gateway.iam.AdministratorIamExecutor;
 import dev.anvil.gateway.outbound.LocalAddressFilter;
 import dev.anvil.gateway.peer.TenantProtoConverter;
+import dev.anvil.gateway.s3.lock.BucketObjectLock;
 import dev.anvil.metadata.v1.App;
 import dev.anvil.metadata.v1.AppWithSecret;
 import dev.anvil.metadata.v1.Bucket;
@@ -39,6 +40,7 @@ import dev.anvil.metadata.v1.PutReplicationRequest;
 import dev.anvil.metadata.v1.Replication;
 import dev.anvil.metadata.v1.ResumeSweepRequest;
 import dev.anvil.metadata.v1.SweepState;
+import dev.anvil.metadata.v1.TenantReplicationTarget;
 import dev.anvil.model.AdminRole;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.crypto.LossConfirmation;
@@ -74,7 +76,7 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
     private final IdentityImporter identityImporter;
     private final SettingAdministration settings;
     private final LocalAddressFilter addresses;
-    private final BiFunction<dev.anvil.catalogue.bucket.Bucket, ReplicationTarget, ReplicationTarget> targetPreparer;
+    private final BiFunction<ReplicationTarget, Boolean, ReplicationTarget> targetPreparer;
     private final DamagedBlobFinder damagedBlobFinder;
     private final OrphanedShardFinder orphanedShardFinder;
     private final NodeDrainAndRemovalHandler nodes;
@@ -99,7 +101,7 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
             LocalAddressFilter addresses,
             Optional<NodeInviter> inviter,
             Supplier<RedundancyReport> redundancy,
-            BiFunction<dev.anvil.catalogue.bucket.Bucket, ReplicationTarget, ReplicationTarget> targetPreparer) {
+            BiFunction<ReplicationTarget, Boolean, ReplicationTarget> targetPreparer) {
         this.damagedBlobFinder = new DamagedBlobFinder(storageNodes);
         this.orphanedShardFinder = new OrphanedShardFinder(storageNodes);
         this.policyExplainer = policyExplainer;
@@ -218,6 +220,13 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
         methods.change(
                 AdminServiceGrpc.getDeleteReplicationMethod(),
                 r -> backends.replications().deleteReplication(r));
+        methods.view(
+                AdminServiceGrpc.getListReplicationTargetsMethod(),
+                r -> backends.replications().listReplicationTargets(r));
+        methods.change(AdminServiceGrpc.getPutReplicationTargetMethod(), this::putReplicationTarget);
+        methods.change(
+                AdminServiceGrpc.getDeleteReplicationTargetMethod(),
+                r -> backends.replications().deleteReplicationTarget(r));
 
         methods.view(
                 AdminServiceGrpc.getListTasksMethod(), r -> backends.tasks().listTasks(r));
@@ -398,13 +407,28 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
     private Replication putReplication(PutReplicationRequest request) {
         addresses.requirePermitted(request.getTarget().getEndpoint());
         Bucket bucket = bucket(request.getBucket());
-        ReplicationTarget target = targetPreparer.apply(
-                BucketProtoConverter.bucket(bucket),
-                IllegalArgumentExceptionTranslator.read(request.getTarget(), ReplicationProtoConverter::target));
+        boolean lock = BucketObjectLock.of(BucketProtoConverter.bucket(bucket)).isPresent();
         return backends.replications()
                 .putReplication(request.toBuilder()
-                        .setTarget(ReplicationProtoConverter.message(target))
+                        .setTarget(prepare(request.getTarget(), lock))
                         .build());
+    }
+
+    private TenantReplicationTarget putReplicationTarget(TenantReplicationTarget request) {
+        addresses.requirePermitted(request.getTarget().getEndpoint());
+        // A wrong name must not leave a bucket in the other store.
+        var _ = IllegalArgumentExceptionTranslator.read(request.getName(), BucketName::new);
+        var _ = backends.tenant(request.getTenant());
+        return backends.replications()
+                .putReplicationTarget(request.toBuilder()
+                        .setTarget(prepare(request.getTarget(), request.getObjectLock()))
+                        .build());
+    }
+
+    private dev.anvil.metadata.v1.ReplicationTarget prepare(
+            dev.anvil.metadata.v1.ReplicationTarget target, boolean lock) {
+        return ReplicationProtoConverter.message(targetPreparer.apply(
+                IllegalArgumentExceptionTranslator.read(target, ReplicationProtoConverter::target), lock));
     }
 
     private <T> T invalidateEverything(T response) {

@@ -16,11 +16,13 @@ import dev.anvil.metadata.v1.ReplicationTarget;
 import dev.anvil.metadata.v1.ReportReplicationRequest;
 import dev.anvil.metadata.v1.ReportReplicationResponse;
 import dev.anvil.model.BucketId;
+import dev.anvil.runtime.failure.RefusalReason;
 import io.grpc.Channel;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.springframework.stereotype.Component;
 
 @Component
@@ -32,9 +34,11 @@ final class GrpcReplicationQueue implements ReplicationQueue {
     }
 
     @Override
-    public List<UnreplicatedVersion> lease(int limit, Duration lease, Duration wait) {
+    public List<UnreplicatedVersion> lease(int limit, Duration lease, Duration wait, Set<String> busyEndpoints) {
         LeaseVersionsRequest request = LeaseVersionsRequest.newBuilder()
                 .setLimit(limit)
+                .setAllReplications(true)
+                .addAllBusyEndpoints(busyEndpoints)
                 .setLeaseSeconds((int) lease.toSeconds())
                 .setWaitMillis((int) wait.toMillis())
                 .build();
@@ -86,11 +90,15 @@ final class GrpcReplicationQueue implements ReplicationQueue {
     }
 
     @Override
-    public NamedReplicationTarget bucket(BucketId id) {
+    public NamedReplicationTarget bucket(BucketId id, long replication) {
         GetReplicationTargetRequest request = GetReplicationTargetRequest.newBuilder()
                 .setBucketId(IdBytesConverter.of(id))
+                .setReplicationId(replication)
                 .build();
         ReplicationTarget response = CatalogueCallExecutor.callWithRetries(() -> stub.getReplicationTarget(request));
+        if (response.getReplicationId() != replication) {
+            throw RefusalReason.CATALOGUE_AWAY.failure("the metadata service is of an earlier release");
+        }
         return new NamedReplicationTarget(
                 response.getSourceBucket().isEmpty() ? id.toString() : response.getSourceBucket(),
                 ReplicationProtoConverter.target(response));

@@ -7,13 +7,16 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The versions that are to be copied to other stores. */
 public interface ReplicationQueue {
     /**
      * Returns versions that no other gateway copies during the lease. Waits for a while if there are none.
+     *
+     * @param busyEndpoints the stores that are left out
      */
-    List<UnreplicatedVersion> lease(int limit, Duration lease, Duration wait);
+    List<UnreplicatedVersion> lease(int limit, Duration lease, Duration wait, Set<String> busyEndpoints);
 
     void extend(Collection<UnreplicatedVersion> versions, Duration lease);
 
@@ -23,8 +26,8 @@ public interface ReplicationQueue {
     /** The version could not be copied. It is tried again later. */
     void fail(UnreplicatedVersion version, String error);
 
-    /** The other store cannot be used. No version of the bucket is tried for a while. */
+    /** The other store cannot be used. No version of this replication is tried for a while. */
     void pause(UnreplicatedVersion version, String error);
 
-    NamedReplicationTarget bucket(BucketId id);
+    NamedReplicationTarget bucket(BucketId id, long replication);
 }

@@ -13,10 +13,12 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Gatherers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -30,7 +32,7 @@ final class Replicator {
 
     private static final Logger LOG = LoggerFactory.getLogger(Replicator.class);
     private static final Duration LEASE = Duration.ofSeconds(60);
-    private static final Duration WAIT = Duration.ofSeconds(20);
+    private static final int LEASES_PER_REQUEST = 100;
     private static final Duration BUCKET_LIFETIME = Duration.ofSeconds(30);
     private static final int MAX_BUCKETS = 1_000;
 
@@ -40,13 +42,16 @@ final class Replicator {
     private final int concurrency;
     private final MeterRegistry meters;
     private final Set<UnreplicatedVersion> running = ConcurrentHashMap.newKeySet();
-    /** The buckets whose other store could not be used at the last attempt. */
-    private final Set<BucketId> paused = ConcurrentHashMap.newKeySet();
+    /** The replications whose other store could not be used at the last attempt. */
+    private final Set<ReplicationId> paused = Collections.newSetFromMap(Caffeine.newBuilder()
+            .maximumSize(MAX_BUCKETS)
+            .<ReplicationId, Boolean>build()
+            .asMap());
 
-    /** A replication to another target has another start, so a cached target is never outdated. */
-    private record ReplicationId(BucketId bucket, Instant started) {
+    /** The address of a replication never changes. After a new start, its key is read again at once. */
+    private record ReplicationId(BucketId bucket, long id, Instant started) {
         static ReplicationId of(UnreplicatedVersion version) {
-            return new ReplicationId(version.bucket(), version.replicationStarted());
+            return new ReplicationId(version.bucket(), version.replication(), version.replicationStarted());
         }
     }
 
@@ -66,13 +71,23 @@ final class Replicator {
         this.buckets = Caffeine.newBuilder()
                 .maximumSize(MAX_BUCKETS)
                 .expireAfterWrite(BUCKET_LIFETIME)
-                .build(replication -> queue.bucket(replication.bucket()));
+                .build(replication -> queue.bucket(replication.bucket(), replication.id()));
     }
 
     /** The work of the background task. */
     LeasedQueueConsumer<UnreplicatedVersion> work() {
+        ReplicationSlots slots = new ReplicationSlots(queue, concurrency);
         return new LeasedQueueConsumer<>(
-                "replication", concurrency, limit -> queue.lease(limit, LEASE, WAIT), this::copyKey);
+                "replication",
+                concurrency * ReplicationSlots.MAX_BUSY_STORES,
+                limit -> slots.lease(limit, LEASE),
+                version -> {
+                    try {
+                        copyKey(version);
+                    } finally {
+                        slots.release(version);
+                    }
+                });
     }
 
     /** Copies the version, and then further ones of the same key. */
@@ -89,10 +104,9 @@ final class Replicator {
     }
 
     void extendLeases() {
-        List<UnreplicatedVersion> current = List.copyOf(running);
-        if (!current.isEmpty()) {
-            queue.extend(current, LEASE);
-        }
+        List.copyOf(running).stream()
+                .gather(Gatherers.windowFixed(LEASES_PER_REQUEST))
+                .forEach(versions -> queue.extend(versions, LEASE));
     }
 
     private Optional<UnreplicatedVersion> copy(UnreplicatedVersion version) {
@@ -115,18 +129,19 @@ final class Replicator {
             return Optional.empty();
         }
         count("done");
-        if (paused.remove(version.bucket())) {
-            LOG.info("The replication of bucket {} continues", bucketOf(version));
+        if (paused.remove(ReplicationId.of(version))) {
+            LOG.info("The replication of bucket {} continues to {}", bucketOf(version), version.endpoint());
         }
         return queue.complete(version, LEASE);
     }
 
     private void pause(UnreplicatedVersion version, String error) {
         count("target_unavailable");
-        if (paused.add(version.bucket())) {
+        if (paused.add(ReplicationId.of(version))) {
             LOG.warn(
-                    "The replication of bucket {} pauses, because the other store cannot be used: {}",
+                    "The replication of bucket {} pauses, because the store at {} cannot be used: {}",
                     bucketOf(version),
+                    version.endpoint(),
                     error);
         }
         queue.pause(version, error);

@@ -1,9 +1,7 @@
 package dev.anvil.gateway.replication;
 
-import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.queue.ReplicationTarget;
 import dev.anvil.gateway.outbound.OutboundHttpClient;
-import dev.anvil.gateway.s3.lock.BucketObjectLock;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.io.IOException;
@@ -32,9 +30,12 @@ public final class TargetBucketPreparer {
         this.clients = clients;
     }
 
-    /** Returns the target of the bucket with what is known about the other store. */
-    public ReplicationTarget prepare(Bucket bucket, ReplicationTarget target) {
-        boolean lock = BucketObjectLock.of(bucket).isPresent();
+    /**
+     * Returns the target with what is known about the other store.
+     *
+     * @param lock whether the target needs object lock
+     */
+    public ReplicationTarget prepare(ReplicationTarget target, boolean lock) {
         S3Client client = clients.clientOf(target);
         try {
             if (!exists(client, target.bucket())) {
@@ -48,7 +49,7 @@ public final class TargetBucketPreparer {
                         target + " has no versioning, which replication requires: enable it first");
             } else if (lock && !hasObjectLock(client, target.bucket())) {
                 throw ServiceFailure.invalid(
-                        target + " has no object lock, but bucket '" + bucket.name() + "' has: enable it first");
+                        target + " has no object lock, which copies of locked versions require: enable it first");
             }
             return new ReplicationTarget(
                     target.endpoint(),

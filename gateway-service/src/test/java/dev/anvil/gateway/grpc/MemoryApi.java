@@ -190,7 +190,7 @@ final class MemoryApi implements AutoCloseable {
                         addresses,
                         Optional.empty(),
                         () -> RedundancyReport.unknown(null, "No drive is available."),
-                        (_, target) -> target))
+                        (target, _) -> target))
                 .intercept(new GrpcAdmissionInterceptor(admission))
                 .intercept(new BearerInterceptor(
                         tokens,

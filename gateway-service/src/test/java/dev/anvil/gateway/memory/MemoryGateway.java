@@ -27,6 +27,7 @@ import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.gateway.catalogue.IamUser;
 import dev.anvil.gateway.catalogue.PrincipalPolicies;
 import dev.anvil.gateway.catalogue.RegionDirectory;
+import dev.anvil.gateway.catalogue.ReplicationRuleCatalogue;
 import dev.anvil.gateway.catalogue.StagingBucketCatalogue;
 import dev.anvil.gateway.catalogue.Tenant;
 import dev.anvil.gateway.catalogue.TenantSource;
@@ -163,6 +164,7 @@ public final class MemoryGateway implements AutoCloseable {
         context.registerBean("directory", BucketLookup.class, () -> buckets);
         context.registerBean(ObjectCatalogue.class, () -> objects);
         context.registerBean(StagingBucketCatalogue.class, () -> staging);
+        context.registerBean(ReplicationRuleCatalogue.class, MemoryReplicationRules::new);
         context.registerBean(UploadCatalogue.class, () -> uploads);
         context.registerBean(ContentReader.class, () -> reader);
         context.registerBean(ContentWriter.class, () -> writer);

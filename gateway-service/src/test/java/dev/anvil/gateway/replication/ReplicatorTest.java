@@ -19,9 +19,12 @@ import dev.anvil.runtime.tls.TrustedAuthorities;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.apache.hc.client5.http.SystemDefaultDnsResolver;
@@ -48,6 +51,7 @@ class ReplicatorTest {
     /** Contains one version of a bucket whose other store does not answer. */
     private static final class Queue implements ReplicationQueue {
         private final CountDownLatch paused = new CountDownLatch(1);
+        private final List<String> requests = new ArrayList<>();
         private final UnreplicatedVersion version;
 
         Queue(UnreplicatedVersion version) {
@@ -55,7 +59,8 @@ class ReplicatorTest {
         }
 
         @Override
-        public List<UnreplicatedVersion> lease(int limit, Duration lease, Duration wait) {
+        public List<UnreplicatedVersion> lease(int limit, Duration lease, Duration wait, Set<String> busyEndpoints) {
+            requests.add(limit + " without " + busyEndpoints);
             return List.of(version);
         }
 
@@ -76,7 +81,7 @@ class ReplicatorTest {
         }
 
         @Override
-        public NamedReplicationTarget bucket(BucketId id) {
+        public NamedReplicationTarget bucket(BucketId id, long replication) {
             return new NamedReplicationTarget(
                     "photos",
                     new ReplicationTarget(URI.create("http://127.0.0.1:1"), "copies", "eu", "key", "secret", true));
@@ -95,7 +100,17 @@ class ReplicatorTest {
             VersionId version =
                     gateway.objects.lookUp(bucket.id(), key, null, null).version();
             Queue queue = new Queue(new UnreplicatedVersion(
-                    bucket.id(), key, 1, version, false, false, false, 1, gateway.clock.instant()));
+                    bucket.id(),
+                    key,
+                    1,
+                    version,
+                    false,
+                    false,
+                    false,
+                    1,
+                    gateway.clock.instant(),
+                    0,
+                    "http://127.0.0.1:1"));
             Replicator replicator = new Replicator(
                     queue,
                     clients,
@@ -113,5 +128,30 @@ class ReplicatorTest {
                     .asString()
                     .startsWith("The replication of bucket photos pauses");
         }
+    }
+
+    @Test
+    void storeThatDoesNotAnswerOccupiesOnlyItsOwnSlots() {
+        UnreplicatedVersion version = new UnreplicatedVersion(
+                BucketId.create(),
+                new ObjectKey("a"),
+                1,
+                new VersionId("null"),
+                false,
+                false,
+                false,
+                1,
+                Instant.EPOCH,
+                1,
+                "silent");
+        Queue queue = new Queue(version);
+        ReplicationSlots slots = new ReplicationSlots(queue, 2);
+        slots.lease(16, Duration.ZERO);
+        slots.lease(16, Duration.ZERO);
+        slots.release(version);
+        slots.lease(16, Duration.ZERO);
+        slots.lease(16, Duration.ZERO);
+        assertThat(queue.requests)
+                .containsExactly("2 without []", "1 without []", "1 without []", "2 without [silent]");
     }
 }

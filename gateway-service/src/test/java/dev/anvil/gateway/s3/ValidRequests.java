@@ -226,6 +226,12 @@ final class ValidRequests implements AutoCloseable {
                                 + "</Queue><Event>s3:ObjectCreated:*</Event><Filter><S3Key><FilterRule>"
                                 + "<Name>prefix</Name><Value>in/</Value></FilterRule></S3Key></Filter>"
                                 + "</QueueConfiguration></NotificationConfiguration>");
+            case PUT_BUCKET_REPLICATION ->
+                new Request(
+                        "/photos?replication",
+                        "<ReplicationConfiguration><Role>any</Role><Rule><Status>Enabled</Status>"
+                                + "<Filter><Prefix>in/</Prefix></Filter><Destination><Bucket>arn:aws:s3:::site</Bucket>"
+                                + "</Destination></Rule></ReplicationConfiguration>");
             case PUT_BUCKET_LOGGING ->
                 new Request(
                         "/empty?logging",

@@ -26,6 +26,7 @@ import dev.anvil.metadata.v1.CreateTenantRequest;
 import dev.anvil.metadata.v1.DeleteAppRequest;
 import dev.anvil.metadata.v1.DeleteRegionRequest;
 import dev.anvil.metadata.v1.DeleteReplicationRequest;
+import dev.anvil.metadata.v1.DeleteReplicationTargetRequest;
 import dev.anvil.metadata.v1.DeleteSettingRequest;
 import dev.anvil.metadata.v1.DeleteTenantRequest;
 import dev.anvil.metadata.v1.GetAppRequest;
@@ -44,6 +45,8 @@ import dev.anvil.metadata.v1.ListAuditRequest;
 import dev.anvil.metadata.v1.ListBucketsResponse;
 import dev.anvil.metadata.v1.ListKeysRequest;
 import dev.anvil.metadata.v1.ListRegionsRequest;
+import dev.anvil.metadata.v1.ListReplicationTargetsRequest;
+import dev.anvil.metadata.v1.ListReplicationTargetsResponse;
 import dev.anvil.metadata.v1.ListReplicationsRequest;
 import dev.anvil.metadata.v1.ListReplicationsResponse;
 import dev.anvil.metadata.v1.ListSettingsRequest;
@@ -66,6 +69,7 @@ import dev.anvil.metadata.v1.RotateKeysResponse;
 import dev.anvil.metadata.v1.RotateSecretRequest;
 import dev.anvil.metadata.v1.TaskState;
 import dev.anvil.metadata.v1.TaskType;
+import dev.anvil.metadata.v1.TenantReplicationTarget;
 import dev.anvil.metadata.v1.UpdateAppRequest;
 import dev.anvil.metadata.v1.UpdateBucketRequest;
 import dev.anvil.metadata.v1.UpdateRegionRequest;
@@ -123,18 +127,24 @@ public final class AdminServiceClient {
      */
     public ReplicationInfo putReplication(
             String bucket, URI to, String region, String accessKey, String secretKey, boolean restoreDeleted) {
-        String path = to.getPath() == null ? "" : to.getPath().replaceAll("^/|/$", "");
-        ReplicationTarget target = ReplicationTarget.newBuilder()
-                .setEndpoint(to.resolve("/").toString())
-                .setBucket(path.isEmpty() ? bucket : path)
-                .setRegion(region)
-                .setAccessKey(accessKey)
-                .setSecretKey(secretKey)
-                .build();
+        return putReplication(bucket, to, region, accessKey, secretKey, restoreDeleted, List.of());
+    }
+
+    /** Adds a replication of the keys with these prefixes, or of all keys. Replaces one to the same target. */
+    public ReplicationInfo putReplication(
+            String bucket,
+            URI to,
+            String region,
+            String accessKey,
+            String secretKey,
+            boolean restoreDeleted,
+            List<String> prefixes) {
+        ReplicationTarget target = replicationTarget(bucket, to, region, accessKey, secretKey);
         return ReplicationInfo.of(stub.withDeadlineAfter(REPLICATION_DEADLINE_SECONDS, TimeUnit.SECONDS)
                 .putReplication(PutReplicationRequest.newBuilder()
                         .setBucket(bucket)
                         .setTarget(target)
+                        .addAllPrefixes(prefixes)
                         .setRestoresDeletedVersions(restoreDeleted)
                         .build()));
     }
@@ -156,10 +166,64 @@ public final class AdminServiceClient {
         return replications;
     }
 
-    public void deleteReplication(String bucket) {
+    /** @param target see {@link ReplicationInfo#selector}; may be empty if the bucket has one replication */
+    public void deleteReplication(String bucket, String target) {
         var _ = stub.withDeadlineAfter(REPLICATION_DEADLINE_SECONDS, TimeUnit.SECONDS)
-                .deleteReplication(
-                        DeleteReplicationRequest.newBuilder().setBucket(bucket).build());
+                .deleteReplication(DeleteReplicationRequest.newBuilder()
+                        .setBucket(bucket)
+                        .setTarget(target)
+                        .build());
+    }
+
+    /**
+     * Offers a bucket of another store to a tenant, for PutBucketReplication.
+     *
+     * @param to the S3 endpoint of the other store, followed by the bucket if it differs from the name
+     * @param objectLock whether the bucket needs object lock, and is created with it
+     */
+    public ReplicationTargetInfo putReplicationTarget(
+            String tenant, String name, URI to, String region, String accessKey, String secretKey, boolean objectLock) {
+        return ReplicationTargetInfo.of(stub.withDeadlineAfter(REPLICATION_DEADLINE_SECONDS, TimeUnit.SECONDS)
+                .putReplicationTarget(TenantReplicationTarget.newBuilder()
+                        .setTenant(tenant)
+                        .setName(name)
+                        .setTarget(replicationTarget(name, to, region, accessKey, secretKey))
+                        .setObjectLock(objectLock)
+                        .build()));
+    }
+
+    public List<ReplicationTargetInfo> replicationTargets() {
+        List<ReplicationTargetInfo> targets = new ArrayList<>();
+        var request = ListReplicationTargetsRequest.newBuilder();
+        ListReplicationTargetsResponse page;
+        do {
+            page = withDeadline().listReplicationTargets(request.build());
+            for (TenantReplicationTarget target : page.getTargetsList()) {
+                targets.add(ReplicationTargetInfo.of(target));
+                request.setAfterTenant(target.getTenant()).setAfterName(target.getName());
+            }
+        } while (page.getMore() && page.getTargetsCount() > 0);
+        return targets;
+    }
+
+    public void deleteReplicationTarget(String tenant, String name) {
+        var _ = withDeadline()
+                .deleteReplicationTarget(DeleteReplicationTargetRequest.newBuilder()
+                        .setTenant(tenant)
+                        .setName(name)
+                        .build());
+    }
+
+    private static ReplicationTarget replicationTarget(
+            String defaultBucket, URI to, String region, String accessKey, String secretKey) {
+        String path = to.getPath() == null ? "" : to.getPath().replaceAll("^/|/$", "");
+        return ReplicationTarget.newBuilder()
+                .setEndpoint(to.resolve("/").toString())
+                .setBucket(path.isEmpty() ? defaultBucket : path)
+                .setRegion(region)
+                .setAccessKey(accessKey)
+                .setSecretKey(secretKey)
+                .build();
     }
 
     /** @param accountId the id in ARNs; an empty one for ARNs without it; null for a random one */

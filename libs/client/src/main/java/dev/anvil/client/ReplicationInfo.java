@@ -2,12 +2,15 @@ package dev.anvil.client;
 
 import dev.anvil.metadata.v1.ReplicationProgress;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The replication of a bucket to another store.
  *
  * @param target the URL of the target bucket
+ * @param targetName the target that the tenant has chosen; empty if an operator has created the replication
+ * @param prefixes empty if all keys are copied
  * @param sameVersionIds whether copies have the ids of their originals
  * @param progress null if the gateway is in another region than the bucket
  */
@@ -15,6 +18,10 @@ public record ReplicationInfo(
         String bucket,
         String region,
         String target,
+        String targetName,
+        String targetRegion,
+        String accessKey,
+        List<String> prefixes,
         boolean sameVersionIds,
         @Nullable Progress progress) {
     /**
@@ -32,6 +39,20 @@ public record ReplicationInfo(
             boolean scanning,
             long failedVersions,
             String error) {}
+
+    /** Returns the text that selects it among the replications of its bucket. */
+    public String selector() {
+        return targetName.isEmpty() ? target : targetName;
+    }
+
+    /** Returns the target with its name and the prefixes, in words. */
+    public String destination() {
+        // Tenants choose prefixes, and control characters could forge the output in a terminal.
+        return (targetName.isEmpty() ? target : targetName + " at " + target)
+                + (prefixes.isEmpty()
+                        ? ""
+                        : " (only " + String.join(", ", prefixes).replaceAll("\\p{Cc}", "?") + ")");
+    }
 
     /** Returns the state in words. */
     public String state() {
@@ -51,6 +72,10 @@ public record ReplicationInfo(
                 message.getRegion(),
                 (endpoint.endsWith("/") ? endpoint : endpoint + "/")
                         + message.getTarget().getBucket(),
+                message.getTargetName(),
+                message.getTarget().getRegion(),
+                message.getTarget().getAccessKey(),
+                List.copyOf(message.getPrefixesList()),
                 message.getTarget().getSameVersionIds(),
                 message.hasProgress() ? progress(message.getProgress()) : null);
     }

@@ -190,7 +190,7 @@ class VersionCopierTest {
         ReplicationTarget target =
                 new ReplicationTarget(URI.create("http://other"), "copies", "eu", "key", "secret", sameVersionIds);
         copier.copy(
-                new UnreplicatedVersion(BucketId.create(), KEY, 1, id, existing, false, false, 1, NOW),
+                new UnreplicatedVersion(BucketId.create(), KEY, 1, id, existing, false, false, 1, NOW, 0, ""),
                 new NamedReplicationTarget("photos", target),
                 store);
     }

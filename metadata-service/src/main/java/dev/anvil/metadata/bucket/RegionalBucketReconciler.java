@@ -67,17 +67,19 @@ final class RegionalBucketReconciler implements DatabaseWritabilityCheck {
      */
     private static final String SERVER = "select pg_postmaster_start_time() || ' ' || pg_relation_filepath('bucket')";
 
-    private static final String GLOBAL =
-            """
+    private static final String GLOBAL = """
             select b.bucket_id, b.name, b.settings ->> '%s' as versioning, b.settings ->> '%s' as notifications,
-                exists (select from replication r where r.bucket_id = b.bucket_id) as replicated
+                (select %s from replication r where r.bucket_id = b.bucket_id) as replications
             from bucket b
-            """.formatted(BucketSetting.VERSIONING.documentName(), BucketSetting.NOTIFICATION.documentName());
+            """.formatted(
+                    BucketSetting.VERSIONING.documentName(),
+                    BucketSetting.NOTIFICATION.documentName(),
+                    RegionalDatabase.REPLICATIONS);
 
     private static final String REGIONAL = """
             select b.bucket_id, b.closed, b.versioning, b.notifications,
-                exists (select from replicated_bucket r where r.bucket_id = b.bucket_id) as replicated
-            from bucket b where b.bucket_id = any (?)""";
+                (select %s from replicated_bucket r where r.bucket_id = b.bucket_id) as replications
+            from bucket b where b.bucket_id = any (?)""".formatted(RegionalDatabase.REPLICATIONS);
 
     private final RegionName region;
     private final JdbcClient global;
@@ -108,7 +110,7 @@ final class RegionalBucketReconciler implements DatabaseWritabilityCheck {
 
     /** What both databases store. */
     private record SharedState(
-            Versioning versioning, @Nullable String notifications, boolean replicated) {}
+            Versioning versioning, @Nullable String notifications, String replications) {}
 
     private record GlobalBucket(UUID id, String name, SharedState state) {}
 
@@ -214,11 +216,9 @@ final class RegionalBucketReconciler implements DatabaseWritabilityCheck {
             store(corrected, regional);
             for (GlobalBucket bucket : corrected) {
                 RegionalBucket former = known.get(bucket.id());
-                boolean replicated = former != null && former.state().replicated();
-                if (bucket.state().replicated() && !replicated) {
-                    regional.call("select start_replication(?)", bucket.id());
-                } else if (!bucket.state().replicated() && replicated) {
-                    regional.stopReplication(bucket.id());
+                String replications = bucket.state().replications();
+                if (!replications.equals(former == null ? "[]" : former.state().replications())) {
+                    boolean _ = regional.setReplications(bucket.id(), replications);
                 }
             }
             return corrected.stream().map(GlobalBucket::name).toList();
@@ -252,7 +252,7 @@ final class RegionalBucketReconciler implements DatabaseWritabilityCheck {
                 new SharedState(
                         versioning,
                         bucket.state().notifications(),
-                        bucket.state().replicated()));
+                        bucket.state().replications()));
     }
 
     private static void store(List<GlobalBucket> buckets, RegionalDatabase regional) {
@@ -298,7 +298,7 @@ final class RegionalBucketReconciler implements DatabaseWritabilityCheck {
                 new SharedState(
                         versioning == null ? Versioning.OFF : Versioning.ofDocument(versioning),
                         row.getString("notifications"),
-                        row.getBoolean("replicated")));
+                        row.getString("replications")));
     }
 
     private static Map<UUID, RegionalBucket> regionalBuckets(List<GlobalBucket> buckets, RegionalDatabase regional) {
@@ -308,7 +308,7 @@ final class RegionalBucketReconciler implements DatabaseWritabilityCheck {
                 SharedState state = new SharedState(
                         RegionalBucketRows.versioning(rows.getInt("versioning")),
                         rows.getString("notifications"),
-                        rows.getBoolean("replicated"));
+                        rows.getString("replications"));
                 found.put(
                         rows.getObject("bucket_id", UUID.class), new RegionalBucket(rows.getBoolean("closed"), state));
             }

@@ -26,6 +26,12 @@ import org.springframework.transaction.support.TransactionTemplate;
  * would probably wait as long.
  */
 public final class RegionalDatabase {
+    /** Aggregates what both databases store of replications, from the table of either one. */
+    public static final String REPLICATIONS = """
+            coalesce(jsonb_agg(
+                jsonb_build_object('id', replication_id, 'endpoint', endpoint, 'filters', filters)
+                order by replication_id), '[]')::text""";
+
     private static final int MAX_ATTEMPTS = 6;
     private static final int ROWS_PER_BATCH = 10_000;
     private static final long FIRST_PAUSE_MILLIS = 2;
@@ -95,7 +101,12 @@ public final class RegionalDatabase {
         return keys.shared(key, change);
     }
 
-    /** Stops the replication of a bucket in this region. {@link #deleteUnreplicatedVersions} must follow. */
+    /** Returns false if the bucket has no versioning. The list is a result of {@link #REPLICATIONS}. */
+    public boolean setReplications(UUID bucket, String replications) {
+        return value(Boolean.class, "select set_replications(?, ?::jsonb)", bucket, replications);
+    }
+
+    /** Stops the replications of a bucket in this region. {@link #deleteUnreplicatedVersions} must follow. */
     public void stopReplication(UUID bucket) {
         call("select stop_replication(?)", bucket);
     }

@@ -120,7 +120,8 @@ public final class AccessKeyStore {
                         select secret_key_id, count(*) as secrets from (
                             select secret_key_id from access_key
                             union all select secret_key_id from retiring_secret
-                            union all select secret_key_id from replication) as all_secrets
+                            union all select secret_key_id from replication
+                            union all select secret_key_id from replication_target) as all_secrets
                         group by secret_key_id""")
                 .query((row, _) -> counts.put(row.getString(1), row.getLong(2)))
                 .list();
@@ -134,7 +135,9 @@ public final class AccessKeyStore {
     public long reencrypt() {
         return reencrypt("access_key", "access_key_id")
                 + reencrypt("retiring_secret", "secret_number")
-                + reencrypt("replication", "bucket_id");
+                // Targets come first, because new replications copy their secrets.
+                + reencrypt("replication_target", "target_id")
+                + reencrypt("replication", "secret_number");
     }
 
     private long reencrypt(String table, String keyColumn) {

@@ -51,31 +51,41 @@ public final class VersionReplicationQueue {
      *
      * @param restores whether existing versions return to the other store if they were deleted there for good
      */
-    boolean startReplication(BucketId bucket, boolean restores) {
-        return database.value(Boolean.class, "select start_replication(?, ?)", bucket.value(), restores);
+    boolean startReplication(BucketId bucket, long replication, boolean restores) {
+        return database.value(
+                Boolean.class, "select start_replication(?, ?, ?)", bucket.value(), restores, replication);
     }
 
-    void stopReplication(BucketId bucket) {
-        database.stopReplication(bucket.value());
+    /** See {@link RegionalDatabase#setReplications}. */
+    boolean setReplications(BucketId bucket, String replications) {
+        return database.setReplications(bucket.value(), replications);
     }
 
-    /** Deletes the queue of a replication that was stopped. */
+    /** Deletes the queues of the replications that were stopped. */
     void deleteQueue(BucketId bucket) {
         database.deleteUnreplicatedVersions(bucket.value());
     }
 
-    public List<UnreplicatedVersion> lease(int limit, Duration lease, LongPoll wait) throws InterruptedException {
+    /**
+     * @param busyEndpoints the stores that are left out
+     * @param all false for gateways of earlier releases, which know only the replication 0 of each bucket
+     */
+    public List<UnreplicatedVersion> lease(
+            int limit, Duration lease, List<String> busyEndpoints, boolean all, LongPoll wait)
+            throws InterruptedException {
         return wait.poll(
-                () -> lease(limit, lease),
+                () -> lease(limit, lease, busyEndpoints, all),
                 pause -> isAnyBucketReplicated() ? LongPoll.shorter(pause, MAX_PAUSE) : PAUSE_WITHOUT_REPLICATION);
     }
 
-    private List<UnreplicatedVersion> lease(int limit, Duration lease) {
+    private List<UnreplicatedVersion> lease(int limit, Duration lease, List<String> busyEndpoints, boolean all) {
         return database.list(
-                (row, _) -> version(row),
-                "select * from lease_unreplicated_versions(?, ?::interval)",
+                (row, _) -> version(row, row.getLong("replication_id"), row.getString("endpoint")),
+                "select * from lease_versions(?, ?::interval, ?::text[], ?)",
                 limit,
-                interval(lease));
+                interval(lease),
+                busyEndpoints.toArray(String[]::new),
+                all);
     }
 
     private boolean isAnyBucketReplicated() {
@@ -90,9 +100,14 @@ public final class VersionReplicationQueue {
 
     /** The version was copied or no longer exists. Returns the next one of its key, leased, if there is one. */
     public Optional<UnreplicatedVersion> complete(UnreplicatedVersion version, Duration lease) {
-        return database.statement(jdbc -> jdbc.sql("select * from complete_replication(?, ?, ?, ?::interval)")
-                .params(version.bucket().value(), version.key().value(), version.position(), interval(lease))
-                .query((row, _) -> version(row))
+        return database.statement(jdbc -> jdbc.sql("select * from complete_replication(?, ?, ?, ?::interval, ?)")
+                .params(
+                        version.bucket().value(),
+                        version.key().value(),
+                        version.position(),
+                        interval(lease),
+                        version.replication())
+                .query((row, _) -> version(row, version.replication(), version.endpoint()))
                 .optional());
     }
 
@@ -105,31 +120,34 @@ public final class VersionReplicationQueue {
                 Duration.ofSeconds(1L << Math.clamp(version.attempts(), 0, MAX_EXPONENT)), MAX_VERSION_PAUSE);
 
         database.call(
-                "select fail_replication(?, ?, ?, ?::interval, ?, ?)",
+                "select fail_replication(?, ?, ?, ?::interval, ?, ?, ?)",
                 version.bucket().value(),
                 version.key().value(),
                 version.position(),
                 interval(pause),
                 storable(error),
-                version.attempts() >= ATTEMPTS_IN_ORDER);
+                version.attempts() >= ATTEMPTS_IN_ORDER,
+                version.replication());
     }
 
-    /** The other store cannot be used, so no version of the bucket is tried for a while. */
+    /** The other store cannot be used, so no version of this replication is tried for a while. */
     public void pause(UnreplicatedVersion version, String error) {
 
         database.call(
-                "select pause_replication(?, ?, ?::interval)",
+                "select pause_replication(?, ?, ?::interval, ?)",
                 version.bucket().value(),
                 storable(error),
-                interval(MAX_TARGET_PAUSE));
+                interval(MAX_TARGET_PAUSE),
+                version.replication());
         update("due = now(), attempts = attempts - 1", version);
     }
 
     private void update(String assignments, UnreplicatedVersion version, Object... values) {
         List<Object> parameters = new ArrayList<>(List.of(values));
-        parameters.addAll(List.of(version.bucket().value(), version.key().value(), version.position()));
+        parameters.addAll(List.of(
+                version.bucket().value(), version.replication(), version.key().value(), version.position()));
         int _ = database.statement(jdbc -> jdbc.sql("update unreplicated_version set " + assignments
-                        + " where bucket_id = ? and key = ? and position = ?")
+                        + " where bucket_id = ? and replication_id = ? and key = ? and position = ?")
                 .params(parameters)
                 .update());
     }
@@ -140,30 +158,28 @@ public final class VersionReplicationQueue {
                         select coalesce(extract(epoch from now() - min(oldest.added)), 0)
                         from replicated_bucket r cross join lateral (
                             select added from unreplicated_version v
-                            where v.bucket_id = r.bucket_id order by added limit 1) as oldest""")
+                            where v.bucket_id = r.bucket_id and v.replication_id = r.replication_id
+                            order by added limit 1) as oldest""")
                 .query((row, _) -> Duration.ofMillis((long) (row.getDouble(1) * 1000)))
                 .single());
     }
 
-    Optional<ReplicationProgress> progress(BucketId bucket) {
-        return database.statement(jdbc -> progress(jdbc, bucket));
+    Optional<ReplicationProgress> progress(BucketId bucket, long replication) {
+        return database.statement(jdbc -> progress(jdbc, bucket, replication));
     }
 
-    private static Optional<ReplicationProgress> progress(JdbcClient jdbc, BucketId bucket) {
+    private static Optional<ReplicationProgress> progress(JdbcClient jdbc, BucketId bucket, long replication) {
         return jdbc.sql("""
+                        with queue as not materialized (
+                            select * from unreplicated_version where bucket_id = :bucket and replication_id = :id)
                         select scanned_key is not null as scanning, last_error,
+                            (select count(*) from (select from queue limit :limit) as counted) as pending,
+                            (select added from queue order by added limit 1) as oldest,
                             (select count(*) from (
-                                select from unreplicated_version v where v.bucket_id = r.bucket_id limit :limit
-                            ) as counted) as pending,
-                            (select added from unreplicated_version v where v.bucket_id = r.bucket_id
-                                order by added limit 1) as oldest,
-                            (select count(*) from (
-                                select from unreplicated_version v
-                                where v.bucket_id = r.bucket_id and v.last_error is not null limit :limit
-                            ) as counted) as failed,
-                            (select v.last_error from unreplicated_version v
-                                where v.bucket_id = r.bucket_id and v.last_error is not null limit 1) as version_error
-                        from replicated_bucket r where bucket_id = :bucket""")
+                                select from queue v where v.last_error is not null limit :limit) as counted) as failed,
+                            (select v.last_error from queue v where v.last_error is not null limit 1) as version_error
+                        from replicated_bucket where bucket_id = :bucket and replication_id = :id""")
+                .param("id", replication)
                 .param("bucket", bucket.value())
                 .param("limit", MAX_COUNT)
                 .query((row, _) -> {
@@ -180,7 +196,7 @@ public final class VersionReplicationQueue {
                 .optional();
     }
 
-    private static UnreplicatedVersion version(ResultSet row) throws SQLException {
+    private static UnreplicatedVersion version(ResultSet row, long replication, String endpoint) throws SQLException {
         return new UnreplicatedVersion(
                 new BucketId(row.getObject("bucket_id", UUID.class)),
                 new ObjectKey(row.getString("key")),
@@ -192,7 +208,9 @@ public final class VersionReplicationQueue {
                 row.getInt("attempts"),
                 row.getObject("replication_started", OffsetDateTime.class)
                         .toInstant()
-                        .truncatedTo(ChronoUnit.MILLIS));
+                        .truncatedTo(ChronoUnit.MILLIS),
+                replication,
+                endpoint);
     }
 
     private static String storable(String error) {

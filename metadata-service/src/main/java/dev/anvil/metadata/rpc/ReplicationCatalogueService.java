@@ -5,6 +5,7 @@ import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.catalogue.peer.PostgresTextValidator;
 import dev.anvil.catalogue.peer.ReplicationProtoConverter;
+import dev.anvil.catalogue.queue.ReplicationRules;
 import dev.anvil.catalogue.queue.ReplicationTarget;
 import dev.anvil.catalogue.queue.UnreplicatedVersion;
 import dev.anvil.metadata.Page;
@@ -13,21 +14,30 @@ import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.database.LongPoll;
 import dev.anvil.metadata.replication.BucketReplicationStore;
 import dev.anvil.metadata.replication.Replication;
+import dev.anvil.metadata.replication.ReplicationTargetStore;
 import dev.anvil.metadata.replication.VersionReplicationQueue;
 import dev.anvil.metadata.v1.DeleteReplicationRequest;
 import dev.anvil.metadata.v1.DeleteReplicationResponse;
+import dev.anvil.metadata.v1.DeleteReplicationTargetRequest;
 import dev.anvil.metadata.v1.ExtendVersionLeasesRequest;
 import dev.anvil.metadata.v1.ExtendVersionLeasesResponse;
+import dev.anvil.metadata.v1.GetReplicationRulesRequest;
 import dev.anvil.metadata.v1.GetReplicationTargetRequest;
 import dev.anvil.metadata.v1.LeaseVersionsRequest;
 import dev.anvil.metadata.v1.LeaseVersionsResponse;
+import dev.anvil.metadata.v1.ListReplicationTargetsRequest;
+import dev.anvil.metadata.v1.ListReplicationTargetsResponse;
 import dev.anvil.metadata.v1.ListReplicationsRequest;
 import dev.anvil.metadata.v1.ListReplicationsResponse;
 import dev.anvil.metadata.v1.PutReplicationRequest;
+import dev.anvil.metadata.v1.PutReplicationRulesRequest;
+import dev.anvil.metadata.v1.PutReplicationRulesResponse;
 import dev.anvil.metadata.v1.ReplicationCatalogueGrpc;
 import dev.anvil.metadata.v1.ReplicationProgress;
 import dev.anvil.metadata.v1.ReportReplicationRequest;
 import dev.anvil.metadata.v1.ReportReplicationResponse;
+import dev.anvil.metadata.v1.TenantReplicationTarget;
+import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
 import dev.anvil.runtime.failure.ServiceFailure;
 import io.grpc.Context;
@@ -37,20 +47,23 @@ import java.util.Optional;
 
 @GlobalComponent
 final class ReplicationCatalogueService extends UnaryGrpcService {
-    private static final int MAX_PAGE = 1_000;
+    private static final int MAX_PAGE = 200;
 
     private final BucketReplicationStore replications;
+    private final ReplicationTargetStore targets;
     private final Optional<VersionReplicationQueue> versions;
     private final ShutdownSignal shutdown;
     private final AuditLog audit;
 
     ReplicationCatalogueService(
             BucketReplicationStore replications,
+            ReplicationTargetStore targets,
             Optional<VersionReplicationQueue> versions,
             ShutdownSignal shutdown,
             AuditLog audit) {
         super(ReplicationCatalogueGrpc.getServiceDescriptor());
         this.replications = replications;
+        this.targets = targets;
         this.versions = versions;
         this.shutdown = shutdown;
         this.audit = audit;
@@ -59,20 +72,25 @@ final class ReplicationCatalogueService extends UnaryGrpcService {
     dev.anvil.metadata.v1.Replication putReplication(PutReplicationRequest request) {
         BucketName bucket = read(request.getBucket(), BucketName::new);
         ReplicationTarget target = read(request.getTarget(), ReplicationProtoConverter::target);
+        List<String> prefixes = request.getPrefixesList().stream()
+                .map(prefix -> PostgresTextValidator.of("the prefix", prefix))
+                .toList();
         Replication replication = audit.attempt(
                 "replication.put",
                 bucket.value(),
                 "to " + target,
-                () -> replications.put(bucket, target, request.getRestoresDeletedVersions()));
+                () -> replications.put(bucket, target, prefixes, request.getRestoresDeletedVersions()));
         return message(replication);
     }
 
     DeleteReplicationResponse deleteReplication(DeleteReplicationRequest request) {
         BucketName bucket = read(request.getBucket(), BucketName::new);
-        return audit.attempt("replication.delete", bucket.value(), "deleted", () -> {
-            replications.delete(bucket);
-            return DeleteReplicationResponse.getDefaultInstance();
-        });
+        String target = PostgresTextValidator.of("the target", request.getTarget());
+        return audit.attempt(
+                "replication.delete", bucket.value(), target.isEmpty() ? "deleted" : "to " + target, () -> {
+                    replications.delete(bucket, target);
+                    return DeleteReplicationResponse.getDefaultInstance();
+                });
     }
 
     ListReplicationsResponse listReplications(ListReplicationsRequest request) {
@@ -86,10 +104,67 @@ final class ReplicationCatalogueService extends UnaryGrpcService {
     }
 
     dev.anvil.metadata.v1.ReplicationTarget getReplicationTarget(GetReplicationTargetRequest request) {
-        Replication replication = replications.getWithSecret(read(request.getBucketId(), IdBytesConverter::bucket));
+        Replication replication = replications.getWithSecret(
+                read(request.getBucketId(), IdBytesConverter::bucket), request.getReplicationId());
         return ReplicationProtoConverter.message(replication.target()).toBuilder()
+                .setReplicationId(replication.id())
                 .setSourceBucket(replication.bucket().value())
                 .build();
+    }
+
+    TenantReplicationTarget putReplicationTarget(TenantReplicationTarget request) {
+        String tenant = PostgresTextValidator.of("the tenant", request.getTenant());
+        BucketName name = read(request.getName(), BucketName::new);
+        ReplicationTarget target = read(request.getTarget(), ReplicationProtoConverter::target);
+        return audit.attempt("replication-target.put", tenant + "/" + name, target.toString(), () -> {
+            targets.put(tenant, name, target);
+            return request.toBuilder()
+                    .setTarget(request.getTarget().toBuilder().clearSecretKey())
+                    .build();
+        });
+    }
+
+    DeleteReplicationResponse deleteReplicationTarget(DeleteReplicationTargetRequest request) {
+        String tenant = PostgresTextValidator.of("the tenant", request.getTenant());
+        BucketName name = read(request.getName(), BucketName::new);
+        return audit.attempt("replication-target.delete", tenant + "/" + name, "deleted", () -> {
+            targets.delete(tenant, name);
+            return DeleteReplicationResponse.getDefaultInstance();
+        });
+    }
+
+    ListReplicationTargetsResponse listReplicationTargets(ListReplicationTargetsRequest request) {
+        Page<ReplicationTargetStore.Entry> page = targets.list(
+                PostgresTextValidator.of("the marker", request.getAfterTenant()),
+                PostgresTextValidator.of("the marker", request.getAfterName()));
+        var response = ListReplicationTargetsResponse.newBuilder().setMore(page.more());
+        for (ReplicationTargetStore.Entry entry : page.items()) {
+            response.addTargetsBuilder()
+                    .setTenant(entry.tenant())
+                    .setName(entry.name())
+                    .setTarget(ReplicationProtoConverter.message(entry.target()));
+        }
+        return response.build();
+    }
+
+    PutReplicationRulesResponse putReplicationRules(PutReplicationRulesRequest request) {
+        BucketName bucket = read(request.getBucket(), BucketName::new);
+        BucketId id = read(request.getBucketId(), IdBytesConverter::bucket);
+        ReplicationRules rules = read(request.getRules(), ReplicationProtoConverter::rules);
+        List<String> chosen = rules.rules().stream()
+                .filter(ReplicationRules.Rule::enabled)
+                .map(ReplicationRules.Rule::target)
+                .distinct()
+                .toList();
+        return audit.attempt("replication.rules", bucket.value(), "targets " + chosen, () -> {
+            replications.putRules(bucket, id, rules);
+            return PutReplicationRulesResponse.getDefaultInstance();
+        });
+    }
+
+    dev.anvil.metadata.v1.ReplicationRules getReplicationRules(GetReplicationRulesRequest request) {
+        return ReplicationProtoConverter.message(
+                replications.rules(read(request.getBucketId(), IdBytesConverter::bucket)));
     }
 
     LeaseVersionsResponse leaseVersions(LeaseVersionsRequest request) throws InterruptedException {
@@ -99,6 +174,8 @@ final class ReplicationCatalogueService extends UnaryGrpcService {
                 .lease(
                         ClampedPageSize.of(request.getLimit(), VersionReplicationQueue.MAX_LEASES),
                         lease(request.getLeaseSeconds()),
+                        request.getBusyEndpointsList(),
+                        request.getAllReplications(),
                         new LongPoll(wait, () -> !call.isCancelled() && !shutdown.isShuttingDown()));
         LeaseVersionsResponse.Builder response = LeaseVersionsResponse.newBuilder();
         leased.forEach(version -> response.addVersions(ReplicationProtoConverter.message(version)));
@@ -144,6 +221,8 @@ final class ReplicationCatalogueService extends UnaryGrpcService {
         var message = dev.anvil.metadata.v1.Replication.newBuilder()
                 .setBucket(replication.bucket().value())
                 .setTarget(ReplicationProtoConverter.message(replication.target()))
+                .addAllPrefixes(replication.prefixes())
+                .setTargetName(replication.targetName())
                 .setRegion(replication.region().value());
         replications.progress(replication).ifPresent(progress -> {
             var progressMessage = ReplicationProgress.newBuilder()

@@ -75,6 +75,12 @@ class VersionedMigrationsTest {
                     "regional/V13__conditions_of_uploads.sql",
                     "8221049339834fc2a356d5d3c454cc7bbff3ec24e9d17cb32052bd528923f4f7"),
             entry(
+                    "global/V12__replication_targets.sql",
+                    "016d157448665ca1234b3a511d07981ba2f91141552481f50cddde1baa734092"),
+            entry(
+                    "regional/V24__several_replications.sql",
+                    "660236aa82c22b82683a5ba330a33b4df8a570fc5efd2d4f8fb1d16c7600cbdf"),
+            entry(
                     "regional/V14__waiting_replications.sql",
                     "6a39bbb77b1a43956e42ad88a825c659467eb7ce7d6830a3bf178bae93743596"),
             entry("regional/V12__old_shards.sql", "58e493005cd3cb000e087e6cb3379a5a165caede6d3ded873faac13d3c0ccd5b"));

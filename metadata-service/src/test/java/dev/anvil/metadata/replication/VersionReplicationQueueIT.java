@@ -59,7 +59,7 @@ final class VersionReplicationQueueIT {
     void invariantsHold() {
         CATALOGUE.usage.aggregate();
         Invariants.hold(CATALOGUE);
-        versions.stopReplication(bucket);
+        CATALOGUE.database.stopReplication(bucket.value());
     }
 
     @AfterAll
@@ -95,7 +95,7 @@ final class VersionReplicationQueueIT {
         startReplication();
         VersionId first = put("a");
         put("a");
-        versions.stopReplication(bucket);
+        CATALOGUE.database.stopReplication(bucket.value());
 
         assertThat(deleteEntries(1)).isEqualTo(1);
 
@@ -106,7 +106,7 @@ final class VersionReplicationQueueIT {
     void deletionOfTheQueueIncludesAnEntryThatIsUpdatedMeanwhile() {
         startReplication();
         put("a");
-        versions.stopReplication(bucket);
+        CATALOGUE.database.stopReplication(bucket.value());
 
         List<VersionId> remaining = CATALOGUE.overlap(
                 () -> execute("update unreplicated_version set last_error = 'timeout' where bucket_id = ?"), () -> {
@@ -121,7 +121,7 @@ final class VersionReplicationQueueIT {
     void deletionOfTheQueueDoesNotOverlapWithANewStart() {
         startReplication();
         put("a");
-        versions.stopReplication(bucket);
+        CATALOGUE.database.stopReplication(bucket.value());
 
         VersionId second = CATALOGUE.overlap(() -> deleteEntries(10), () -> {
             startReplication();
@@ -148,6 +148,88 @@ final class VersionReplicationQueueIT {
         assertThat(heads.stream().flatMap(head -> versions.complete(head, LEASE).stream()))
                 .extracting(UnreplicatedVersion::version)
                 .contains(second);
+    }
+
+    @Test
+    void replicationsOfABucketDoNotWaitForEachOther() throws InterruptedException {
+        setReplications(replication(1, "", true), replication(2, "", true));
+        VersionId first = put("a");
+        VersionId second = put("a");
+
+        assertThat(copyAllExcept("store-1")).containsExactly(first, second);
+        assertThat(versions.progress(bucket, 1).orElseThrow().pending()).isEqualTo(2);
+
+        versions.pause(lease().getFirst(), "connection refused");
+        VersionId third = put("a");
+        assertThat(versions.progress(bucket, 2).orElseThrow().error()).isEmpty();
+        assertThat(copyAllExcept("store-1")).containsExactly(third);
+        assertThat(versions.progress(bucket, 1).orElseThrow().error()).isEqualTo("connection refused");
+    }
+
+    @Test
+    void filtersSelectExistingAndNewVersions() throws InterruptedException {
+        for (int i = 0; i < 50; i++) {
+            put("other/" + i);
+        }
+        VersionId folder = put("public/");
+        VersionId existing = put("public/a");
+        put("secret");
+        setReplications(replication(1, "public/", false));
+        VersionId later = put("public/b");
+        put("publication");
+        CATALOGUE.delete(bucket, "public/b");
+
+        assertThat(copyAllExcept()).containsExactlyInAnyOrder(folder, existing, later);
+        assertThat(versions.progress(bucket, 1).orElseThrow().scanning()).isFalse();
+    }
+
+    @Test
+    void stoppedReplicationLeavesTheQueueOfTheOther() throws InterruptedException {
+        setReplications(replication(1, "", true), replication(2, "", true));
+        VersionId version = put("a");
+        setReplications(replication(1, "", true));
+        versions.deleteQueue(bucket);
+
+        assertThat(availableVersions()).containsExactly(version);
+        assertThat(copyAllExcept()).containsExactly(version);
+    }
+
+    @Test
+    void earlierReleaseGetsOnlyTheReplicationThatItKnows() throws InterruptedException {
+        startReplication();
+        VersionId existing = put("a");
+        setReplications(replication(0, "", true), replication(1, "", true));
+
+        assertThat(CATALOGUE.database.value(
+                        Integer.class, "select count(*) from lease_unreplicated_versions(10, '1 minute')"))
+                .isEqualTo(1);
+        assertThat(copyAllExcept("store-0")).containsExactly(existing);
+        assertThat(versions.progress(bucket, 0).orElseThrow().pending()).isEqualTo(1);
+    }
+
+    private static String replication(int id, String prefix, boolean deleteMarkers) {
+        return """
+                {"id": %d, "endpoint": "store-%d", "filters": [{"prefix": "%s", "deleteMarkers": %b}]}
+                """.formatted(id, id, prefix, deleteMarkers);
+    }
+
+    private void setReplications(String... replications) {
+        assertThat(versions.setReplications(bucket, List.of(replications).toString()))
+                .isTrue();
+        CATALOGUE.database.call(
+                "select pg_sleep_until(max(started) + interval '2 ms') from replicated_bucket where bucket_id = ?",
+                bucket.value());
+    }
+
+    private List<VersionId> copyAllExcept(String... endpoints) throws InterruptedException {
+        List<VersionId> copied = new ArrayList<>();
+        for (UnreplicatedVersion first :
+                versions.lease(10, LEASE, List.of(endpoints), true, new LongPoll(Duration.ZERO, () -> true))) {
+            for (var next = Optional.of(first); next.isPresent(); next = versions.complete(next.get(), LEASE)) {
+                copied.add(next.get().version());
+            }
+        }
+        return copied;
     }
 
     private int deleteEntries(int limit) {
@@ -188,7 +270,7 @@ final class VersionReplicationQueueIT {
         UnreplicatedVersion existing = lease().getFirst();
         assertThat(existing).matches(UnreplicatedVersion::existing).matches(version -> !version.restores());
         versions.complete(existing, LEASE);
-        versions.startReplication(bucket, true);
+        versions.startReplication(bucket, 0, true);
         existing = lease().getFirst();
         assertThat(existing).matches(UnreplicatedVersion::restores);
         versions.complete(existing, LEASE);
@@ -216,14 +298,16 @@ final class VersionReplicationQueueIT {
                 leased.settingsOnly(),
                 leased.restores(),
                 attempt,
-                leased.replicationStarted());
+                leased.replicationStarted(),
+                leased.replication(),
+                leased.endpoint());
     }
 
     @Test
     void bucketsWithoutReplicationHaveNone() throws InterruptedException {
         put("a");
         assertThat(lease()).isEmpty();
-        assertThat(versions.startReplication(CATALOGUE.bucket(Versioning.OFF), false))
+        assertThat(versions.startReplication(CATALOGUE.bucket(Versioning.OFF), 0, false))
                 .as("without versioning")
                 .isFalse();
     }
@@ -237,7 +321,7 @@ final class VersionReplicationQueueIT {
         versions.fail(leased.getFirst(), "400 InvalidArgument");
         assertThat(versions.complete(leased.getLast(), LEASE)).isEmpty();
         assertThat(lease()).isEmpty();
-        assertThat(versions.progress(bucket)).hasValueSatisfying(progress -> {
+        assertThat(versions.progress(bucket, 0)).hasValueSatisfying(progress -> {
             assertThat(progress.pending()).isEqualTo(1);
             assertThat(progress.failed()).isEqualTo(1);
             assertThat(progress.error()).isEqualTo("400 InvalidArgument");
@@ -293,11 +377,12 @@ final class VersionReplicationQueueIT {
         put("a");
         UnreplicatedVersion version = lease().getFirst();
         versions.pause(version, "connection refused");
-        assertThat(versions.progress(bucket).orElseThrow().error()).isEqualTo("connection refused");
-        List<UnreplicatedVersion> again = versions.lease(10, LEASE, new LongPoll(Duration.ofSeconds(10), () -> true));
+        assertThat(versions.progress(bucket, 0).orElseThrow().error()).isEqualTo("connection refused");
+        List<UnreplicatedVersion> again =
+                versions.lease(10, LEASE, List.of(), true, new LongPoll(Duration.ofSeconds(10), () -> true));
         assertThat(again).containsExactly(version);
         assertThat(versions.complete(version, LEASE)).isEmpty();
-        assertThat(versions.progress(bucket).orElseThrow().error()).isEmpty();
+        assertThat(versions.progress(bucket, 0).orElseThrow().error()).isEmpty();
     }
 
     @Test
@@ -408,7 +493,7 @@ final class VersionReplicationQueueIT {
                 .returns(version, UnreplicatedVersion::version)
                 .matches(UnreplicatedVersion::settingsOnly);
         CATALOGUE.updates.putLock(bucket, new ObjectKey("a"), version, new ObjectLockChange.LegalHoldChange(true));
-        assertThat(versions.progress(bucket).orElseThrow().pending())
+        assertThat(versions.progress(bucket, 0).orElseThrow().pending())
                 .as("the tags and the legal hold")
                 .isEqualTo(2);
     }
@@ -523,7 +608,7 @@ final class VersionReplicationQueueIT {
                 .single();
         assertThat(rememberedDeletions()).isZero();
         VersionId copied = put("a");
-        versions.stopReplication(bucket);
+        CATALOGUE.database.stopReplication(bucket.value());
         CATALOGUE.delete(bucket, "a", copied);
         assertThat(rememberedDeletions())
                 .as("the other store still has the version")
@@ -637,7 +722,7 @@ final class VersionReplicationQueueIT {
         execute("update replicated_bucket set retry_at = now() + interval '2 hours' where bucket_id = ?");
         List<UnreplicatedVersion> leased = lease();
         assertThat(leased).extracting(UnreplicatedVersion::version).containsExactlyInAnyOrder(early, first, failed);
-        assertThat(versions.progress(bucket).orElseThrow().oldest()).isBefore(Instant.now());
+        assertThat(versions.progress(bucket, 0).orElseThrow().oldest()).isBefore(Instant.now());
         UnreplicatedVersion copied = leased.stream()
                 .filter(version -> version.version().equals(first))
                 .findFirst()
@@ -730,7 +815,7 @@ final class VersionReplicationQueueIT {
 
     /** A version of the same millisecond as the start would also be queued as an existing one. */
     private void startReplication() {
-        assertThat(versions.startReplication(bucket, false)).isTrue();
+        assertThat(versions.startReplication(bucket, 0, false)).isTrue();
         CATALOGUE.database.call(
                 "select pg_sleep_until(started + interval '2 ms') from replicated_bucket where bucket_id = ?",
                 bucket.value());
@@ -741,6 +826,6 @@ final class VersionReplicationQueueIT {
     }
 
     private List<UnreplicatedVersion> lease(int limit) throws InterruptedException {
-        return versions.lease(limit, LEASE, new LongPoll(Duration.ZERO, () -> true));
+        return versions.lease(limit, LEASE, List.of(), true, new LongPoll(Duration.ZERO, () -> true));
     }
 }

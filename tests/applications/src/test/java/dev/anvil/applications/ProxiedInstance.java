@@ -53,6 +53,8 @@ record ProxiedInstance(Instance instance, ChildProcess proxy, Map<String, String
                 List.of("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY", "ANVIL_S3_ENDPOINT", "ANVIL_MANAGEMENT")) {
             variables.put(name, instance.value(name));
         }
+        variables.put("ANVIL", System.getProperty("anvil.command", Checkout.anvil()));
+        variables.put("ANVIL_ENDPOINT", instance.value("ANVIL_ENDPOINT"));
         variables.put("HTTPS_ENDPOINT", "https://localhost:" + httpsPort);
         variables.put("CA_FILE", files.resolve("ca.pem").toString());
         return new ProxiedInstance(instance, proxy, Map.copyOf(variables));

@@ -112,7 +112,6 @@ enum Change {
             S3Operation.UPDATE_OBJECT_ENCRYPTION,
             S3Operation.PUT_OBJECT_ANNOTATION,
             S3Operation.DELETE_OBJECT_ANNOTATION,
-            S3Operation.PUT_BUCKET_REPLICATION,
             S3Operation.PUT_BUCKET_DEFAULT_STORAGE_CLASS,
             S3Operation.PUT_BUCKET_ABAC,
             S3Operation.DELETE_BUCKET_METADATA_TABLE_CONFIGURATION,

@@ -32,8 +32,9 @@ class ChangeTest {
             EnumSet.of(
                     S3Operation.RESTORE_OBJECT,
                     S3Operation.SELECT_OBJECT_CONTENT,
-                    S3Operation.PUT_BUCKET_ACCELERATE_CONFIGURATION,
-                    S3Operation.DELETE_BUCKET_REPLICATION),
+                    S3Operation.PUT_BUCKET_ACCELERATE_CONFIGURATION),
+            "needs targets; ReplicationTargetIT tests it",
+            EnumSet.of(S3Operation.PUT_BUCKET_REPLICATION, S3Operation.DELETE_BUCKET_REPLICATION),
             "not supported, which RandomChangesIT verifies",
             Change.NOT_SUPPORTED);
 

@@ -5,7 +5,6 @@ import static dev.anvil.gateway.s3.S3OperationHandler.onBucket;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
 import dev.anvil.gateway.s3.S3OperationProvider;
-import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
@@ -16,7 +15,7 @@ import java.util.function.Predicate;
 import org.springframework.stereotype.Component;
 
 /**
- * Serves the operations on features that clients cannot configure, such as acceleration, replication and inventories:
+ * Serves the operations on features that clients cannot configure, such as acceleration and inventories:
  * features are reported as disabled, documents as missing and lists as empty. Otherwise tools that request them would
  * fail.
  */
@@ -37,8 +36,6 @@ final class DisabledFeatureOperations implements S3OperationProvider {
                         "AccelerateConfiguration",
                         // Without a status, as in the document that is returned, acceleration is disabled as well.
                         document -> document.text("Status").orElse("Suspended").equals("Suspended")),
-                onBucket(S3Operation.GET_BUCKET_REPLICATION, this::getReplication),
-                onBucket(S3Operation.DELETE_BUCKET_REPLICATION, _ -> S3Response.noContent()),
                 emptyList(S3Operation.LIST_BUCKET_ANALYTICS_CONFIGURATIONS, "ListBucketAnalyticsConfigurationResult"),
                 emptyList(
                         S3Operation.LIST_BUCKET_INTELLIGENT_TIERING_CONFIGURATIONS,
@@ -81,10 +78,5 @@ final class DisabledFeatureOperations implements S3OperationProvider {
             }
             return S3Response.ok();
         });
-    }
-
-    private S3Response getReplication(S3Request.OfBucket request) {
-        throw new S3ErrorException(S3ErrorCode.REPLICATION_CONFIGURATION_NOT_FOUND)
-                .with("BucketName", request.bucket().name().value());
     }
 }

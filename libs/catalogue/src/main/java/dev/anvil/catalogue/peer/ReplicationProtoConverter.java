@@ -1,5 +1,6 @@
 package dev.anvil.catalogue.peer;
 
+import dev.anvil.catalogue.queue.ReplicationRules;
 import dev.anvil.catalogue.queue.ReplicationTarget;
 import dev.anvil.catalogue.queue.UnreplicatedVersion;
 import dev.anvil.model.ObjectKey;
@@ -43,6 +44,8 @@ public final class ReplicationProtoConverter {
                 .setRestores(version.restores())
                 .setAttempts(version.attempts())
                 .setReplicationStartedMillis(version.replicationStarted().toEpochMilli())
+                .setReplicationId(version.replication())
+                .setEndpoint(version.endpoint())
                 .build();
     }
 
@@ -56,6 +59,36 @@ public final class ReplicationProtoConverter {
                 message.getSettingsOnly(),
                 message.getRestores(),
                 message.getAttempts(),
-                Instant.ofEpochMilli(message.getReplicationStartedMillis()));
+                Instant.ofEpochMilli(message.getReplicationStartedMillis()),
+                message.getReplicationId(),
+                message.getEndpoint());
+    }
+
+    public static dev.anvil.metadata.v1.ReplicationRules message(ReplicationRules rules) {
+        var message = dev.anvil.metadata.v1.ReplicationRules.newBuilder().setRole(rules.role());
+        for (ReplicationRules.Rule rule : rules.rules()) {
+            message.addRulesBuilder()
+                    .setTarget(rule.target())
+                    .setEnabled(rule.enabled())
+                    .setPriority(rule.priority())
+                    .setPrefix(rule.prefix())
+                    .setDeleteMarkers(rule.deleteMarkers())
+                    .setXml(rule.xml());
+        }
+        return message.build();
+    }
+
+    public static ReplicationRules rules(dev.anvil.metadata.v1.ReplicationRules message) {
+        return new ReplicationRules(
+                PostgresTextValidator.of("the role", message.getRole()),
+                message.getRulesList().stream()
+                        .map(rule -> new ReplicationRules.Rule(
+                                PostgresTextValidator.of("the target", rule.getTarget()),
+                                rule.getEnabled(),
+                                rule.getPriority(),
+                                PostgresTextValidator.of("the prefix", rule.getPrefix()),
+                                rule.getDeleteMarkers(),
+                                PostgresTextValidator.of("the rule", rule.getXml())))
+                        .toList());
     }
 }

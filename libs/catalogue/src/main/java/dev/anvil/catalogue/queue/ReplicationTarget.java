@@ -24,6 +24,10 @@ public record ReplicationTarget(
         }
     }
 
+    public String url() {
+        return endpoint + "/" + bucket;
+    }
+
     /** Does not contain the secret. */
     @Override
     public String toString() {

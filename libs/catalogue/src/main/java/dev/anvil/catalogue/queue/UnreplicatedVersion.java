@@ -14,6 +14,8 @@ import java.time.Instant;
  * @param restores whether the version returns to the other store if it was deleted there for good
  * @param attempts the number of attempts including the current one
  * @param replicationStarted when the replication to the current target began
+ * @param replication distinguishes the replications of the bucket
+ * @param endpoint the URL of the other store
  */
 public record UnreplicatedVersion(
         BucketId bucket,
@@ -24,4 +26,6 @@ public record UnreplicatedVersion(
         boolean settingsOnly,
         boolean restores,
         int attempts,
-        Instant replicationStarted) {}
+        Instant replicationStarted,
+        long replication,
+        String endpoint) {}

@@ -23,6 +23,7 @@ import dev.anvil.metadata.v1.CreateTenantRequest;
 import dev.anvil.metadata.v1.DeleteAppRequest;
 import dev.anvil.metadata.v1.DeleteRegionRequest;
 import dev.anvil.metadata.v1.DeleteReplicationRequest;
+import dev.anvil.metadata.v1.DeleteReplicationTargetRequest;
 import dev.anvil.metadata.v1.DeleteSettingRequest;
 import dev.anvil.metadata.v1.DeleteTenantRequest;
 import dev.anvil.metadata.v1.ListAuditRequest;
@@ -40,6 +41,7 @@ import dev.anvil.metadata.v1.RetryTaskRequest;
 import dev.anvil.metadata.v1.RotateKeysRequest;
 import dev.anvil.metadata.v1.RotateSecretRequest;
 import dev.anvil.metadata.v1.Setting;
+import dev.anvil.metadata.v1.TenantReplicationTarget;
 import dev.anvil.metadata.v1.UpdateAppRequest;
 import dev.anvil.metadata.v1.UpdateBucketRequest;
 import dev.anvil.metadata.v1.UpdateRegionRequest;
@@ -133,6 +135,19 @@ public final class OperatorChanges implements AutoCloseable {
                 "DeleteReplication",
                 () -> admin.deleteReplication(DeleteReplicationRequest.newBuilder()
                         .setBucket(VERSIONED_BUCKETS.getFirst())
+                        .build()));
+        changes.put(
+                "PutReplicationTarget",
+                () -> admin.putReplicationTarget(TenantReplicationTarget.newBuilder()
+                        .setTenant(TENANT)
+                        .setName("site")
+                        .setTarget(ownStore)
+                        .build()));
+        changes.put(
+                "DeleteReplicationTarget",
+                () -> admin.deleteReplicationTarget(DeleteReplicationTargetRequest.newBuilder()
+                        .setTenant(TENANT)
+                        .setName("site")
                         .build()));
         changes.put(
                 "RetryTask",

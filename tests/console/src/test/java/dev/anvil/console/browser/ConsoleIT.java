@@ -1565,11 +1565,25 @@ class ConsoleIT {
 
         page.navigate("/buckets/copies");
         assertThat(link("june.txt")).isVisible();
+        page.navigate("/buckets/originals/settings/replication");
+        assertThat(page.getByText("Replicate to another site")).isVisible();
         link("Cluster").click();
         link("Second site").click();
-        click("Stop the replication of originals");
+        click("Stop the replication of originals to " + store.value("ANVIL_S3_ENDPOINT") + "/copies");
         click("Delete");
         assertThat(heading("No bucket is replicated")).isVisible();
+
+        click("Add a target");
+        dialog.getByLabel("Name of the target").fill("copies");
+        dialog.getByLabel("Address of the other store").fill(store.value("ANVIL_S3_ENDPOINT"));
+        dialog.getByLabel("Access key").fill(store.value("AWS_ACCESS_KEY_ID"));
+        dialog.getByLabel("Secret key").fill(store.value("AWS_SECRET_ACCESS_KEY"));
+        clickInDialog("Add");
+        assertThat(page.locator("td.mono")).hasText("arn:aws:s3:::copies");
+        assertAccessible();
+        click("Delete the target copies");
+        click("Delete");
+        assertThat(page.locator("td.mono")).hasCount(0);
     }
 
     @Test

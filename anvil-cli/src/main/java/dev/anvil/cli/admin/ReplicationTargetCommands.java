@@ -1,0 +1,76 @@
+package dev.anvil.cli.admin;
+
+import dev.anvil.cli.output.Table;
+import dev.anvil.client.AdminServiceClient;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The commands for the targets that tenants can choose. */
+@Command(
+        name = "targets",
+        aliases = "target",
+        description = "Offer buckets of other stores to a tenant, for PutBucketReplication and OpenTofu.",
+        mixinStandardHelpOptions = true)
+final class ReplicationTargetCommands {
+    private static final String TENANT = "The tenant that may use the target (default: your own).";
+
+    @Command(
+            name = "create",
+            description = "Define a target, or give it another access key.",
+            mixinStandardHelpOptions = true,
+            footer = {
+                "",
+                "Example:",
+                "  anvil admin replications targets create photos-b --to https://s3.example.com/photos --access-key ID",
+                "",
+                "The command asks for the secret key, or reads it from " + OtherStoreOptions.SECRET + "."
+            })
+    int create(
+            @Mixin AdminCommandMixin admin,
+            @Parameters(paramLabel = "NAME", description = "The name of the target, in the form of a bucket name.")
+                    String name,
+            @Option(names = "--tenant", paramLabel = "TENANT", description = TENANT) @Nullable String tenant,
+            @Mixin OtherStoreOptions store,
+            @Option(names = "--object-lock", description = "The target is for buckets with object lock.")
+                    boolean objectLock) {
+        String secretKey = OtherStoreOptions.readSecret();
+        return admin.run(
+                server -> server.putReplicationTarget(
+                        tenant == null ? server.ownTenant() : tenant,
+                        name,
+                        store.url,
+                        store.region,
+                        store.accessKey,
+                        secretKey,
+                        objectLock),
+                target -> "tenant " + target.tenant() + " can replicate to " + target.url() + " with the destination "
+                        + target.arn());
+    }
+
+    @Command(name = "list", description = "List the targets of all tenants.", mixinStandardHelpOptions = true)
+    int list(@Mixin AdminCommandMixin admin) {
+        return admin.run(AdminServiceClient::replicationTargets, targets -> {
+            Table table = new Table("NAME", "TENANT", "URL", "DESTINATION IN RULES");
+            targets.forEach(target -> table.row(target.name(), target.tenant(), target.url(), target.arn()));
+            return targets.isEmpty() ? "no target is defined" : table.render();
+        });
+    }
+
+    @Command(
+            name = "delete",
+            description = "Delete a target that no bucket uses. Existing copies remain.",
+            mixinStandardHelpOptions = true)
+    int delete(
+            @Mixin AdminCommandMixin admin,
+            @Parameters(paramLabel = "NAME", description = "The name of the target, in the form of a bucket name.")
+                    String name,
+            @Option(names = "--tenant", paramLabel = "TENANT", description = TENANT) @Nullable String tenant) {
+        return admin.delete(
+                name,
+                server -> server.deleteReplicationTarget(tenant == null ? server.ownTenant() : tenant, name),
+                "deleted target " + name);
+    }
+}
