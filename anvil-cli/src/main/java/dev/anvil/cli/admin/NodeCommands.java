@@ -6,16 +6,11 @@ import dev.anvil.cli.output.Table;
 import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.ClusterInfo;
-import dev.anvil.client.DrainFeasibility;
-import dev.anvil.client.DriveShardCount;
 import dev.anvil.client.DriveSpace;
 import dev.anvil.client.NodeInfo;
 import dev.anvil.client.RegisteredService;
-import dev.anvil.client.TaskInfo;
 import dev.anvil.model.redundancy.CatalogueMembers;
 import dev.anvil.model.redundancy.RedundancyReport;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -45,9 +40,10 @@ final class NodeCommands {
     private static final int POLLS_WITHOUT_SUCCESSOR = 15;
 
     private static final String NO_SUCCESSOR = "no other node can take its place among the members of the catalogue."
-            + " Without it, the cluster survives no further failure: join another machine, which then takes over";
-    private static final int MAX_FAILED_POLLS = 30;
-    private static final int MAX_DRAIN_TASKS = 1_000;
+            + " Join another machine, which then takes over";
+
+    /** A node that gets the only catalogue first copies it to its drives. */
+    private static final int POLLS_WITHOUT_ANSWER = 90;
 
     @Command(
             name = "list",
@@ -132,8 +128,8 @@ final class NodeCommands {
 
     @Command(
             name = "drain",
-            description =
-                    "Move all shards off a node. It accepts no new shards and stays readable until they are moved.",
+            description = "Move all shards off a node, which stays readable meanwhile. If fewer drives remain than"
+                    + " objects have shards, they are rewritten. Says what that costs, and asks.",
             mixinStandardHelpOptions = true)
     int drain(
             @Mixin AdminCommandMixin admin,
@@ -142,90 +138,44 @@ final class NodeCommands {
                             names = "--wait",
                             description = "Return when the node has no shards left and is no member of the catalogue,"
                                     + " or fail if the other nodes cannot take over.")
-                    boolean wait)
+                    boolean wait,
+            @Option(names = "--yes", description = "Do not ask, even if the redundancy changes.") boolean yes,
+            @Option(names = "--dry-run", description = "Only show what the drain costs.") boolean dryRun)
             throws InterruptedException {
         return admin.run(
                 server -> {
                     NodeInfo drained = find(server, node);
-                    DrainFeasibility plan =
-                            DrainFeasibility.of(drained, server.clusterView().nodes());
-                    if (!plan.canStart() && !drained.drives().isEmpty()) {
-                        throw new ClientFailure("node " + node + " cannot be drained. "
-                                + plan.obstacle().orElseThrow());
-                    }
-                    ClusterInfo view = server.setNodeState(node, "draining", false, "");
-                    if (!drained.drives().isEmpty()) {
-                        plan.obstacle().ifPresent(obstacle -> System.err.println("WARNING: " + obstacle));
-                    }
+                    Drain drain = new Drain(server, drained.nodeId(), "node " + node);
                     warnOfCatalogue(server, node);
+                    if (dryRun) {
+                        boolean _ = drain.preview();
+                        return server.clusterView().nodes();
+                    }
+                    drain.start(yes);
                     if (wait) {
-                        if (!awaitRetirement(server, drained)) {
+                        drain.awaitEmpty();
+                        if (!Drain.despiteHandover(() -> awaitSuccessor(server, drained.nodeId()))) {
                             throw new ClientFailure("node " + node + " has no shards left, but " + NO_SUCCESSOR);
                         }
                         System.err.println("Redundancy now: "
-                                + HumanReadableText.escaped(server.redundancy().text()));
+                                + HumanReadableText.escaped(Drain.despiteHandover(server::redundancy)
+                                        .text()));
                     }
-                    return view.nodes();
+                    return Drain.despiteHandover(server::clusterView).nodes();
                 },
-                _ -> wait
-                        ? "node " + node + " has no shards left"
-                        : "node " + node + " will change to state draining; count its remaining shards with"
-                                + " `anvil admin nodes shards " + node + "`");
-    }
-
-    /** Calls can fail while the primary of the catalogue hands over, which the drain itself may cause. */
-    private static boolean awaitRetirement(AdminServiceClient server, NodeInfo node) throws InterruptedException {
-        for (int failures = 0; ; failures++) {
-            try {
-                awaitDrain(server, node);
-                return awaitSuccessor(server, node.nodeId());
-            } catch (StatusRuntimeException e) {
-                if (e.getStatus().getCode() != Status.Code.UNAVAILABLE || failures == MAX_FAILED_POLLS) {
-                    throw e;
-                }
-                Thread.sleep(POLL_INTERVAL_MILLIS);
-            }
-        }
-    }
-
-    /**
-     * The view only predicts an obstacle, because the objects may have a narrower scheme than new ones. The command
-     * therefore fails only when a worker has found shards that it cannot move.
-     */
-    private static void awaitDrain(AdminServiceClient server, NodeInfo node) throws InterruptedException {
-        boolean reported = false;
-        while (countShards(server, node.nodeId()) > 0) {
-            Optional<String> error = server.tasks(Optional.empty(), Optional.of("drain"), MAX_DRAIN_TASKS).stream()
-                    .filter(task ->
-                            !task.state().equals("running") && !task.lastError().isEmpty())
-                    .filter(task -> node.drives().stream()
-                            .anyMatch(drive -> drive.driveId().equals(task.subject())))
-                    .map(TaskInfo::lastError)
-                    .findFirst();
-            if (error.isPresent()) {
-                Optional<String> obstacle = DrainFeasibility.of(
-                                find(server, node.nodeId()),
-                                server.clusterView().nodes())
-                        .obstacle();
-                if (obstacle.isPresent()) {
-                    throw new ClientFailure("the drain of node " + node.label() + " cannot finish. " + obstacle.get()
-                            + " It then continues by itself; `anvil admin nodes activate " + node.nodeId()
-                            + "` cancels it");
-                }
-                if (!reported) {
-                    System.err.println(
-                            "The drain is delayed and will be tried again: " + HumanReadableText.escaped(error.get()));
-                    reported = true;
-                }
-            }
-            Thread.sleep(POLL_INTERVAL_MILLIS);
-        }
+                _ -> dryRun
+                        ? "nothing was changed"
+                        : wait
+                                ? "node " + node + " has no shards left"
+                                : "node " + node + " will change to state draining; count its remaining shards with"
+                                        + " `anvil admin nodes shards " + node + "`");
     }
 
     /** Returns when the node is not a member of the catalogue, or with false if no replacement begins. */
     private static boolean awaitSuccessor(AdminServiceClient server, String nodeId) throws InterruptedException {
         Optional<String> reported = Optional.empty();
         int idlePolls = 0;
+        int silentPolls = 0;
         while (true) {
             RedundancyReport report = server.redundancy();
             // The catalogue does not answer while its primary hands over.
@@ -234,12 +184,18 @@ final class NodeCommands {
             if (!unknown && Collections.disjoint(members.addresses(), ownAddresses(server, nodeId))) {
                 return true;
             }
-            idlePolls = members.replacement().isPresent() ? 0 : idlePolls + 1;
-            if (idlePolls > POLLS_WITHOUT_SUCCESSOR) {
-                if (unknown) {
-                    throw new ClientFailure("the catalogue does not say whether it needs the node: see `anvil status`");
-                }
+            idlePolls = unknown || members.replacement().isPresent() ? 0 : idlePolls + 1;
+            silentPolls = unknown ? silentPolls + 1 : 0;
+            if (silentPolls > POLLS_WITHOUT_ANSWER) {
+                throw new ClientFailure("the catalogue does not say whether it needs the node: see `anvil status`");
+            }
+            if (idlePolls > POLLS_WITHOUT_SUCCESSOR
+                    && !(members.addresses().size() == 1 && hasOtherCandidate(server, nodeId))) {
                 return false;
+            }
+            if (idlePolls == POLLS_WITHOUT_SUCCESSOR && members.addresses().size() == 1) {
+                System.err.println(
+                        "Waiting until another node has copied the catalogue; its anvil.log shows failures.");
             }
             if (!members.replacement().equals(reported)) {
                 reported = members.replacement();
@@ -248,6 +204,14 @@ final class NodeCommands {
             }
             Thread.sleep(POLL_INTERVAL_MILLIS);
         }
+    }
+
+    /** The only server of a catalogue does not report the nodes that copy it, which can take hours. */
+    private static boolean hasOtherCandidate(AdminServiceClient server, String nodeId) {
+        return server.clusterView().nodes().stream()
+                .anyMatch(node -> !node.nodeId().equals(nodeId)
+                        && node.state().equals("up")
+                        && node.roles().containsAll(List.of("metadata", "storage")));
     }
 
     /** Leaves out an address that a new node has taken over. */
@@ -280,12 +244,6 @@ final class NodeCommands {
         matching(server, id).stream()
                 .flatMap(node -> node.catalogueWarning(redundancy).stream())
                 .forEach(warning -> System.err.println("WARNING: " + HumanReadableText.escaped(warning)));
-    }
-
-    private static long countShards(AdminServiceClient server, String node) {
-        return server.nodeShards(node).stream()
-                .mapToLong(DriveShardCount::shards)
-                .sum();
     }
 
     @Command(

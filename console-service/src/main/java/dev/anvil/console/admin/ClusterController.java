@@ -17,6 +17,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -77,6 +78,7 @@ final class ClusterController {
     @GetMapping("/admin/cluster/nodes/{id}/drain")
     String drainDialog(@PathVariable String id, ConsoleSession session, Model model) {
         addNode(id, session, model);
+        model.addAttribute("plan", client.administration(session).previewDrain(id));
         return "admin/node :: drain";
     }
 
@@ -91,7 +93,7 @@ final class ClusterController {
         List<NodeInfo> nodes = client.administration(session).clusterView().nodes();
         NodeInfo chosen = find(nodes, id);
         model.addAttribute("node", chosen);
-        model.addAttribute("plan", DrainFeasibility.of(chosen, nodes));
+
         model.addAttribute("redundancy", client.administration(session).redundancy());
     }
 
@@ -126,7 +128,7 @@ final class ClusterController {
         return "redirect:/admin/cluster";
     }
 
-    /** The number of shards on a node. Counting them reads the metadata of all objects, so pages ask for it rarely. */
+    /** The shards on a node or a drive. Counting them reads the metadata of all objects, so pages ask for it rarely. */
     @GetMapping("/admin/cluster/nodes/{node}/shards")
     String shards(
             @PathVariable String node,
@@ -136,9 +138,13 @@ final class ClusterController {
             Model model) {
         AdminServiceClient server = client.administration(session);
         List<NodeInfo> nodes = server.clusterView().nodes();
+        Optional<NodeInfo> whole =
+                nodes.stream().filter(any -> any.nodeId().equals(node)).findFirst();
+        model.addAttribute("isDrive", whole.isEmpty());
         model.addAttribute(
                 "obstacle",
-                DrainFeasibility.of(find(nodes, node), nodes).obstacle().orElse(null));
+                whole.flatMap(drained -> DrainFeasibility.of(drained, nodes).obstacle())
+                        .orElse(null));
         long left = server.nodeShards(node).stream()
                 .mapToLong(DriveShardCount::shards)
                 .sum();

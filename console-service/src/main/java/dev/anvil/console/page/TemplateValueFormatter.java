@@ -1,5 +1,6 @@
 package dev.anvil.console.page;
 
+import dev.anvil.client.DrainPreview;
 import dev.anvil.client.ShellArgumentQuoter;
 import dev.anvil.client.history.HumanDurationFormat;
 import dev.anvil.model.PointInTime;
@@ -7,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -72,5 +74,9 @@ public final class TemplateValueFormatter {
             return seconds / 60 + " min";
         }
         return seconds < 172_800 ? seconds / 3_600 + " h" : seconds / 86_400 + " days";
+    }
+
+    public List<String> costs(DrainPreview preview) {
+        return preview.sentences(this::bytes);
     }
 }

@@ -30,14 +30,22 @@ public final class MembershipPlacementViewSource implements PlacementViewSource 
                     drives.put(
                             drive.id(),
                             new PlacementDrive(
-                                    drive.id(), node.id(), node.zone(), drive.capacityBytes(), state(node, drive)));
+                                    drive.id(),
+                                    node.id(),
+                                    node.zone(),
+                                    drive.capacityBytes(),
+                                    state(view, node, drive)));
                 }
             }
         }
         current = new PlacementView(List.copyOf(drives.values()));
     }
 
-    private DriveState state(NodeView node, DriveView drive) {
+    private DriveState state(ClusterView view, NodeView node, DriveView drive) {
+        if (view.draining().contains(drive.id())) {
+            // Unlike other drives that are down, it must not count for the scheme of new blobs.
+            return drive.readable() && node.state().mayAnswer() ? DriveState.DRAINING : DriveState.DECOMMISSIONED;
+        }
         return switch (node.state()) {
             case UP -> readable(drive, drive.writable() ? DriveState.UP : DriveState.READ_ONLY);
             case SUSPECT -> readable(drive, whileSuspect(drive));
@@ -47,7 +55,7 @@ public final class MembershipPlacementViewSource implements PlacementViewSource 
         };
     }
 
-    /** Suspect nodes often recover. The view does not tell whether they are being drained, but the last one did. */
+    /** Suspect nodes often recover. The views of earlier releases do not tell whether they are being drained. */
     private DriveState whileSuspect(DriveView drive) {
         if (current.drive(drive.id())
                 .filter(before -> before.state() == DriveState.DRAINING)

@@ -15,8 +15,6 @@ import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.RedundancyScheme;
 import dev.anvil.model.io.LimitedInputStream;
-import dev.anvil.placement.DriveState;
-import dev.anvil.placement.PlacementDrive;
 import dev.anvil.placement.PlacementView;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
@@ -122,16 +120,10 @@ public final class ContentWriter {
             return writer.write(blob, scheme, drives, written);
         } catch (TooFewDrivesException e) {
             // The affected drives are named only in the log, because gRPC clients receive this message.
-            throw e.isOutOfSpace() || isFull(view)
+            throw e.isOutOfSpace() || view.isFull()
                     ? RefusalReason.STORAGE_FULL.failure("the drives are full", e)
                     : RefusalReason.TOO_FEW_DRIVES.failure(
                             "too few drives are available for the object: try again later", e);
         }
-    }
-
-    /** Returns whether no drive accepts new shards and some are full. Placement does not select full drives. */
-    private static boolean isFull(PlacementView view) {
-        return view.drives().stream().noneMatch(PlacementDrive::takesNewShards)
-                && view.drives().stream().anyMatch(drive -> drive.state() == DriveState.READ_ONLY);
     }
 }

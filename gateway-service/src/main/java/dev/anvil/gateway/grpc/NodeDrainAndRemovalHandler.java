@@ -2,6 +2,8 @@ package dev.anvil.gateway.grpc;
 
 import dev.anvil.admin.v1.CountNodeShardsResponse;
 import dev.anvil.admin.v1.DriveShards;
+import dev.anvil.admin.v1.PreviewDrainResponse;
+import dev.anvil.blob.BlobIoSettings;
 import dev.anvil.membership.v1.ClusterView;
 import dev.anvil.membership.v1.Drive;
 import dev.anvil.membership.v1.GetViewRequest;
@@ -9,19 +11,28 @@ import dev.anvil.membership.v1.Node;
 import dev.anvil.membership.v1.NodeState;
 import dev.anvil.membership.v1.SetNodeStateRequest;
 import dev.anvil.metadata.v1.CountShardsRequest;
+import dev.anvil.metadata.v1.MeasureBlobsRequest;
+import dev.anvil.metadata.v1.MeasureBlobsResponse;
 import dev.anvil.metadata.v1.NoteChangeRequest;
 import dev.anvil.metadata.v1.NoteChangeResponse;
+import dev.anvil.model.DriveId;
 import dev.anvil.model.redundancy.CatalogueMembers;
+import dev.anvil.model.redundancy.CatalogueServer;
 import dev.anvil.model.redundancy.RedundancyReport;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.runtime.failure.ServiceFailure.Kind;
+import dev.anvil.runtime.membership.peer.MembershipProtoConverter;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Counts the shards on the drives of a node, and prevents the removal of a node that the cluster still needs. */
+/** Drains and removes nodes and single drives, unless the cluster still needs them. */
 final class NodeDrainAndRemovalHandler {
+    private static final String LAST_DRIVE =
+            "Its node has no other drive in service. Add one first, or drain the node.";
+
     private final AdminBackendClients backends;
     private final LockedDataGuard lockedData;
     private final Supplier<RedundancyReport> redundancy;
@@ -34,11 +45,7 @@ final class NodeDrainAndRemovalHandler {
     }
 
     CountNodeShardsResponse countShards(String node) {
-        List<String> drives = services(node).stream()
-                .flatMap(service -> service.getDrivesList().stream())
-                .map(Drive::getDriveId)
-                .distinct()
-                .toList();
+        List<String> drives = drivesOf(node);
         List<Long> counts = backends.shardCounts()
                 .countShards(
                         CountShardsRequest.newBuilder().addAllDriveIds(drives).build())
@@ -51,11 +58,62 @@ final class NodeDrainAndRemovalHandler {
         return response.build();
     }
 
+    /** Returns the drives of a node, or the one drive that has this id. */
+    private List<String> drivesOf(String subject) {
+        return ownerOf(subject, view()).isPresent()
+                ? List.of(subject)
+                : services(subject).stream()
+                        .flatMap(service -> service.getDrivesList().stream())
+                        .map(Drive::getDriveId)
+                        .distinct()
+                        .toList();
+    }
+
+    private static Optional<Node> ownerOf(String driveId, ClusterView view) {
+        return view.getNodesList().stream()
+                .filter(node -> node.getDrivesList().stream()
+                        .anyMatch(drive -> drive.getDriveId().equals(driveId)))
+                .findFirst();
+    }
+
+    private ClusterView view() {
+        return backends.membership().getView(GetViewRequest.getDefaultInstance());
+    }
+
+    PreviewDrainResponse preview(String subject) {
+        return preview(subject, redundancy.get().catalogue().stream().anyMatch(CatalogueServer::hasFailover));
+    }
+
+    private PreviewDrainResponse preview(String subject, boolean hasFailover) {
+        ClusterView view = view();
+        if (isLastDrive(subject, view)) {
+            return PreviewDrainResponse.newBuilder().setObstacle(LAST_DRIVE).build();
+        }
+        Set<DriveId> drives = drivesOf(subject).stream().map(DriveId::parse).collect(Collectors.toSet());
+        return new DrainForecast(MembershipProtoConverter.view(view), drives, this::measure).response(hasFailover);
+    }
+
+    private MeasureBlobsResponse measure(Set<DriveId> drives) {
+        return backends.shardCounts()
+                .measureBlobs(MeasureBlobsRequest.newBuilder()
+                        .addAllDriveIds(drives.stream().map(DriveId::toString).toList())
+                        .setSmallBytes(BlobIoSettings.DEFAULT.smallBytes())
+                        .build());
+    }
+
+    /** A node whose drives are all drained counts as drained itself, and gives up its part in the catalogue. */
+    private static boolean isLastDrive(String driveId, ClusterView view) {
+        return ownerOf(driveId, view)
+                .filter(node -> node.getDrivesList().stream()
+                        .map(Drive::getDriveId)
+                        .allMatch(id -> id.equals(driveId)
+                                || view.getDrainingDrivesList().contains(id)))
+                .isPresent();
+    }
+
     /** Finds all services of a node by its own id, that of one of its services, or its name. */
     private List<Node> services(String node) {
-        List<Node> all = backends.membership()
-                .getView(GetViewRequest.getDefaultInstance())
-                .getNodesList();
+        List<Node> all = view().getNodesList();
         List<Node> withId = all.stream()
                 .filter(service -> service.getNodeId().equals(node)
                         || service.getProcessNodeId().equals(node))
@@ -83,6 +141,43 @@ final class NodeDrainAndRemovalHandler {
     }
 
     ClusterView setState(SetNodeStateRequest named) {
+        if (named.getState() == NodeState.NODE_STATE_DRAINING) {
+            String obstacle = preview(named.getNodeId(), false).getObstacle();
+            if (!obstacle.isEmpty()) {
+                throw new ServiceFailure(
+                        Kind.PRECONDITION, "CANNOT_DRAIN", named.getNodeId() + " cannot be drained. " + obstacle);
+            }
+        }
+        return ownerOf(named.getNodeId(), view())
+                .map(owner -> setDriveState(named, owner))
+                .orElseGet(() -> setNodeState(named));
+    }
+
+    private ClusterView setDriveState(SetNodeStateRequest request, Node owner) {
+        String id = request.getNodeId();
+        if (request.getState() == NodeState.NODE_STATE_DECOMMISSIONED) {
+            if (isLastDrive(id, view())) {
+                throw new ServiceFailure(Kind.PRECONDITION, "LAST_DRIVE", "drive " + id + " stays. " + LAST_DRIVE);
+            }
+            if (request.getAcceptLoss()) {
+                lockedData.requireConfirmation(
+                        request.getLossConfirmation(), id, "anvil admin drives remove " + id + " --accept-loss");
+            } else if (countShards(id).getDrives(0).getShards() > 0) {
+                throw new ServiceFailure(
+                        Kind.PRECONDITION,
+                        "NOT_EMPTY",
+                        "objects have shards on drive " + id + ": drain it first, or accept the loss");
+            }
+        }
+        String folder = owner.getDrivesList().stream()
+                .filter(drive -> drive.getDriveId().equals(id))
+                .map(Drive::getFolder)
+                .collect(Collectors.joining());
+        recordChange("drive.state", request, owner.getName().isEmpty() ? folder : folder + " of " + owner.getName());
+        return backends.membership().setNodeState(request);
+    }
+
+    private ClusterView setNodeState(SetNodeStateRequest named) {
         List<Node> services = services(named.getNodeId());
         SetNodeStateRequest request = services.getFirst().getName().equals(named.getNodeId())
                 ? named.toBuilder().setNodeId(nodeId(services.getFirst())).build()
@@ -109,7 +204,7 @@ final class NodeDrainAndRemovalHandler {
         if (removal) {
             requireDispensable(services, request);
         }
-        recordChange(request, services.getFirst().getName());
+        recordChange("node.state", request, services.getFirst().getName());
         return backends.membership().setNodeState(request);
     }
 
@@ -122,7 +217,7 @@ final class NodeDrainAndRemovalHandler {
                     "the catalogue does not say whether it needs this node: try again");
         }
         CatalogueMembers members = CatalogueMembers.of(report.catalogue());
-        Set<String> staying = backends.membership().getView(GetViewRequest.getDefaultInstance()).getNodesList().stream()
+        Set<String> staying = view().getNodesList().stream()
                 .filter(other -> !nodeId(other).equals(nodeId(services.getFirst())))
                 .filter(other -> other.getState() == NodeState.NODE_STATE_UP
                         || other.getState() == NodeState.NODE_STATE_DRAINING)
@@ -144,10 +239,10 @@ final class NodeDrainAndRemovalHandler {
      * Called before the change, because the audit log is in another service: an entry without a change is better than a
      * change without an entry.
      */
-    private void recordChange(SetNodeStateRequest request, String name) {
+    private void recordChange(String action, SetNodeStateRequest request, String name) {
         NoteChangeResponse _ = backends.audit()
                 .noteChange(NoteChangeRequest.newBuilder()
-                        .setAction("node.state")
+                        .setAction(action)
                         .setSubject(name.isEmpty() ? request.getNodeId() : name + " (" + request.getNodeId() + ")")
                         .setDetail(request.getState().name().replace("NODE_STATE_", "")
                                 + (request.getAcceptLoss() ? ", loss accepted" : ""))

@@ -2,6 +2,7 @@ package dev.anvil.gateway.redundancy;
 
 import dev.anvil.catalogue.redundancy.DriveTopology;
 import dev.anvil.catalogue.redundancy.DriveTopology.Member;
+import dev.anvil.catalogue.redundancy.RemainingDrives;
 import dev.anvil.model.NodeId;
 import dev.anvil.model.RedundancyScheme;
 import dev.anvil.runtime.membership.ClusterView;
@@ -62,7 +63,9 @@ record DriveInventory(
                         .map(Member::node)
                         .distinct()
                         .count(),
-                RedundancyScheme.forDrives(Math.max(1, listed)).forNodes(drivesPerNode.values()),
+                view.draining().isEmpty()
+                        ? RedundancyScheme.forDrives(Math.max(1, listed)).forNodes(drivesPerNode.values())
+                        : new RemainingDrives(view).scheme(),
                 failed.keySet(),
                 zones(view));
     }

@@ -16,6 +16,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -73,7 +74,11 @@ final class DrainHandler implements TaskHandler {
                         "moved " + moved + " shards, " + scan.notMoved + " could not be moved; one of them: "
                                 + scan.reason);
             }
-            if (scan.moved == 0 && scan.changed == 0) {
+            if (scan.moved == 0 && scan.changed == scan.leftToOthers.get()) {
+                if (scan.changed > 0) {
+                    return new TaskOutcome.Done(
+                            "moved " + moved + " shards; the tasks of other drives rewrite the rest");
+                }
                 LOG.info("Drive is drained: {} has no shards of objects", drive);
                 return new TaskOutcome.Done("moved " + moved + " shards; the drive has no shards left");
             }
@@ -89,6 +94,9 @@ final class DrainHandler implements TaskHandler {
 
         /** Blobs that another change has altered. The next scan checks whether they still have a shard on the drive. */
         private long changed;
+
+        /** The part of these blobs that the tasks of other drives rewrite. */
+        private final AtomicLong leftToOthers = new AtomicLong();
 
         private long notMoved;
         private String reason = "";
@@ -122,8 +130,7 @@ final class DrainHandler implements TaskHandler {
         }
 
         private void move(List<BlobId> blobs) throws InterruptedException {
-            for (MoveResult result : ParallelMoveExecutor.run(
-                    blobs, settings.concurrency(), lease, blob -> move.moveFrom(drive, blob))) {
+            for (MoveResult result : ParallelMoveExecutor.run(blobs, settings.concurrency(), lease, this::moveOne)) {
                 switch (result) {
                     case MoveResult.Moved _ -> moved++;
                     case MoveResult.Changed _ -> changed++;
@@ -131,6 +138,13 @@ final class DrainHandler implements TaskHandler {
                     case MoveResult.Failed failed -> countFailure(failed.reason());
                 }
             }
+        }
+
+        private MoveResult moveOne(BlobId blob) {
+            return move.moveFrom(drive, blob).orElseGet(() -> {
+                leftToOthers.incrementAndGet();
+                return new MoveResult.Changed();
+            });
         }
 
         private void countFailure(String failure) {

@@ -9,11 +9,12 @@ import dev.anvil.runtime.membership.NodeView;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /**
- * The drives that an operator wants to drain, according to membership. A drained node that is down is treated as down;
- * its drives are drained when they return.
+ * The drives that an operator wants to drain, according to membership. The shards of those that are down are
+ * reconstructed.
  */
 @Component
 final class DrainingDrives implements Supplier<Set<DriveId>> {
@@ -26,13 +27,13 @@ final class DrainingDrives implements Supplier<Set<DriveId>> {
     @Override
     public Set<DriveId> get() {
         ClusterView view = views.get();
-        return view.nodes(NodeRole.STORAGE).stream()
+        Stream<DriveId> ofNodes = view.nodes(NodeRole.STORAGE).stream()
                 .filter(DrainingDrives::mustBeDrained)
                 .flatMap(node -> node.drives().stream()
                         .map(DriveView::id)
                         // A drive that was moved belongs to its new node.
-                        .filter(drive -> view.nodeOf(drive).filter(node::equals).isPresent()))
-                .collect(Collectors.toSet());
+                        .filter(drive -> view.nodeOf(drive).filter(node::equals).isPresent()));
+        return Stream.concat(ofNodes, view.draining().stream()).collect(Collectors.toSet());
     }
 
     private static boolean mustBeDrained(NodeView node) {

@@ -1,6 +1,9 @@
 package dev.anvil.gc.drain;
 
+import dev.anvil.blob.BlobIoSettings;
+import dev.anvil.blob.WritePlan;
 import dev.anvil.catalogue.blob.BlobStatus;
+import dev.anvil.catalogue.redundancy.RemainingDrives;
 import dev.anvil.gc.blob.BlobCatalogue;
 import dev.anvil.gc.blob.TargetDriveSelector;
 import dev.anvil.gc.move.BlobMover;
@@ -8,48 +11,133 @@ import dev.anvil.gc.move.MoveResult;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
+import dev.anvil.model.RedundancyScheme;
 import dev.anvil.model.ShardPlacement;
 import dev.anvil.placement.ShardRelocationPlan;
+import dev.anvil.runtime.membership.ClusterView;
+import dev.anvil.runtime.membership.DriveView;
+import dev.anvil.runtime.membership.NodeView;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
-/** Moves the shard of one blob off a drive. */
+/** Moves the shard of one blob off a drive, or rewrites the blob if too few drives remain for its scheme. */
 @Component
 final class ShardMover {
     /** The number of target drives that one run tries for a shard. */
     private static final int MAX_TARGETS = 3;
 
+    /** A rewrite waits instead of filling a drive so far that history would be deleted. */
+    private static final double MIN_FREE_SHARE = DriveView.SCARCE_SHARE + 0.02;
+
+    /** With less free space, replaced shards are not kept for backups, because further rewrites need their room. */
+    private static final double AMPLE_FREE_SHARE = 2 * DriveView.SCARCE_SHARE;
+
+    private record Drives(ClusterView view, RemainingDrives remaining) {}
+
     private final BlobCatalogue catalogue;
     private final BlobMover mover;
     private final TargetDriveSelector targets;
+    private final Supplier<ClusterView> views;
+    private volatile Drives latest = new Drives(ClusterView.EMPTY, new RemainingDrives(ClusterView.EMPTY));
 
-    ShardMover(BlobCatalogue catalogue, BlobMover mover, TargetDriveSelector targets) {
+    ShardMover(BlobCatalogue catalogue, BlobMover mover, TargetDriveSelector targets, Supplier<ClusterView> views) {
         this.catalogue = catalogue;
         this.mover = mover;
         this.targets = targets;
+        this.views = views;
     }
 
-    MoveResult moveFrom(DriveId drive, BlobId blob) {
-        if (catalogue.lookUp(blob) instanceof BlobStatus.Live live) {
-            for (Map.Entry<Integer, ShardPlacement> entry :
-                    live.layout().shards().entrySet()) {
-                if (entry.getValue().drive().equals(drive)) {
-                    // A drive holds at most one shard of a blob.
-                    return move(live, entry.getKey());
-                }
-            }
+    /** Returns empty if the task of another drive rewrites the blob, so that not all of them do it at once. */
+    Optional<MoveResult> moveFrom(DriveId drive, BlobId blob) {
+        if (!(catalogue.lookUp(blob) instanceof BlobStatus.Live live)) {
+            return Optional.of(new MoveResult.Changed());
         }
-        return new MoveResult.Changed();
+        // A drive holds at most one shard of a blob.
+        Map<DriveId, Integer> slots = new LinkedHashMap<>();
+        new TreeMap<>(live.layout().shards()).forEach((slot, shard) -> slots.put(shard.drive(), slot));
+        Integer slot = slots.get(drive);
+        if (slot == null) {
+            return Optional.of(new MoveResult.Changed());
+        }
+        Drives drives = drives();
+        ClusterView view = drives.view();
+        RedundancyScheme scheme = drives.remaining()
+                .schemeFor(live.layout().scheme(), live.layout().length() <= BlobIoSettings.DEFAULT.smallBytes());
+        if (scheme.equals(live.layout().scheme())
+                || !view.draining().contains(drive)
+                || !knowsAll(view, slots.keySet())) {
+            // Shards that leave must not count against their zones and nodes.
+            Set<DriveId> staying = new HashSet<>(slots.keySet());
+            staying.remove(drive);
+            staying.removeAll(view.draining());
+            return Optional.of(move(live, slot, staying));
+        }
+        return slots.keySet().stream()
+                .filter(view.draining()::contains)
+                .findFirst()
+                .filter(drive::equals)
+                .map(_ -> rewrite(live, scheme, view));
     }
 
-    private MoveResult move(BlobStatus.Live live, int slot) {
+    private Drives drives() {
+        ClusterView view = views.get();
+        Drives drives = latest;
+        if (!drives.view().equals(view)) {
+            drives = new Drives(view, new RemainingDrives(view));
+            latest = drives;
+        }
+        return drives;
+    }
+
+    /** After a restart of the members, a node that is down may be missing from the view. */
+    private static boolean knowsAll(ClusterView view, Set<DriveId> drives) {
+        return !view.settling()
+                && drives.stream()
+                        .allMatch(drive -> view.nodeOf(drive).isPresent()
+                                || view.lostSince().containsKey(drive)
+                                || view.isRemoved(drive));
+    }
+
+    private MoveResult rewrite(BlobStatus.Live live, RedundancyScheme scheme, ClusterView view) {
         BlobLayout layout = live.layout();
-        Set<DriveId> usedDrives = new HashSet<>();
-        layout.shards().values().forEach(shard -> usedDrives.add(shard.drive()));
+        long bytes = scheme.shardBytes(layout.length());
+        List<DriveId> candidates = targets.candidates(layout.blob(), Set.of()).stream()
+                .filter(drive -> find(view, drive).anyMatch(found -> found.freeBytesAbove(MIN_FREE_SHARE) >= bytes))
+                .toList();
+        WritePlan plan =
+                WritePlan.of(scheme, candidates, drive -> view.nodeOf(drive).map(NodeView::id));
+        if (!plan.scheme().equals(scheme) || plan.drives().size() < scheme.shards()) {
+            return new MoveResult.Failed("too few drives work and have room for " + scheme
+                    + ": bring back or add drives, or delete objects or old backups");
+        }
+        Map<Integer, DriveId> slots = new HashMap<>();
+        plan.drives().forEach(drive -> slots.put(slots.size(), drive));
+        boolean needsSpace = layout.shards().values().stream()
+                .map(ShardPlacement::drive)
+                .filter(drive -> !view.draining().contains(drive))
+                .flatMap(drive -> find(view, drive))
+                .anyMatch(drive -> drive.freeBytesAbove(AMPLE_FREE_SHARE) < 0);
+        return mover.move(live, new ShardRelocationPlan(scheme, slots), needsSpace);
+    }
+
+    private static Stream<DriveView> find(ClusterView view, DriveId id) {
+        return view.nodeOf(id).stream()
+                .flatMap(node -> node.drives().stream())
+                .filter(drive -> drive.id().equals(id));
+    }
+
+    private MoveResult move(BlobStatus.Live live, int slot, Set<DriveId> usedDrives) {
+        BlobLayout layout = live.layout();
         List<DriveId> candidates = targets.candidates(layout.blob(), usedDrives).stream()
                 .limit(MAX_TARGETS)
                 .toList();

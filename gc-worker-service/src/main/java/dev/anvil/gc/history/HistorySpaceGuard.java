@@ -95,8 +95,9 @@ final class HistorySpaceGuard implements BackgroundTask.Work {
         List<Double> missing = view.nodes(NodeRole.STORAGE).stream()
                 .filter(node ->
                         node.state() != NodeState.DRAINING && !node.state().isWorseThan(NodeState.DOWN))
-                .flatMap(node ->
-                        node.drives().stream().filter(DriveView::readable).map(drive -> missingBytes(node, drive)))
+                .flatMap(node -> node.drives().stream()
+                        .filter(drive -> drive.readable() && !view.draining().contains(drive.id()))
+                        .map(drive -> missingBytes(node, drive)))
                 .sorted()
                 .toList();
         if (missing.isEmpty()) {

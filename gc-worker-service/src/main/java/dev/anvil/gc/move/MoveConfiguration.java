@@ -29,8 +29,9 @@ class MoveConfiguration {
     }
 
     static boolean isInService(ClusterView view, DriveId id) {
-        return view.nodeOf(id).filter(node -> node.state() == NodeState.UP && !node.unreachable()).stream()
-                .flatMap(node -> node.drives().stream())
-                .anyMatch(drive -> drive.id().equals(id) && drive.readable());
+        return !view.draining().contains(id)
+                && view.nodeOf(id).filter(node -> node.state() == NodeState.UP && !node.unreachable()).stream()
+                        .flatMap(node -> node.drives().stream())
+                        .anyMatch(drive -> drive.id().equals(id) && drive.readable());
     }
 }

@@ -73,7 +73,7 @@ class WorkerPeerConfiguration {
             // A drive that was declared lost, but is served by a live node, was put into another machine.
             return view.nodeOf(drive)
                     .map(node -> node.state() == NodeState.DECOMMISSIONED)
-                    .orElseGet(() -> view.givenUp().contains(drive));
+                    .orElseGet(() -> view.isRemoved(drive));
         };
     }
 

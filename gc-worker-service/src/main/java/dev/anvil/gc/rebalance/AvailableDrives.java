@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
-/** The drives that rebalancing uses: the readable ones of nodes that are up. */
+/** The drives that rebalancing uses: the readable ones of nodes that are up, unless they are drained. */
 @Component
 final class AvailableDrives implements Supplier<List<RebalanceDrive>> {
     /** Replaced shards stay for days. Rebalancing must stop well before their space would be taken from the history. */
@@ -39,6 +39,7 @@ final class AvailableDrives implements Supplier<List<RebalanceDrive>> {
                 .filter(node -> node.state() == NodeState.UP && !node.unreachable())
                 .flatMap(node -> node.drives().stream()
                         .filter(drive -> drive.readable() && drive.capacityBytes() > 0)
+                        .filter(drive -> !view.draining().contains(drive.id()))
                         // A drive that was moved belongs to its new node.
                         .filter(drive ->
                                 view.nodeOf(drive.id()).filter(node::equals).isPresent())

@@ -17,10 +17,17 @@ import dev.anvil.gc.move.FakeShardWrites;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
+import dev.anvil.model.NodeId;
 import dev.anvil.model.RedundancyScheme;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.ShardPlacement;
 import dev.anvil.model.task.TaskType;
+import dev.anvil.runtime.membership.ClusterView;
+import dev.anvil.runtime.membership.DriveView;
+import dev.anvil.runtime.membership.NodeRole;
+import dev.anvil.runtime.membership.NodeState;
+import dev.anvil.runtime.membership.NodeView;
+import dev.anvil.runtime.setting.HostPort;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -41,6 +48,8 @@ class DrainHandlerTest {
     private final List<DriveId> drives = new ArrayList<>();
     private final Set<DriveId> draining = new HashSet<>();
     private final FakeShardWrites writes = new FakeShardWrites();
+    private final Set<DriveId> down = new HashSet<>();
+    private long usedBytes;
     private Runnable afterPage = () -> {};
     private final DrainHandler handler = new DrainHandler(
             new FakePlacements(),
@@ -48,8 +57,10 @@ class DrainHandlerTest {
                     catalogue,
                     writes.mover(catalogue),
                     (_, others) -> drives.stream()
-                            .filter(drive -> !draining.contains(drive) && !others.contains(drive))
-                            .toList()),
+                            .filter(drive ->
+                                    !draining.contains(drive) && !others.contains(drive) && !down.contains(drive))
+                            .toList(),
+                    this::view),
             () -> Set.copyOf(draining),
             // Uses one thread, since the fakes are not thread-safe, and small pages, so that several pages are read.
             new DrainSettings(Duration.ofSeconds(1), Duration.ofMinutes(1), 2, 1),
@@ -120,8 +131,11 @@ class DrainHandlerTest {
 
     @Test
     void postponesTheTaskWithoutATargetDrive() throws InterruptedException {
-        BlobLayout blob = store(0, 1, 2, 3, 4);
-        store(0, 1, 2);
+        drives.add(DriveId.create());
+        down.add(drives.getLast());
+        BlobLayout blob = store(0, 1, 2);
+        store(0, 1);
+        down.addAll(drives.subList(3, 5));
 
         TaskOutcome outcome = handler.handle(task(), HELD);
 
@@ -129,6 +143,68 @@ class DrainHandlerTest {
         assertThat(((TaskOutcome.Postponed) outcome).reason())
                 .contains("moved 1 shards, 1 could not be moved", "add drives");
         assertThat(layout(blob.blob())).isEqualTo(blob);
+    }
+
+    @Test
+    void rewritesABlobOnceIfTooFewDrivesRemain() throws InterruptedException {
+        BlobLayout blob = storeLarge();
+        draining.add(drives.get(1));
+
+        assertThat(handler.handle(LeasedTasks.of(TaskType.DRAIN, drives.get(1), now), HELD))
+                .isInstanceOf(TaskOutcome.Done.class);
+        assertThat(layout(blob.blob())).isEqualTo(blob);
+        assertThat(handler.handle(task(), HELD)).isInstanceOf(TaskOutcome.Done.class);
+
+        assertThat(layout(blob.blob()).scheme()).isEqualTo(new RedundancyScheme(2, 2));
+        assertThat(layout(blob.blob()).shards().values())
+                .extracting(ShardPlacement::drive)
+                .containsExactlyInAnyOrderElementsOf(drives.subList(2, 6));
+    }
+
+    @Test
+    void aDriveThatIsDownDoesNotNarrowTheScheme() throws InterruptedException {
+        BlobLayout blob = storeLarge();
+        drives.add(DriveId.create());
+        down.add(drives.getLast());
+
+        assertUnchanged(blob);
+    }
+
+    @Test
+    void aDriveThatIsMissingFromTheViewDoesNotNarrowTheScheme() throws InterruptedException {
+        BlobLayout blob = storeLarge();
+        drives.removeLast();
+
+        assertUnchanged(blob);
+    }
+
+    @Test
+    void aRewriteLeavesTheSpaceOfTheHistory() throws InterruptedException {
+        usedBytes = 84_000_000;
+
+        assertUnchanged(storeLarge());
+    }
+
+    private void assertUnchanged(BlobLayout blob) throws InterruptedException {
+        assertThat(handler.handle(task(), HELD)).isInstanceOf(TaskOutcome.Postponed.class);
+        assertThat(layout(blob.blob())).isEqualTo(blob);
+    }
+
+    /** Adds a sixth drive, and stores a blob with 4+2. */
+    private BlobLayout storeLarge() {
+        drives.add(DriveId.create());
+        BlobLayout small = store(0, 1, 2, 3, 4, 5);
+        return catalogue.live(
+                new BlobLayout(small.blob(), 1 << 20, new RedundancyScheme(4, 2), small.unitBytes(), small.shards()));
+    }
+
+    private ClusterView view() {
+        List<DriveView> all = drives.stream()
+                .map(id -> new DriveView(id, 100_000_000, usedBytes, !down.contains(id), !down.contains(id)))
+                .toList();
+        NodeView node = new NodeView(
+                NodeId.create(), NodeRole.STORAGE, new HostPort("a", 1), "", NodeState.UP, now, all, false);
+        return ClusterView.of(1, false, List.of(node)).withDraining(draining);
     }
 
     @Test

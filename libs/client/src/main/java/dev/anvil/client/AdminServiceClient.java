@@ -13,6 +13,7 @@ import dev.anvil.admin.v1.InviteNodeRequest;
 import dev.anvil.admin.v1.InviteNodeResponse;
 import dev.anvil.admin.v1.ListIdentityProvidersRequest;
 import dev.anvil.admin.v1.ListTenantRequestsRequest;
+import dev.anvil.admin.v1.PreviewDrainRequest;
 import dev.anvil.admin.v1.SetBucketPublicAccessRequest;
 import dev.anvil.admin.v1.TestPolicyResponse;
 import dev.anvil.membership.v1.GetViewRequest;
@@ -739,6 +740,7 @@ public final class AdminServiceClient {
     }
 
     /**
+     * @param nodeId may also be the id of a drive
      * @param state up, draining or decommissioned
      * @param acceptLoss whether the node may be removed although it still has shards of objects
      * @param lossConfirmation the proof of the cluster secret, which is needed for that if locked data exists
@@ -758,7 +760,14 @@ public final class AdminServiceClient {
         return new CatalogueVerifier(this::withDeadline, limit, progress).run();
     }
 
-    /** Returns the number of shards on each drive of a node. */
+    /** @param subject a node, or the id of a drive */
+    public DrainPreview previewDrain(String subject) {
+        return DrainPreview.of(stub.withDeadlineAfter(SHARD_COUNT_DEADLINE_SECONDS, TimeUnit.SECONDS)
+                .previewDrain(
+                        PreviewDrainRequest.newBuilder().setNodeId(subject).build()));
+    }
+
+    /** Returns the number of shards on each drive of a node, or on the one drive with this id. */
     public List<DriveShardCount> nodeShards(String nodeId) {
         return stub
                 .withDeadlineAfter(SHARD_COUNT_DEADLINE_SECONDS, TimeUnit.SECONDS)

@@ -9,7 +9,9 @@ public record ClusterInfo(
         return new ClusterInfo(
                 view.getClusterAddress(),
                 view.getRegion(),
-                view.getNodesList().stream().map(RegisteredService::of).toList(),
+                view.getNodesList().stream()
+                        .map(node -> RegisteredService.of(node, view.getDrainingDrivesList()))
+                        .toList(),
                 List.copyOf(view.getWarningsList()));
     }
 

@@ -61,8 +61,8 @@ public record NodeInfo(
         private static final String UNREACHABLE = "unreachable";
         private static final Set<String> READABLE = Set.of("up", "suspect", "read-only", "draining");
 
-        static Drive of(dev.anvil.membership.v1.Drive drive, boolean unreachable) {
-            String usable = drive.getWritable() ? "up" : "read-only";
+        static Drive of(dev.anvil.membership.v1.Drive drive, boolean unreachable, boolean draining) {
+            String usable = draining ? "draining" : drive.getWritable() ? "up" : "read-only";
             return new Drive(
                     drive.getDriveId(),
                     drive.getFolder(),
@@ -172,11 +172,11 @@ public record NodeInfo(
     /** Returns why the node must not be switched off even without shards, if it runs the included PostgreSQL. */
     public Optional<String> catalogueWarning(RedundancyReport redundancy) {
         if (CatalogueMembers.of(redundancy.catalogue()).addresses().contains(address)) {
-            return Optional.of("This node is a member of the catalogue. A drain passes its place to another node with"
-                    + " drives and the role metadata, if there is one. Do not stop it before that.");
+            return Optional.of("This node has the catalogue or a copy of it. A drain passes that to other nodes with"
+                    + " drives and the role metadata, if there are any. Do not stop it before that.");
         }
         return redundancy.catalogue().stream()
-                .filter(server -> !server.hasFailover())
+                .filter(server -> server.address().isEmpty())
                 .filter(server -> !server.isExternal() && server.host().equals(name) && roles.contains("metadata"))
                 .findFirst()
                 .map(server -> "The catalogue is in " + server.place() + ", and a drain does not move it. No object can"

@@ -19,7 +19,7 @@ public record RegisteredService(
         String zone,
         Instant since,
         List<NodeInfo.Drive> drives) {
-    static RegisteredService of(dev.anvil.membership.v1.Node node) {
+    static RegisteredService of(dev.anvil.membership.v1.Node node, List<String> drainingDrives) {
         return new RegisteredService(
                 node.getNodeId(),
                 node.getProcessNodeId(),
@@ -30,7 +30,8 @@ public record RegisteredService(
                 node.getZone(),
                 Instant.ofEpochMilli(node.getSinceMillis()),
                 node.getDrivesList().stream()
-                        .map(drive -> NodeInfo.Drive.of(drive, node.getUnreachable()))
+                        .map(drive -> NodeInfo.Drive.of(
+                                drive, node.getUnreachable(), drainingDrives.contains(drive.getDriveId())))
                         .toList());
     }
 

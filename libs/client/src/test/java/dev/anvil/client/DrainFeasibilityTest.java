@@ -11,24 +11,19 @@ class DrainFeasibilityTest {
 
     @Test
     void onlyNodeCannotBeDrained() {
-        assertThat(ofFirst(new TestCluster(1, 6)).canStart()).isFalse();
+        assertThat(ofFirst(new TestCluster(1, 6)).obstacle()).isPresent();
     }
 
     @Test
-    void eachShardNeedsADriveOfAnotherNode() {
-        assertThat(ofFirst(new TestCluster(6, 1)).obstacle().orElseThrow())
-                .contains("4+2 need 6 drives", "add 1 drive.");
-        assertThat(ofFirst(new TestCluster(3, 4)).obstacle().orElseThrow())
-                .contains("8+4 need 12 drives", "add 4 drives.");
-        assertThat(ofFirst(new TestCluster(7, 1)).obstacle()).isEmpty();
-        assertThat(ofFirst(new TestCluster(7, 1).fill(3, 0)).obstacle()).isPresent();
+    void fewerDrivesThanShardsAreNoObstacle() {
+        assertThat(ofFirst(new TestCluster(6, 1)).obstacle()).isEmpty();
     }
 
     @Test
     void otherDrivesNeedEnoughFreeSpace() {
-        TestCluster cluster = new TestCluster(7, 1);
-        cluster.drive(0, 0).setUsedBytes(4 * TestCluster.DISK_BYTES);
+        TestCluster cluster = new TestCluster(2, 1);
+        cluster.drive(1, 0).setUsedBytes(9 * TestCluster.DISK_BYTES);
 
-        assertThat(ofFirst(cluster).obstacle().orElseThrow()).contains("less free space");
+        assertThat(ofFirst(cluster).obstacle().orElseThrow()).contains("little free space");
     }
 }

@@ -122,7 +122,7 @@ public final class Failover {
         this.hurriedAt = termChangedAt;
         // The previous process may have given a promise just before its end.
         this.promisedAt = termChangedAt;
-        if (isSingle()) {
+        if (isSingle() && !saved.wasDissolved()) {
             lead(List.of());
         }
     }
@@ -247,7 +247,8 @@ public final class Failover {
                                 primary.forks(),
                                 primary.current(),
                                 selection(primary).changesMembers())),
-                failure());
+                failure(),
+                true);
     }
 
     private String failure() {
@@ -301,7 +302,7 @@ public final class Failover {
 
     /** Returns the successor of the roster that this node wants. It may be lost, delayed or repeated. */
     public synchronized Optional<Roster> proposal() {
-        if (!roster.isMember(self.id()) || dismissed) {
+        if (!roster.isMember(self.id()) || dismissed || roster.wasDissolved()) {
             return Optional.empty();
         }
         if (roster.primary().isEmpty()) {
@@ -318,7 +319,7 @@ public final class Failover {
     /** MAJORITY and TIMELINE. If two members have the same log, Raft accepts one of them. */
     private Optional<Roster> candidacy() {
         Optional<LogPosition> own = report();
-        if (own.isEmpty() || stopping || cannotVote()) {
+        if (own.isEmpty() || stopping || cannotVote() || letsOthersWin()) {
             return Optional.empty();
         }
         Set<String> notNewer = otherMembers()
@@ -334,6 +335,12 @@ public final class Failover {
         }
         state.candidate = true;
         return Optional.of(roster.withPrimary(self.id()));
+    }
+
+    /** Otherwise two drained members could pass the catalogue back and forth. */
+    private boolean letsOthersWin() {
+        MemberMachine own = machines.get(self.address());
+        return own != null && own.drained() && roster.term().afterResignation() && since(termChangedAt) < LEASE_MILLIS;
     }
 
     private Optional<Roster> proposalOfPrimary() {
@@ -407,7 +414,9 @@ public final class Failover {
             return null;
         }
         if (isElected()) {
-            return stepOfPrimary();
+            return roster.wasDissolved()
+                    ? enter(ServerPhase.STOPPING, new FailoverStep.ContinueAlone())
+                    : stepOfPrimary();
         }
         if (state.phase == ServerPhase.UNKNOWN) {
             // A primary that has resigned leaves the election to the others, if they can decide it.
@@ -441,7 +450,10 @@ public final class Failover {
         }
         boolean othersAreBetter = (full || cannotVote())
                 && otherMembers().allMatch(other -> other.failure().isEmpty());
-        boolean canLeave = (roster.isLeaving(self.id()) || othersAreBetter) && othersSuffice();
+        boolean canLeave = (roster.isLeaving(self.id())
+                        || othersAreBetter
+                        || selection(primary).prefersAnotherPrimary())
+                && othersSuffice();
         if (roster.hasFailover() && (stopping || canLeave)) {
             return state.checkpointed
                     ? enter(ServerPhase.STOPPING, new FailoverStep.StopPrimary())
@@ -584,6 +596,7 @@ public final class Failover {
     public synchronized boolean serves() {
         PrimaryTerm primary = servingTerm().orElse(null);
         return primary != null
+                && !roster.wasDissolved()
                 && (!roster.hasFailover()
                         || (primary.hasPassedBarrier()
                                 && primary.hasLease(roster)

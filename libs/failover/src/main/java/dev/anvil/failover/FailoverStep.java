@@ -37,6 +37,9 @@ public sealed interface FailoverStep {
     /** Shuts the primary down, which sends its whole log to the standbys. It can then follow without a new copy. */
     record StopPrimary() implements FailoverStep {}
 
+    /** Restarts the server as the single member of a new generation, with a new id. This is the last step. */
+    record ContinueAlone() implements FailoverStep {}
+
     /** Gives up the id and the data, because the roster no longer lists them. This is the last step. */
     record Leave(Roster roster) implements FailoverStep {}
 }

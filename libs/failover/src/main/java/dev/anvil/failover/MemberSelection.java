@@ -17,6 +17,8 @@ import java.util.stream.Stream;
  *   <li>When a remaining member has all commits that the old one may have confirmed, the old one is removed.
  * </ol>
  *
+ * <p>The number of members falls only if the operator drains one and fewer than three nodes remain, running or not.
+ *
  * @param machines by their addresses
  */
 record MemberSelection(
@@ -40,6 +42,9 @@ record MemberSelection(
         if (!learners.equals(roster.learners())) {
             return Optional.of(roster.withLearners(learners));
         }
+        if (mustDissolve() && !prefersAnotherPrimary()) {
+            return Optional.of(roster.dissolved());
+        }
         if (learners.isEmpty() || !learners.stream().allMatch(this::isReady)) {
             return Optional.empty();
         }
@@ -50,7 +55,37 @@ record MemberSelection(
     }
 
     boolean changesMembers() {
-        return roster.leaving().isPresent() || !wantedLearners().isEmpty();
+        return roster.leaving().isPresent() || !wantedLearners().isEmpty() || mustDissolve();
+    }
+
+    /** Returns whether another member has to dissolve the roster, because this one will not stay. */
+    boolean prefersAnotherPrimary() {
+        return isRetiring(self) && hasStayingMember() && mustDissolve();
+    }
+
+    private boolean mustDissolve() {
+        if (roster.isPair()) {
+            return machines.containsKey(self.address());
+        }
+        return roster.hasFailover()
+                && roster.leaving().isEmpty()
+                && shrinks()
+                && hasStayingMember()
+                && wantedLearners().isEmpty();
+    }
+
+    private boolean hasStayingMember() {
+        return !roster.members().stream().allMatch(this::isRetiring);
+    }
+
+    private boolean shrinks() {
+        return roster.members().stream().anyMatch(member -> machine(member).drained())
+                && roster.members().stream().allMatch(member -> machines.containsKey(member.address()))
+                && machines.values().stream()
+                                .filter(machine -> !machine.retiring())
+                                .count()
+                        < Roster.SIZE
+                && contacts.recent().stream().allMatch(status -> Boolean.TRUE.equals(status.canShrink()));
     }
 
     /** A node can return with another address or name. */
@@ -71,8 +106,11 @@ record MemberSelection(
                 : Optional.empty();
     }
 
-    /** Returns as many learners as are needed for three members, or none. */
+    /** Returns as many learners as are needed for three members, the successor of a single one, or none. */
     private List<CatalogueMember> wantedLearners() {
+        if (roster.isPair()) {
+            return List.of();
+        }
         List<CatalogueMember> staying =
                 roster.hasFailover() ? unwanted().map(this::membersExcept).orElse(roster.members()) : roster.members();
         List<CatalogueMember> chosen = new ArrayList<>(staying);
@@ -81,7 +119,7 @@ record MemberSelection(
                     .filter(candidate -> !chosen.contains(candidate))
                     .min(Comparator.comparing(candidate -> sharesZone(candidate, chosen)));
             if (best.isEmpty()) {
-                return List.of();
+                return !roster.hasFailover() && shrinks() ? chosen.subList(1, chosen.size()) : List.of();
             }
             chosen.add(best.get());
         }
@@ -144,7 +182,7 @@ record MemberSelection(
     }
 
     private MemberMachine machine(CatalogueMember node) {
-        return machines.getOrDefault(node.address(), new MemberMachine("", false));
+        return machines.getOrDefault(node.address(), new MemberMachine("", false, false));
     }
 
     private List<CatalogueMember> membersExcept(CatalogueMember excluded) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What two nodes tell each other, in a call and in its answer. All values refer to the term of the roster.
@@ -15,6 +16,7 @@ import java.util.Set;
  * @param reachesPrimary whether the primary has answered the sender within the length of a lease
  * @param suspects whether the sender wants an election
  * @param failure why the sender cannot do its part, or empty
+ * @param canShrink null if the sender has an earlier release, which knows only rosters that grow
  */
 public record MemberStatus(
         CatalogueMember sender,
@@ -26,7 +28,8 @@ public record MemberStatus(
         boolean reachesPrimary,
         boolean suspects,
         Optional<Primary> primary,
-        String failure) {
+        String failure,
+        @Nullable Boolean canShrink) {
     /**
      * What only a primary knows.
      *

@@ -11,7 +11,8 @@ import java.util.stream.Stream;
  * once, but may be outdated.
  *
  * <p>A cluster begins with a single member, which decides alone. From the third node on it has three members, and four
- * while one of them is replaced.
+ * while one of them is replaced. When a drain leaves fewer than three nodes, the primary dissolves the roster, and is a
+ * single member again. A single member passes the catalogue on by forming a pair with its successor, which dissolves it.
  *
  * @param learners nodes that copy the catalogue in order to become members; they confirm no commits
  * @param leaving the id of the member that is being replaced
@@ -50,7 +51,7 @@ public record Roster(
     public Roster {
         members = List.copyOf(members);
         learners = List.copyOf(learners);
-        int expected = generation.founders().isEmpty() ? 1 : SIZE + (leaving.isPresent() ? 1 : 0);
+        int expected = Math.max(1, generation.founders().size()) + (leaving.isPresent() ? 1 : 0);
         if (members.stream().map(CatalogueMember::id).distinct().count() != expected) {
             throw new IllegalArgumentException("a roster needs " + expected + " members, but has " + members);
         }
@@ -69,6 +70,15 @@ public record Roster(
 
     public boolean hasFailover() {
         return members.size() > 1;
+    }
+
+    /** Returns whether this is the last roster of its generation. Its only member begins the next one. */
+    public boolean wasDissolved() {
+        return generation.replaces() == generation.number();
+    }
+
+    boolean isPair() {
+        return members.size() == 2;
     }
 
     public Optional<CatalogueMember> primary() {
@@ -169,7 +179,18 @@ public record Roster(
         return new Roster(generation, version + 1, term, next, List.of(), nextLeaving);
     }
 
-    /** Makes members of the two learners. The single member then has to win an election like any other. */
+    /** The primary has every commit, and no election can follow once Raft has accepted this. */
+    Roster dissolved() {
+        return new Roster(
+                new Generation(generation.number(), generation.number(), List.of()),
+                version + 1,
+                term,
+                List.of(primary().orElseThrow()),
+                List.of(),
+                Optional.empty());
+    }
+
+    /** Makes members of the learners. The single member then has to win an election like any other. */
     Roster withFailover() {
         List<String> founders = listed().stream().map(CatalogueMember::id).toList();
         return new Roster(

@@ -32,6 +32,51 @@ class FailoverTest {
         Seed.simulate(seed, RUNS, each -> simulate(each, Set.of()));
     }
 
+    @SeededTest
+    void drainsShrinkTheMembersDespiteFaults(long seed) {
+        Seed.simulate(seed, RUNS, FailoverTest::shrinkAndGrow);
+    }
+
+    private static void shrinkAndGrow(long seed) {
+        Random random = new Random(seed);
+        SimulatedMembers cluster = new SimulatedMembers(random, Set.of());
+        Stream.of("a", "a").forEach(cluster::join);
+        for (int round = 0; round < 6; round++) {
+            Node staying = cluster.nodes.get(random.nextInt(Roster.SIZE));
+            cluster.nodes.forEach(node -> node.drained = !node.equals(staying) && random.nextBoolean());
+            cluster.overloaded = random.nextBoolean();
+            for (int fault = 0; fault < 6; fault++) {
+                cluster.run(random.nextInt(random.nextBoolean() ? 4_000 : 500));
+                injectFault(cluster, cluster.nodes.get(random.nextInt(Roster.SIZE)), random);
+            }
+            cluster.overloaded = false;
+            cluster.cut.clear();
+            cluster.nodes.forEach(Node::start);
+            cluster.nodes.forEach(node -> node.retiring = false);
+            cluster.run(10_000);
+            cluster.runUntil(
+                    () -> cluster.nodes.stream().noneMatch(node -> node.drained)
+                            ? cluster.isHealthy()
+                            : !cluster.roster().hasFailover()
+                                    && !cluster.primary().drained
+                                    && cluster.nodes.stream()
+                                            .allMatch(node ->
+                                                    node.failover.route().isPresent()),
+                    2 * MINUTE);
+        }
+    }
+
+    @Test
+    void neitherAFailureNorARemovalShrinksTheMembers() {
+        start("a", "a");
+        cluster.primary().retiring = true;
+        cluster.primary().kill();
+
+        cluster.run(11 * MINUTE);
+
+        assertThat(cluster.roster().members()).hasSize(Roster.SIZE);
+    }
+
     @ParameterizedTest
     @EnumSource
     void theSimulationNoticesADefect(Defect defect) {

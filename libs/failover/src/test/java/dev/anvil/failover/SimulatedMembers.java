@@ -143,6 +143,7 @@ final class SimulatedMembers {
     final class Node {
         final String zone;
         boolean retiring;
+        boolean drained;
         Failover failover;
 
         private final double clockRate = 0.97 + 0.06 * random.nextDouble();
@@ -159,6 +160,9 @@ final class SimulatedMembers {
         private int leads;
 
         private int visible;
+
+        /** Whether commits wait for no standby. */
+        private boolean alone = true;
 
         /** The roster with which the standby was connected. */
         private Optional<Roster> upstream = Optional.empty();
@@ -204,7 +208,9 @@ final class SimulatedMembers {
                 up = true;
                 busy = false;
                 failover = new Failover(self, saved, this::clock);
-                leads = !saved.hasFailover() && saved.isPrimary(self.id()) ? 1 : 0;
+                leads = !saved.hasFailover() && saved.isPrimary(self.id())
+                        ? saved.term().number()
+                        : 0;
             }
         }
 
@@ -251,12 +257,13 @@ final class SimulatedMembers {
                 nextCall = now + 500;
                 failover.checkPrimary();
                 failover.nodesToCall().forEach(member -> call(at(member)));
-                if (failover.route().isEmpty() && !failover.roster().lists(self.id())) {
+                if (failover.route().isEmpty() && (!failover.roster().lists(self.id()) || !register.hasFailover())) {
                     call(members().getFirst());
                 }
                 failover.setMachines(nodes.stream()
                         .collect(Collectors.toMap(
-                                node -> node.self.address(), node -> new MemberMachine(node.zone, node.retiring))));
+                                node -> node.self.address(),
+                                node -> new MemberMachine(node.zone, node.retiring || node.drained, node.drained))));
                 failover.proposal().ifPresent(this::propose);
             }
         }
@@ -286,7 +293,7 @@ final class SimulatedMembers {
                 // The proposal can be accepted after the end of its sender.
                 Node leader = voters.get(random.nextInt(voters.size()));
                 leader.later(() -> {
-                    register = proposal.version() > register.version() ? proposal : register;
+                    register = proposal.supersedes(register) ? proposal : register;
                     Roster accepted = register;
                     voters.forEach(voter -> voter.later(() -> voter.failover.learn(accepted)));
                 });
@@ -304,7 +311,7 @@ final class SimulatedMembers {
             }
             tell(log, visible);
             log.add(leads);
-            visible = leads == 1 ? log.size() : visible;
+            visible = alone ? log.size() : visible;
         }
 
         /** A commit waits for one standby here, which is all that a failover may rely on. */
@@ -366,8 +373,23 @@ final class SimulatedMembers {
                     crashServer();
                     failover.primaryStopped();
                 }
+                case FailoverStep.ContinueAlone _ -> continueAlone();
                 case FailoverStep.Leave(Roster next) -> startAnew(next);
             }
+        }
+
+        private void continueAlone() {
+            kill();
+            self = new CatalogueMember("m" + counter++, self.address(), "");
+            saved = Roster.single(
+                    self,
+                    log.getLast(),
+                    saved.generation().number() + 1,
+                    saved.generation().replaces());
+            register = saved;
+            alone = true;
+            visible = log.size();
+            start();
         }
 
         private void copy(Node primary, int term) {
@@ -383,6 +405,7 @@ final class SimulatedMembers {
         private void promote(int timeline) {
             upstream = Optional.empty();
             leads = timeline;
+            alone = false;
             visible = log.size();
             log.add(timeline);
             failover.promoted(IntStream.range(1, log.size())

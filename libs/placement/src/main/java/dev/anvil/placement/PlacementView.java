@@ -27,9 +27,13 @@ public final class PlacementView {
 
     public PlacementView(List<PlacementDrive> drives) {
         this.drives = List.copyOf(drives);
-        this.drivesInService = (int) drives.stream()
+        long listed = drives.stream()
                 .filter(drive -> drive.state() != DriveState.DECOMMISSIONED)
                 .count();
+        long draining = drives.stream()
+                .filter(drive -> drive.state() == DriveState.DRAINING)
+                .count();
+        this.drivesInService = (int) (draining < listed ? listed - draining : listed);
         this.nodesInService = drives.stream()
                 .filter(drive -> drive.state() != DriveState.DECOMMISSIONED && drive.state() != DriveState.DRAINING)
                 .map(PlacementDrive::node)
@@ -112,9 +116,20 @@ public final class PlacementView {
                 .isPresent();
     }
 
+    /** Returns whether blobs cannot be written mainly because drives are full. Some may still have room. */
+    public boolean isFull() {
+        long full = drives.stream()
+                .filter(drive -> drive.state() == DriveState.READ_ONLY)
+                .count();
+        long down = drives.stream()
+                .filter(drive -> drive.state() == DriveState.DOWN)
+                .count();
+        return !acceptsBlobs() && full > 0 && (full >= down || writable.size() == 0);
+    }
+
     /**
      * Returns the scheme for new blobs, or empty if the region has no drive. Drives that are down count, so that an
-     * outage does not reduce the redundancy of new blobs.
+     * outage does not reduce the redundancy of new blobs. Drained ones count only if there are no others.
      */
     public Optional<RedundancyScheme> defaultScheme() {
         return drivesInService == 0 ? Optional.empty() : Optional.of(RedundancyScheme.forDrives(drivesInService));

@@ -260,6 +260,25 @@ final class PlacementTest {
     }
 
     @Test
+    void isFullAlthoughOneDriveHasRoom() {
+        assertThat(oneWritableAndFive(DriveState.READ_ONLY).isFull()).isTrue();
+        assertThat(oneWritableAndFive(DriveState.DOWN).isFull()).isFalse();
+    }
+
+    @Test
+    void drainedDrivesDoNotCountForTheScheme() {
+        assertThat(oneWritableAndFive(DriveState.DRAINING).schemeForWriting()).contains(RedundancyScheme.copies(1));
+    }
+
+    private PlacementView oneWritableAndFive(DriveState state) {
+        List<PlacementDrive> drives = new ArrayList<>(cluster(1, 1, 1));
+        for (int i = 0; i < 5; i++) {
+            drives.add(new PlacementDrive(drive(), node(), "zone-0", TERABYTE, state));
+        }
+        return new PlacementView(drives);
+    }
+
+    @Test
     void usesASmallerSchemeIfTooFewDrivesAreWritable() {
         assertThat(writing(6, 0)).contains(new RedundancyScheme(4, 2));
         assertThat(writing(5, 1)).contains(new RedundancyScheme(4, 2));

@@ -29,6 +29,8 @@ import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RebalancePlannerTest {
     private static final double DIFFERENCE = 0.02;
@@ -122,6 +124,21 @@ class RebalancePlannerTest {
             assertThat(blobs)
                     .allMatch(blob -> blob.scheme().equals(blob.length() > SMALL ? scheme : scheme.asCopies()));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3, 4, 6})
+    void blobsFromTheOutageOfANodeReturnToTheUsualScheme(int drivesPerNode) {
+        RedundancyScheme usual = RedundancyScheme.forDrives(3 * drivesPerNode);
+        addNode("", drivesPerNode);
+        addNode("", drivesPerNode);
+        store(100_000, usual.forRemainingNodes(List.of(drivesPerNode, drivesPerNode)));
+        rebalance();
+        addNode("", drivesPerNode);
+
+        rebalance();
+
+        assertThat(blobs).extracting(BlobLayout::scheme).containsOnly(usual);
     }
 
     @Test

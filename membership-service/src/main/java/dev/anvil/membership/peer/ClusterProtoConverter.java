@@ -50,6 +50,8 @@ public final class ClusterProtoConverter {
                 .addAllWarnings(warnings)
                 .addAllGivenUpDrives(
                         view.givenUp().stream().map(DriveId::toString).sorted().toList())
+                .addAllDrainingDrives(
+                        view.draining().stream().map(DriveId::toString).sorted().toList())
                 .setSettling(view.settling())
                 .addAllNodes(
                         view.members().stream().map(ClusterProtoConverter::node).toList())
@@ -70,7 +72,9 @@ public final class ClusterProtoConverter {
                 }
             }
         }
-        return toMessage.apply(new MembershipView(view.version(), changed, view.settling(), view.givenUp())).toBuilder()
+        return toMessage
+                .apply(new MembershipView(view.version(), changed, view.settling(), view.givenUp(), view.draining()))
+                .toBuilder()
                 .setChangesOnly(true)
                 .addAllRemovedNodeIds(
                         removed.keySet().stream().map(NodeId::toString).toList())

@@ -79,7 +79,7 @@ final class MembershipService extends MembershipServiceGrpc.MembershipServiceImp
         boolean known = roster.view().members().stream()
                 .map(NodeEntry::announcement)
                 .anyMatch(announcement -> announcement.belongsTo(node));
-        if (!known) {
+        if (!known && drivesOf(node).isEmpty()) {
             throw new ServiceFailure(
                     Kind.NOT_FOUND,
                     "NO_SUCH_NODE",
@@ -105,11 +105,13 @@ final class MembershipService extends MembershipServiceGrpc.MembershipServiceImp
         responses.onCompleted();
     }
 
+    /** Returns the drives of the node with this id, or the one drive that has it. */
     private Set<DriveId> drivesOf(NodeId node) {
         return roster.view().members().stream()
                 .map(NodeEntry::announcement)
-                .filter(announcement -> announcement.belongsTo(node))
-                .flatMap(announcement -> announcement.drives().stream())
+                .flatMap(announcement -> announcement.drives().stream()
+                        .filter(drive -> announcement.belongsTo(node)
+                                || drive.id().value().equals(node.value())))
                 .map(DriveView::id)
                 .limit(dev.anvil.membership.view.Announcement.MAX_DRIVES)
                 .collect(Collectors.toSet());

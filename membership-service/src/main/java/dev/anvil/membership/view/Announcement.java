@@ -75,15 +75,12 @@ public record Announcement(
         if (drives.stream().noneMatch(drive -> removed.contains(drive.id()))) {
             return this;
         }
-        return new Announcement(
-                node,
-                role,
-                address,
-                zone,
-                drives.stream().filter(drive -> !removed.contains(drive.id())).toList(),
-                processNodeId,
-                name,
-                unreachable);
+        return withDrives(
+                drives.stream().filter(drive -> !removed.contains(drive.id())).toList());
+    }
+
+    Announcement withDrives(List<DriveView> others) {
+        return new Announcement(node, role, address, zone, others, processNodeId, name, unreachable);
     }
 
     boolean differsOnlyInUse(Announcement other) {

@@ -11,12 +11,15 @@ import java.util.Set;
  *
  * @param version increases with every change
  * @param givenUp the drives of decommissioned nodes, including forgotten ones
+ * @param draining the drives that are drained, singly or with their nodes
  * @param settling whether the member has just started and may not know all nodes yet; receivers keep an older view
  * meanwhile
  */
-public record MembershipView(long version, List<NodeEntry> members, boolean settling, Set<DriveId> givenUp) {
+public record MembershipView(
+        long version, List<NodeEntry> members, boolean settling, Set<DriveId> givenUp, Set<DriveId> draining) {
     public MembershipView {
         givenUp = Set.copyOf(givenUp);
+        draining = Set.copyOf(draining);
         members = List.copyOf(members);
     }
 

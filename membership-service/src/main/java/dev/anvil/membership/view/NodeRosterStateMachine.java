@@ -7,6 +7,7 @@ import dev.anvil.runtime.membership.NodeRole;
 import dev.anvil.runtime.membership.NodeState;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -299,12 +300,38 @@ final class NodeRosterStateMachine {
         return List.copyOf(intents.values());
     }
 
-    private NodeEntry applyIntents(NodeEntry member) {
-        NodeEntry result = member;
+    /** Adds the drives that are drained to the set. */
+    private NodeEntry applyIntents(NodeEntry member, Set<DriveId> draining) {
+        if (intents.isEmpty()) {
+            return member;
+        }
+        NodeEntry result =
+                new NodeEntry(applyDriveIntents(member.announcement(), draining), member.state(), member.since());
         for (RequestedNodeStateChange intent : intents.values()) {
-            result = intent.appliesTo(member.announcement()) ? intent.applyTo(result) : result;
+            if (intent.appliesTo(member.announcement())) {
+                result = intent.applyTo(result);
+                if (intent.requestedState() == RequestedNodeStateChange.RequestedState.DRAIN) {
+                    result.announcement().drives().forEach(drive -> draining.add(drive.id()));
+                }
+            }
         }
         return result;
+    }
+
+    private Announcement applyDriveIntents(Announcement announcement, Set<DriveId> draining) {
+        List<DriveView> drives = new ArrayList<>();
+        for (DriveView drive : announcement.drives()) {
+            RequestedNodeStateChange intent = intents.get(drive.id().toString());
+            switch (intent == null ? RequestedNodeStateChange.RequestedState.SERVE : intent.requestedState()) {
+                case SERVE -> drives.add(drive);
+                case DRAIN -> {
+                    drives.add(drive.asReadOnly());
+                    draining.add(drive.id());
+                }
+                case DECOMMISSION -> {}
+            }
+        }
+        return announcement.withDrives(drives);
     }
 
     MembershipView view() {
@@ -321,16 +348,23 @@ final class NodeRosterStateMachine {
         for (NodeEntry lostNode : lost.all()) {
             members.putIfAbsent(lostNode.announcement().node().toString(), lostNode);
         }
-        // A lost node is omitted if all of its drives are served by other nodes or hold no shards.
+        Set<DriveId> draining = new HashSet<>();
+
         List<NodeEntry> nodes = DuplicateDriveResolver.withUniqueDrives(List.copyOf(members.values())).stream()
-                .filter(member -> member.state() != NodeState.LOST
-                        || !member.announcement().drives().isEmpty())
+                .filter(NodeRosterStateMachine::isListed)
+                .map(member -> applyIntents(member, draining))
+                .filter(NodeRosterStateMachine::isListed)
                 .toList();
         Set<DriveId> givenUp = intents.values().stream()
                 .flatMap(intent -> intent.drives().stream())
                 .collect(Collectors.toSet());
-        return new MembershipView(
-                version, nodes.stream().map(this::applyIntents).toList(), settling, givenUp);
+        return new MembershipView(version, nodes, settling, givenUp, draining);
+    }
+
+    /** A lost node is omitted if all of its drives are served by other nodes, hold no shards, or were removed. */
+    private static boolean isListed(NodeEntry member) {
+        return member.state() != NodeState.LOST
+                || !member.announcement().drives().isEmpty();
     }
 
     long version() {

@@ -7,9 +7,10 @@ import java.time.Instant;
 import java.util.Set;
 
 /**
- * The request of an operator for a node or all services of a process. The latest request counts, whichever member
- * received it.
+ * The request of an operator for a node, all services of a process, or one drive. The latest request counts, whichever
+ * member received it.
  *
+ * @param node has the value of the drive's id if the request is for a drive
  * @param drives the drives that are declared lost together with the node, even after the node is forgotten
  */
 public record RequestedNodeStateChange(NodeId node, RequestedState requestedState, Instant at, Set<DriveId> drives) {

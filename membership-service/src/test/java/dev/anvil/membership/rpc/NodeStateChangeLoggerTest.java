@@ -97,6 +97,6 @@ class NodeStateChangeLoggerTest {
     }
 
     private static MembershipView view(List<NodeEntry> members) {
-        return new MembershipView(1, members, false, Set.of());
+        return new MembershipView(1, members, false, Set.of(), Set.of());
     }
 }

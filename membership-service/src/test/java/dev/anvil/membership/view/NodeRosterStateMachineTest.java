@@ -265,6 +265,27 @@ class NodeRosterStateMachineTest {
     }
 
     @Test
+    void aSingleDriveIsDrainedAndRemoved() {
+        roster.announce(first, storage("a:1", drive), at(1));
+        DriveId id = only().announcement().drives().getFirst().id();
+        NodeId subject = new NodeId(id.value());
+
+        roster.addIntent(
+                new RequestedNodeStateChange(subject, RequestedNodeStateChange.RequestedState.DRAIN, at(2), Set.of()),
+                at(2));
+        assertThat(roster.view().draining()).containsExactly(id);
+        assertThat(only().state()).isEqualTo(NodeState.UP);
+        assertThat(only().announcement().drives()).allMatch(found -> found.readable() && !found.writable());
+
+        roster.addIntent(
+                new RequestedNodeStateChange(
+                        subject, RequestedNodeStateChange.RequestedState.DECOMMISSION, at(3), Set.of(id)),
+                at(3));
+        assertThat(only().announcement().drives()).isEmpty();
+        assertThat(roster.view().givenUp()).containsExactly(id);
+    }
+
+    @Test
     void latestRequestOfAnOperatorApplies() {
         roster.announce(first, storage("a:1", drive), at(1));
         roster.addIntent(

@@ -322,6 +322,60 @@ public final class BlobPlacementStore {
 
     private record ShardCount(long blobs, @Nullable UUID last) {}
 
+    /** Blobs with one scheme, their lengths, and the size of their shards on certain drives. */
+    public record SchemeUsage(RedundancyScheme scheme, boolean small, long blobs, long bytes, long bytesOnDrives) {
+        SchemeUsage plus(SchemeUsage other) {
+            return new SchemeUsage(
+                    scheme, small, blobs + other.blobs, bytes + other.bytes, bytesOnDrives + other.bytesOnDrives);
+        }
+    }
+
+    /** Adds up the live blobs that have a shard on any of the drives. */
+    public List<SchemeUsage> measure(List<DriveId> drives, long smallBytes) {
+        return measure(drives, smallBytes, COUNTED_BLOBS_PER_STATEMENT);
+    }
+
+    List<SchemeUsage> measure(List<DriveId> drives, long smallBytes, int blobsPerStatement) {
+        record Row(SchemeUsage usage, @Nullable UUID last) {}
+        requireAtMost(MAX_DRIVES, drives.size(), "drives");
+        UUID[] ids = drives.stream().map(DriveId::value).toArray(UUID[]::new);
+        Map<List<Object>, SchemeUsage> sums = new HashMap<>();
+        UUID after = new UUID(0, 0);
+        while (after != null) {
+            List<Row> page = database.list(
+                    (row, _) -> new Row(
+                            new SchemeUsage(
+                                    new RedundancyScheme(row.getInt("data"), row.getInt("parity")),
+                                    row.getBoolean("small"),
+                                    row.getLong("blobs"),
+                                    row.getLong("bytes"),
+                                    row.getLong("on_drives")),
+                            row.getObject("last", UUID.class)),
+                    """
+                    with page as materialized (
+                        select blob_id, data, parity, length, (
+                            select count(*) from generate_series(0, length(placement) - 32, 32) as at
+                            where substr(placement, at + 1, 16)
+                                = any (array(select uuid_send(id) from unnest(?::uuid[]) as id))) as shards
+                        from blob where state = 1 and blob_id > ? order by blob_id limit ?)
+                    select data, parity, length <= ? as small, count(*) filter (where shards > 0) as blobs,
+                        sum(length) filter (where shards > 0) as bytes, sum(length / data * shards) as on_drives,
+                        (select blob_id from page order by blob_id offset ? - 1) as last
+                    from page group by 1, 2, 3""",
+                    ids,
+                    after,
+                    blobsPerStatement,
+                    smallBytes,
+                    blobsPerStatement);
+            page.stream()
+                    .map(Row::usage)
+                    .filter(usage -> usage.blobs() > 0)
+                    .forEach(usage -> sums.merge(List.of(usage.scheme(), usage.small()), usage, SchemeUsage::plus));
+            after = page.isEmpty() ? null : page.getFirst().last();
+        }
+        return List.copyOf(sums.values());
+    }
+
     /** Identifies this catalogue and its epoch. */
     public CatalogueIdAndEpoch catalogueStamp() {
         return database.statement(jdbc -> jdbc.sql("select catalogue_id, epoch from catalogue")

@@ -132,7 +132,7 @@ public final class CatalogueCopiesReader {
         return new CatalogueServer(
                 names,
                 location.required("host").asString(),
-                hasMembers ? location.required("address").asString() : "",
+                location.path("address").asString(""),
                 location.required("folder").asString(),
                 size,
                 location.required("freeBytes").asLong(),

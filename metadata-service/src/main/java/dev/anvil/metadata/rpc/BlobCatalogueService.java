@@ -34,6 +34,8 @@ import dev.anvil.metadata.v1.ListPlacementsRequest;
 import dev.anvil.metadata.v1.ListPlacementsResponse;
 import dev.anvil.metadata.v1.LookUpBlobsRequest;
 import dev.anvil.metadata.v1.LookUpBlobsResponse;
+import dev.anvil.metadata.v1.MeasureBlobsRequest;
+import dev.anvil.metadata.v1.MeasureBlobsResponse;
 import dev.anvil.metadata.v1.NoteBrokenShardsRequest;
 import dev.anvil.metadata.v1.NoteBrokenShardsResponse;
 import dev.anvil.metadata.v1.NoteDamageRequest;
@@ -286,5 +288,22 @@ final class BlobCatalogueService extends UnaryGrpcService {
                 .map(drive -> read(drive, DriveId::parse))
                 .toList());
         return CountShardsResponse.newBuilder().addAllCounts(counts).build();
+    }
+
+    MeasureBlobsResponse measureBlobs(MeasureBlobsRequest request) {
+        List<DriveId> drives = request.getDriveIdsList().stream()
+                .map(drive -> read(drive, DriveId::parse))
+                .toList();
+        MeasureBlobsResponse.Builder response = MeasureBlobsResponse.newBuilder();
+        for (BlobPlacementStore.SchemeUsage usage : blobs.measure(drives, request.getSmallBytes())) {
+            response.addGroupsBuilder()
+                    .setData(usage.scheme().data())
+                    .setParity(usage.scheme().parity())
+                    .setSmall(usage.small())
+                    .setBlobs(usage.blobs())
+                    .setBytes(usage.bytes())
+                    .setBytesOnDrives(usage.bytesOnDrives());
+        }
+        return response.build();
     }
 }

@@ -200,6 +200,13 @@ class BlobPlacementStoreIT {
         assertThat(CATALOGUE.blobs.countShards(List.of(moved.drive(), shared), 2))
                 .as("in pages of two blobs")
                 .containsExactly(1L, before.getLast() + 1);
+        assertThat(CATALOGUE.blobs.measure(List.of(moved.drive(), nowhere), 0, 2))
+                .containsExactly(new BlobPlacementStore.SchemeUsage(
+                        one.scheme(),
+                        false,
+                        1,
+                        one.length(),
+                        one.length() / one.scheme().data()));
 
         CATALOGUE.deleteForGood(bucket, "one");
         assertThat(CATALOGUE.blobs.countShards(List.of(moved.drive()))).containsExactly(0L);

@@ -30,6 +30,7 @@ import dev.anvil.standalone.setting.UpSettings;
 import dev.anvil.standalone.standby.LocalServer;
 import dev.anvil.standalone.standby.NodeRecords;
 import dev.anvil.standalone.standby.ReplicatedPostgres;
+import dev.anvil.standalone.standby.RestoreMarker;
 import dev.anvil.standalone.standby.StandbyOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -66,6 +67,12 @@ public final class InstanceDatabases implements MovedDatabaseUrls, PrimaryWait, 
     private final Runnable afterMove;
     private final BackgroundTask nodeRecords = new BackgroundTask("node-records", this::recordNode);
     private volatile Optional<MoveWatcher> moveWatcher = Optional.empty();
+
+    /** Guards the next two fields, so that only the records of a member or those of a single server are written. */
+    private final Object drivesLock = new Object();
+
+    private boolean drivesClaimed;
+    private boolean servicesRun;
 
     /** Null if the included server does not run. */
     private volatile @Nullable ReplicatedPostgres included;
@@ -149,14 +156,41 @@ public final class InstanceDatabases implements MovedDatabaseUrls, PrimaryWait, 
         network.server().add(service);
         network.server().answerWithoutDelay(FailoverGrpcService.STATUS_METHOD);
         node = Optional.of(new CatalogueNodeStart(options, service)
-                .start(standbys.secrets().postgresPassword(), () -> {
-                    requireNoOtherDatabases(folder, settings.remembered());
-                    if (!options.seeds().isEmpty() && !EmbeddedPostgres.hasDatabases(folder.postgres())) {
-                        requireUnusedDrives.run();
+                .start(standbys.secrets().postgresPassword(), new CatalogueNodeStart.SingleStart() {
+                    @Override
+                    public SinglePrimary run() throws IOException, InterruptedException {
+                        requireNoOtherDatabases(folder, PersistedStartOptions.read(folder));
+                        if (!options.seeds().isEmpty() && !EmbeddedPostgres.hasDatabases(folder.postgres())) {
+                            requireUnusedDrives.run();
+                        }
+                        return startSingle(options.address(), progress);
                     }
-                    startIncluded(progress);
-                    return new IncludedPrimary(Objects.requireNonNull(included));
+
+                    @Override
+                    public void claimDrives() throws IOException {
+                        synchronized (drivesLock) {
+                            drivesClaimed = true;
+                            nodeRecords.stop();
+                            RestoreMarker.writeForLastMember(folder);
+                        }
+                    }
                 }));
+    }
+
+    /** Runs during the start of the instance, or later if this node is the last member of the catalogue. */
+    private SinglePrimary startSingle(String address, StartupProgress progress)
+            throws IOException, InterruptedException {
+        synchronized (drivesLock) {
+            if (included == null) {
+                startIncluded(progress);
+            }
+            ReplicatedPostgres server = Objects.requireNonNull(included);
+            server.announce(address);
+            if (servicesRun) {
+                boolean _ = server.completeStart(progress);
+            }
+            return new IncludedPrimary(server);
+        }
     }
 
     private final class IncludedPrimary implements SinglePrimary {
@@ -210,15 +244,18 @@ public final class InstanceDatabases implements MovedDatabaseUrls, PrimaryWait, 
 
     /** Called when the services run. Returns whether the drives have copies of the catalogue. */
     public boolean completeStart(StartupProgress progress) throws IOException, InterruptedException {
-        ReplicatedPostgres server = included;
-        if (server == null) {
-            ReplicatedPostgres.withdraw(standbys);
-            if (node.isPresent() || PersistedStartOptions.read(folder).values().containsKey(JOINED)) {
-                nodeRecords.start();
+        synchronized (drivesLock) {
+            servicesRun = true;
+            ReplicatedPostgres server = included;
+            if (server == null && !drivesClaimed) {
+                ReplicatedPostgres.withdraw(standbys);
+                if (node.isPresent()
+                        || PersistedStartOptions.read(folder).values().containsKey(JOINED)) {
+                    nodeRecords.start();
+                }
             }
-            return false;
+            return server != null && server.completeStart(progress);
         }
-        return server.completeStart(progress);
     }
 
     private Duration recordNode() {
@@ -288,7 +325,7 @@ public final class InstanceDatabases implements MovedDatabaseUrls, PrimaryWait, 
 
     private void startIncluded(StartupProgress progress) throws IOException, InterruptedException {
         included = ReplicatedPostgres.start(standbys, progress);
-        DatabaseMove.undoIfInterrupted(folder, urls());
+        DatabaseMove.undoIfInterrupted(folder, Objects.requireNonNull(included).urls());
     }
 
     private void watchForMove() {

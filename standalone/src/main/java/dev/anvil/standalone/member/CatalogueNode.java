@@ -13,6 +13,7 @@ import dev.anvil.metadata.database.PrimaryWait;
 import dev.anvil.model.DurableFile;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.runtime.membership.ClusterView;
+import dev.anvil.runtime.membership.DriveView;
 import dev.anvil.runtime.membership.NodeRole;
 import dev.anvil.runtime.membership.NodeState;
 import dev.anvil.runtime.membership.NodeView;
@@ -33,6 +34,7 @@ import java.io.UncheckedIOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -73,6 +75,7 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
     private final MemberOptions options;
     private final String password;
     private final MemberFolder folder;
+    private final CatalogueNodeStart.SingleStart singleStart;
     private final MemberLocation location;
     private final FailoverClient nodes;
     private final MemberServer server;
@@ -98,11 +101,17 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
     private long proposalSettledNanos = System.nanoTime();
 
     /** @param single the running server, if this node is the single member */
-    CatalogueNode(MemberOptions options, MemberFolder.Saved saved, String password, Optional<SinglePrimary> single)
+    CatalogueNode(
+            MemberOptions options,
+            MemberFolder.Saved saved,
+            String password,
+            Optional<SinglePrimary> single,
+            CatalogueNodeStart.SingleStart singleStart)
             throws IOException, InterruptedException {
         PostgresFolder postgres = new PostgresFolder(options.folder().postgres());
         this.options = options;
         this.password = password;
+        this.singleStart = singleStart;
         this.folder = new MemberFolder(options.folder());
         this.location = new MemberLocation(postgres.root());
         this.failover = newFailover(saved.id(), saved.roster());
@@ -198,6 +207,7 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
                 server.stopPrimary();
                 current.primaryStopped();
             }
+            case FailoverStep.ContinueAlone _ -> continueAlone();
             case FailoverStep.Leave(Roster roster) -> leave(roster);
         }
     }
@@ -212,6 +222,24 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
                 roster.members().stream().map(CatalogueMember::address).toList(),
                 roster.learners().stream().map(CatalogueMember::address).toList());
         nodes.retain(roster.listed().stream().map(CatalogueMember::address).collect(Collectors.toSet()));
+    }
+
+    private void continueAlone() throws IOException, InterruptedException {
+        LOG.info("Fewer than three nodes remain, so this node gets the only catalogue");
+        SinglePrimary primary = server.becomeSingle(() -> {
+            CatalogueNodeStart.endMembership(options, singleStart);
+            // The server takes over this port, so that the URLs of the databases stay valid.
+            try (LoopbackPort _ = sessions) {
+                sessions = null;
+            }
+            return singleStart.run();
+        });
+        if (server.port() != sessionPort) {
+            acceptSessions();
+        }
+        voter.close();
+        MemberFolder.Saved first = CatalogueNodeStart.beginGeneration(options, folder, primary);
+        failover = newFailover(first.id(), first.roster());
     }
 
     /** The log of Raft is deleted last, when the node cannot return with the id that has voted. */
@@ -238,8 +266,8 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
             throw new UncheckedIOException(e);
         }
         Roster roster = current.roster();
-        if (roster.isPrimary(current.self().id())) {
-            current.setMachines(machines(view.get()));
+        if (roster.isMember(current.self().id())) {
+            current.setMachines(machines(view.get(), roster));
         }
         Optional<Roster> proposal = current.proposal();
         if (proposal.isEmpty()) {
@@ -272,15 +300,38 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
     }
 
     /** If a new node has the address of a former one, the healthier of the two counts. */
-    private static Map<String, MemberMachine> machines(ClusterView view) {
-        return view.nodes(NodeRole.STORAGE).stream()
+    private static Map<String, MemberMachine> machines(ClusterView view, Roster roster) {
+        // A lost node may return, so the cluster shrinks only if that one is drained too.
+        boolean mayShrink =
+                !view.settling() && view.draining().containsAll(view.lostSince().keySet());
+        Map<String, MemberMachine> machines = new HashMap<>();
+        view.nodes(NodeRole.STORAGE).stream()
                 .sorted(Comparator.comparing(NodeView::state))
-                .collect(Collectors.toMap(
-                        node -> node.address().toString(),
-                        node -> new MemberMachine(
-                                node.zone(),
-                                node.state() == NodeState.DRAINING || node.state() == NodeState.DECOMMISSIONED),
-                        (healthier, _) -> healthier));
+                .forEach(node -> {
+                    boolean drained = node.state() == NodeState.DRAINING
+                            || (!node.drives().isEmpty()
+                                    && node.drives().stream().map(DriveView::id).allMatch(view.draining()::contains));
+                    machines.putIfAbsent(
+                            node.address().toString(),
+                            new MemberMachine(
+                                    node.zone(),
+                                    drained || node.state() == NodeState.DECOMMISSIONED,
+                                    drained && mayShrink));
+                });
+        // The view has no addresses of lost nodes, or of removed ones that have stopped.
+        if (mayShrink
+                && !view.draining().isEmpty()
+                && !(view.lostSince().isEmpty() && view.givenUp().isEmpty())) {
+            MemberMachine absent = new MemberMachine("", true, !view.lostSince().isEmpty());
+            if (absent.drained()
+                    || machines.values().stream()
+                                    .filter(machine -> !machine.retiring())
+                                    .count()
+                            == 1) {
+                roster.members().forEach(member -> machines.putIfAbsent(member.address(), absent));
+            }
+        }
+        return machines;
     }
 
     private Duration callNodes() {

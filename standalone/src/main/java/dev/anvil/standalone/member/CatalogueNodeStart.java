@@ -3,6 +3,7 @@ package dev.anvil.standalone.member;
 import dev.anvil.cli.instance.InvokedCommandName;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.failover.Roster;
+import dev.anvil.model.DurableFile;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.runtime.log.StartupWaitLog;
 import dev.anvil.standalone.member.rpc.CatalogueMovedException;
@@ -10,10 +11,13 @@ import dev.anvil.standalone.member.rpc.Enrolment;
 import dev.anvil.standalone.member.rpc.FailoverClient;
 import dev.anvil.standalone.member.rpc.FailoverGrpcService;
 import dev.anvil.standalone.postgres.EmbeddedPostgres;
+import dev.anvil.standalone.postgres.MemberPostgres;
+import dev.anvil.standalone.postgres.PostgresFolder;
 import dev.anvil.standalone.setting.Secrets;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -28,6 +32,9 @@ public final class CatalogueNodeStart {
     /** Starts the included PostgreSQL as on a single machine. */
     public interface SingleStart {
         SinglePrimary run() throws IOException, InterruptedException;
+
+        /** Lets the next start replace the records on the drives, which say that the catalogue is on other nodes. */
+        default void claimDrives() throws IOException {}
     }
 
     private final MemberOptions options;
@@ -52,12 +59,17 @@ public final class CatalogueNodeStart {
                     options,
                     save(MemberFolder.newId(), enrolment.get().roster()),
                     enrolment.get().password(),
-                    Optional.empty());
+                    Optional.empty(),
+                    single);
         } else if (saved.isPresent() && !saved.get().isSingle()) {
-            node = new CatalogueNode(options, saved.get(), password, Optional.empty());
+            node = new CatalogueNode(options, saved.get(), password, Optional.empty(), single);
         } else {
+            if (saved.isPresent() && saved.get().roster().wasDissolved()) {
+                endMembership(options, single);
+            }
             SinglePrimary primary = single.run();
-            node = new CatalogueNode(options, beginGeneration(primary, saved), password, Optional.of(primary));
+            node = new CatalogueNode(
+                    options, beginGeneration(options, folder, primary), password, Optional.of(primary), single);
         }
         service.serve(node);
         return node;
@@ -73,20 +85,35 @@ public final class CatalogueNodeStart {
         }
     }
 
+    /** Permits the data of the last primary of a dissolved roster to start without an election. It can be repeated. */
+    static void endMembership(MemberOptions options, SingleStart single) throws IOException, InterruptedException {
+        PostgresFolder postgres = new PostgresFolder(options.folder().postgres());
+        if (Files.notExists(postgres.data())) {
+            throw new IOException(postgres.data() + " is missing. The former members have set their copies aside");
+        }
+        if (Files.exists(postgres.memberMark())) {
+            MemberPostgres.killAny(postgres);
+            single.claimDrives();
+            DurableFile.delete(postgres.memberMark());
+        }
+    }
+
     /** The data of a single member may have been recovered or restored since its last start, so learners begin anew. */
-    private MemberFolder.Saved beginGeneration(SinglePrimary primary, Optional<MemberFolder.Saved> saved)
+    static MemberFolder.Saved beginGeneration(MemberOptions options, MemberFolder folder, SinglePrimary primary)
             throws IOException {
         Roster.Generation last =
-                saved.map(found -> found.roster().generation()).orElse(new Roster.Generation(0, 0, List.of()));
+                folder.read().map(found -> found.roster().generation()).orElse(new Roster.Generation(0, 0, List.of()));
         String id = MemberFolder.newId();
         try {
-            return save(
+            MemberFolder.Saved first = new MemberFolder.Saved(
                     id,
                     Roster.single(
                             options.member(id),
                             primary.address().timeline(),
                             Math.max(last.number() + 1, System.currentTimeMillis()),
                             last.replaces()));
+            folder.reset(first);
+            return first;
         } catch (SQLException e) {
             throw new IOException("cannot ask PostgreSQL for its timeline: " + FailureMessage.of(e), e);
         }

@@ -126,6 +126,16 @@ final class MemberServer {
         return new LogPosition(address.timeline(), session().received());
     }
 
+    /** Replaces the server of the member by that of a single one, unless an earlier attempt has done so. */
+    SinglePrimary becomeSingle(CatalogueNodeStart.SingleStart start) throws IOException, InterruptedException {
+        if (single.isEmpty()) {
+            stopPrimary();
+            single = Optional.of(start.run());
+            address = single.get().address();
+        }
+        return single.get();
+    }
+
     void retireSinglePrimary() throws IOException, InterruptedException {
         if (single.isPresent()) {
             closeSession();

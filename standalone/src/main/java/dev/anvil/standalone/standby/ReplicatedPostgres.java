@@ -74,6 +74,7 @@ public final class ReplicatedPostgres implements AutoCloseable {
     // The following fields are guarded by this.
     private @Nullable PrimarySession session;
     private StandbySettings settings;
+    private String address = "";
     private long reportedFreeBytes;
     private long startPosition;
     private long earlierPosition;
@@ -225,6 +226,12 @@ public final class ReplicatedPostgres implements AutoCloseable {
             }
             drives.inspect(withdrawn, false, FIRST_INSPECTION_TIMEOUT);
         }
+    }
+
+    /** Tells the cluster which node has this server, so that the node is not removed. */
+    public synchronized void announce(String nodeAddress) throws IOException, InterruptedException {
+        address = nodeAddress;
+        writeSettings();
     }
 
     public LocalServer primary() {
@@ -497,6 +504,7 @@ public final class ReplicatedPostgres implements AutoCloseable {
         ObjectNode location = JsonNodeFactory.instance
                 .objectNode()
                 .put("host", options.nodeName())
+                .put("address", address)
                 .put("folder", options.folder().postgres().toString())
                 .put("disk", drives.primaryDisk().name())
                 .put("freeBytes", reportedFreeBytes)

@@ -23,6 +23,8 @@ import java.util.function.Consumer;
 public final class RestoreMarker {
     private static final String WITHOUT_WITNESSES = "missing drives are given up";
 
+    private static final String AFTER_MEMBERS = "the members have left the catalogue to this node";
+
     private final List<String> lines;
 
     private RestoreMarker(List<String> lines) {
@@ -36,6 +38,11 @@ public final class RestoreMarker {
     /** Also lets the next start continue without the drives that should witness the replacement. */
     public static void writeWithoutWitnesses(DataFolder folder, Consumer<String> progress) throws IOException {
         DurableFile.write(file(folder), WITHOUT_WITNESSES + "\n" + recordsOnDrives(folder, progress));
+    }
+
+    /** For a running node that gets the only catalogue from the members of its cluster. */
+    public static void writeForLastMember(DataFolder folder) throws IOException {
+        DurableFile.write(file(folder), WITHOUT_WITNESSES + "\n" + AFTER_MEMBERS + "\n");
     }
 
     private static String recordsOnDrives(DataFolder folder, Consumer<String> progress) {
@@ -65,7 +72,9 @@ public final class RestoreMarker {
     }
 
     boolean names(RecoveryRecord record) {
-        return lines.contains(lineFor(record));
+        // The drives of a member rely on no standby.
+        return lines.contains(lineFor(record))
+                || (lines.contains(AFTER_MEMBERS) && record.quorum().standbys().isEmpty());
     }
 
     boolean needsWitnesses() {

@@ -3,6 +3,7 @@ package dev.anvil.storage.engine;
 import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.RecordReader.StoredRecord;
 import dev.anvil.storage.engine.StorageFailure.ShardCorrupt;
+import dev.anvil.storage.engine.disk.DiskFullException;
 import dev.anvil.storage.engine.disk.SharedFileSystemSpace;
 import dev.anvil.storage.engine.segment.RecordHeader;
 import dev.anvil.storage.engine.segment.RecordLocation;
@@ -134,6 +135,7 @@ final class Compaction {
         CompactionThreshold.ToleratedDeadSpace tolerance = tolerance();
         lock.lock();
         try {
+            completeActiveIfWasteful(tolerance);
             Set<Integer> inUse = openShards.segmentsInUse();
             Optional<Segment> victim = log.all().stream()
                     .filter(segment -> segment != log.active() && !segment.isExhausted() && !segment.isDead())
@@ -145,6 +147,22 @@ final class Compaction {
             return victim;
         } finally {
             lock.unlock();
+        }
+    }
+
+    /** A full drive gets no writes that would complete its active segment, which may hold all of its dead space. */
+    private void completeActiveIfWasteful(CompactionThreshold.ToleratedDeadSpace tolerance) {
+        Segment active = log.active();
+        if (active == null || health.isFailed() || !tolerance.isExceededByActive(active)) {
+            return;
+        }
+        try {
+            log.roll();
+        } catch (DiskFullException _) {
+            // There is no space for the footer. The next round tries again.
+            return;
+        } catch (IOException e) {
+            throw health.fail("completing " + active.name(), e);
         }
     }
 

@@ -17,18 +17,31 @@ final class CompactionThreshold {
 
     private static final double MIN_DEAD_RATIO = 0.05;
 
+    /** Less than this part of a segment is not worth a new file. */
+    private static final int MIN_GAIN_DIVISOR = 64;
+
     private final DriveDirectory disk;
+    private final long minGainBytes;
     private final long reserveBytes;
     private final double maxDeadRatio;
 
     CompactionThreshold(DriveDirectory disk, DriveSettings settings) {
         this.disk = disk;
+        this.minGainBytes = settings.segmentBytes() / MIN_GAIN_DIVISOR;
         this.reserveBytes = settings.reserveBytes();
         this.maxDeadRatio = settings.compactAtDeadRatio();
     }
 
-    /** @param availableBytes bytes available for copies until the original segments are deleted */
-    record ToleratedDeadSpace(double deadRatio, long availableBytes) {
+    /**
+     * @param availableBytes bytes available for copies until the original segments are deleted
+     * @param inActiveSegment the dead bytes from which the active segment is completed early, in order to compact it
+     */
+    record ToleratedDeadSpace(double deadRatio, long availableBytes, long inActiveSegment) {
+        /** Requires the drive's lock. */
+        boolean isExceededByActive(Segment active) {
+            return active.deadRatio() * active.end() > inActiveSegment && isExceededBy(active);
+        }
+
         /** Requires the drive's lock. */
         boolean isExceededBy(Segment segment) {
             return segment.liveBytes() <= availableBytes && (segment.isStale() || segment.deadRatio() >= deadRatio);
@@ -36,12 +49,12 @@ final class CompactionThreshold {
     }
 
     ToleratedDeadSpace tolerance() throws IOException {
-        double free = Math.max(0, disk.usableBytes() - reserveBytes)
-                / (double) disk.driveCount()
-                / Math.max(1, disk.totalBytes());
+        long freeBytes = Math.max(0, disk.usableBytes() - reserveBytes) / disk.driveCount();
+        double free = (double) freeBytes / Math.max(1, disk.totalBytes());
         double min = Math.min(MIN_DEAD_RATIO, maxDeadRatio);
         return new ToleratedDeadSpace(
                 min + (maxDeadRatio - min) * Math.min(1, free / AMPLE_FREE_SHARE),
-                SharedFileSystemSpace.availableForCompaction(disk, reserveBytes));
+                SharedFileSystemSpace.availableForCompaction(disk, reserveBytes),
+                Math.max(minGainBytes, freeBytes));
     }
 }

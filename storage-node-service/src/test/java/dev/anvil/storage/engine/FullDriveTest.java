@@ -83,6 +83,19 @@ class FullDriveTest {
         fixture.assertReadable(List.of(live));
     }
 
+    @Test
+    void spaceReturnsOnADriveThatIsSmallerThanASegment() throws IOException {
+        fixture.disk.capacity(RESERVE + SEGMENT * 3 / 4);
+        fill();
+        long deleted = deleteEvenly(50);
+
+        compact();
+
+        assertThat(fill()).isGreaterThan(deleted / 2);
+        fixture.restart();
+        fixture.assertReadable(kept);
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {20, 30, 40})
     void compactionFreesSpaceOnAFullDrive(int percent) {

@@ -215,7 +215,7 @@ class DiskCampaignIT {
         Waiting.until("the store admits the loss", LIMIT, () -> promisedDisks(redundancy()) < 2);
     }
 
-    /** Only nodes can be drained, so further drives come with a second one. */
+    /** Further drives come with a second node, which is drained later. */
     private void addSecondNode() {
         if (machines.size() == 1) {
             Map<String, String> environment = new HashMap<>(node().env());

@@ -242,7 +242,7 @@ class GrowingClusterIT {
         assertThat(tooEarly.status()).isNotZero();
         assertThat(tooEarly.output()).contains("drain the node first");
 
-        first.anvil("admin", "nodes", "drain", "second").succeeded();
+        first.anvil("admin", "nodes", "drain", "second", "--yes").succeeded();
         Waiting.until(
                 "all members list the node as draining",
                 Duration.ofSeconds(5),

@@ -100,7 +100,7 @@ class JoinIT {
                 assertThat(copy).hasSameBinaryContentAs(object);
 
                 Tool.Outcome drain = anvil(machines, 0, "admin", "nodes", "drain", "second", "--wait");
-                assertThat(drain.output()).contains("cannot finish", "8+4 need 12 drives", "add 6 drives");
+                assertThat(drain.output()).contains("4+2 (now: 8+4)", "nothing was changed", "--yes");
                 assertThat(drain.status()).isEqualTo(1);
 
                 anvil(machines, 0, "down").succeeded();

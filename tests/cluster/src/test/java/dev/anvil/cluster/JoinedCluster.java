@@ -58,6 +58,7 @@ final class JoinedCluster implements AutoCloseable {
     private volatile List<Machine> serving = List.of();
     private Path checkout = Checkout.root();
     private int installed;
+    private int disksPerMachine;
     private String lastStatus = "";
 
     /** The cluster has no machine yet. */
@@ -75,6 +76,11 @@ final class JoinedCluster implements AutoCloseable {
     /** Machines that are added from now on get the build in this checkout. */
     void installFrom(Path otherCheckout) {
         checkout = otherCheckout;
+    }
+
+    /** Machines that are added from now on have this many drives, each on a disk of its own. */
+    void useDisks(int count) {
+        disksPerMachine = count;
     }
 
     /** Starts the first machine, or lets a further one join. */
@@ -116,6 +122,9 @@ final class JoinedCluster implements AutoCloseable {
             Matcher invitation = INVITATION.matcher(output);
             assertThat(invitation.find()).as(output).isTrue();
             node.run("join", invitation.group(1), "--no-start").succeeded();
+        }
+        if (disksPerMachine > 0) {
+            machine.addDrives(folder, machine.name(), disksPerMachine);
         }
         machine.launch();
         return machine;

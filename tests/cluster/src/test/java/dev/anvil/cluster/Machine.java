@@ -26,6 +26,11 @@ final class Machine implements AutoCloseable {
     /** @param folder receives the images of the disks and the mount point of the system disk */
     Machine(Path folder, String name, int drives, Map<String, String> environment, String... options) {
         this(folder, name, data -> new ClusterNode(data, environment, options));
+        addDrives(folder, name, drives);
+    }
+
+    /** Gives each drive a disk of its own. */
+    void addDrives(Path folder, String name, int drives) {
         Path data = node.data();
         for (int drive = 1; drive <= drives; drive++) {
             disks.add(new LoopDisk(folder.resolve(name + "-drive-" + drive), data.resolve("drives/drive-" + drive)));

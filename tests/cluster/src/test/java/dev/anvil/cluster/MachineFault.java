@@ -117,7 +117,7 @@ enum MachineFault {
             case RETIREMENT -> {
                 ClusterNode successor = cluster.add().node();
                 successor
-                        .run("admin", "nodes", "drain", victim.name(), "--wait")
+                        .run("admin", "nodes", "drain", victim.name(), "--wait", "--yes")
                         .succeeded();
                 successor.run("admin", "nodes", "decommission", victim.name()).succeeded();
                 victim.node().close();

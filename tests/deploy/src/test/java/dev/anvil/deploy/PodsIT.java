@@ -133,7 +133,7 @@ class PodsIT {
     void drainedNodesAreRemoved() throws Exception {
         String nodes = cluster.anvil("admin", "nodes", "list");
         for (int node : List.of(7, 6)) {
-            cluster.anvil("admin", "nodes", "drain", nodeId(nodes, node), "--wait");
+            cluster.anvil("admin", "nodes", "drain", nodeId(nodes, node), "--wait", "--yes");
             cluster.anvil("admin", "nodes", "decommission", nodeId(nodes, node));
         }
         upgrade(6).set("storage.allowScaleDown", true).call();

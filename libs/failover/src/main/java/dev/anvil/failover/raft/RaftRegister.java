@@ -195,7 +195,7 @@ public final class RaftRegister implements Closeable {
         }
         Roster proposal = RosterJson.read(message, Roster.class);
         if (register.wouldAccept(proposal)) {
-            if (proposal.leaving().isEmpty()) {
+            if (proposal.leaving().isEmpty() && !proposal.wasDissolved()) {
                 // The successor votes before the roster permits the leaving member to delete its log.
                 setVoters(ids(proposal));
             }

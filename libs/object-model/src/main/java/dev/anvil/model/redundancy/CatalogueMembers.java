@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What the removal of a node must know about the members of the catalogue. There are none without a failover.
+ * What the removal of a node must know about the members of the catalogue. An external server has none.
  *
  * @param addresses of the members, including one that is being replaced
  * @param working the addresses of the primary, and of the members that confirm its commits
@@ -23,7 +23,7 @@ public record CatalogueMembers(Set<String> addresses, Set<String> working, Optio
         Set<String> working = new HashSet<>();
         Optional<String> replacement = Optional.empty();
         for (CatalogueServer server :
-                servers.stream().filter(CatalogueServer::hasFailover).toList()) {
+                servers.stream().filter(any -> !any.address().isEmpty()).toList()) {
             addresses.add(server.address());
             working.add(server.address());
             for (Standby standby : server.members()) {
@@ -37,7 +37,7 @@ public record CatalogueMembers(Set<String> addresses, Set<String> working, Optio
                     working.add(address);
                 }
             }
-            if (server.members().size() > MAJORITY && replacement.isEmpty()) {
+            if (server.hasFailover() && server.members().size() != MAJORITY && replacement.isEmpty()) {
                 replacement = Optional.of("the primary hands over");
             }
         }
@@ -53,13 +53,16 @@ public record CatalogueMembers(Set<String> addresses, Set<String> working, Optio
         if (!addresses.contains(address) || staying.contains(address)) {
             return Optional.empty();
         }
+        if (addresses.size() == 1) {
+            return Optional.of("it has the only catalogue: drain it with --wait, so that another node takes it over");
+        }
         if (working.stream().filter(staying::contains).count() < MAJORITY) {
             return Optional.of("it is a member of the catalogue, and fewer than two working members would remain, so"
                     + " every request would fail: first add a node, or bring back the missing member");
         }
         return acceptLoss
                 ? Optional.empty()
-                : Optional.of("it is a member of the catalogue: drain it with --wait, so that another node takes its"
-                        + " place, or accept the loss; the cluster then survives no further failure until one has");
+                : Optional.of("it is a member of the catalogue: drain it with --wait, so that the other nodes take"
+                        + " over, or accept the loss; the cluster then survives no further failure until a node joins");
     }
 }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param databases {@code regional}, {@code global}, or both
  * @param host the name of the node that runs the included server, or the address of an external one
- * @param address at which other nodes reach the primary, if they can elect another one; otherwise empty
+ * @param address at which other nodes reach the node of the primary; empty unless that is in a network
  * @param folder empty for an external server
  * @param freeBytes the free space of its file system; null for an external server
  * @param quorum the number of standbys for which a commit waits
@@ -135,7 +135,7 @@ public record CatalogueServer(
     }
 
     public boolean hasFailover() {
-        return !address.isEmpty();
+        return !address.isEmpty() && !members().isEmpty();
     }
 
     /** Returns the standbys that other nodes run, including learners. */

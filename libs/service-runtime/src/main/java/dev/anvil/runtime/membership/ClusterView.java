@@ -15,8 +15,9 @@ import java.util.stream.Stream;
  * An immutable view of the cluster. Finding the node of a drive is one hash look-up.
  *
  * @param version increases with every change, for views of the same member
- * @param givenUp drives that an operator declared lost together with their nodes, including forgotten nodes
+ * @param givenUp drives that an operator has removed, singly or with their nodes, including forgotten nodes
  * @param lostSince drives of nodes that were silent for so long that {@code nodes} no longer contains them
+ * @param draining drives that an operator drains, singly or with their nodes, also while they are down
  * @param settling whether the member has just started and may not know all nodes
  */
 public record ClusterView(
@@ -25,7 +26,8 @@ public record ClusterView(
         List<NodeView> nodes,
         Map<DriveId, NodeView> nodesByDrive,
         Set<DriveId> givenUp,
-        Map<DriveId, Instant> lostSince) {
+        Map<DriveId, Instant> lostSince,
+        Set<DriveId> draining) {
     /** The view before the first one arrives, without any node. */
     public static final ClusterView EMPTY = of(0, false, List.of());
 
@@ -34,6 +36,7 @@ public record ClusterView(
         nodesByDrive = Map.copyOf(nodesByDrive);
         givenUp = Set.copyOf(givenUp);
         lostSince = Map.copyOf(lostSince);
+        draining = Set.copyOf(draining);
     }
 
     public static ClusterView of(long version, boolean settling, List<NodeView> nodes) {
@@ -53,7 +56,16 @@ public record ClusterView(
                 byDrive.merge(drive.id(), node, ClusterView::healthier);
             }
         }
-        return new ClusterView(version, settling, nodes, byDrive, givenUp, lostSince);
+        return new ClusterView(version, settling, nodes, byDrive, givenUp, lostSince, Set.of());
+    }
+
+    public ClusterView withDraining(Set<DriveId> drives) {
+        return new ClusterView(version, settling, nodes, nodesByDrive, givenUp, lostSince, drives);
+    }
+
+    /** Returns whether an operator has removed the drive, and no node is listed with it. */
+    public boolean isRemoved(DriveId drive) {
+        return givenUp.contains(drive) && !nodesByDrive.containsKey(drive);
     }
 
     public Optional<NodeView> nodeOf(DriveId drive) {

@@ -83,6 +83,10 @@ public record DriveView(
         return space.usableBytes() + space.deadBytes() - Math.round(share * (usedBytes + space.usableBytes()));
     }
 
+    public DriveView asReadOnly() {
+        return new DriveView(id, capacityBytes, usedBytes, false, readable, diskId, space, details);
+    }
+
     /** Returns whether the drives differ only in their usage, which changes constantly and is not urgent. */
     public boolean differsOnlyInUse(DriveView other) {
         return equals(new DriveView(

@@ -39,15 +39,18 @@ public final class MembershipProtoConverter {
                 .build();
     }
 
-    static ClusterView view(dev.anvil.membership.v1.ClusterView view) {
+    public static ClusterView view(dev.anvil.membership.v1.ClusterView view) {
         return ClusterView.of(
-                view.getVersion(),
-                view.getSettling(),
-                view.getNodesList().stream()
-                        .flatMap(node -> node(node).stream())
-                        .toList(),
-                view.getGivenUpDrivesList().stream().map(DriveId::parse).collect(Collectors.toSet()),
-                lostSince(view.getNodesList()));
+                        view.getVersion(),
+                        view.getSettling(),
+                        view.getNodesList().stream()
+                                .flatMap(node -> node(node).stream())
+                                .toList(),
+                        view.getGivenUpDrivesList().stream().map(DriveId::parse).collect(Collectors.toSet()),
+                        lostSince(view.getNodesList()))
+                .withDraining(view.getDrainingDrivesList().stream()
+                        .map(DriveId::parse)
+                        .collect(Collectors.toSet()));
     }
 
     private static Map<DriveId, Instant> lostSince(List<Node> nodes) {

@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.anvil.cli.admin;
+
+import dev.anvil.cli.output.HumanReadableBytes;
+import dev.anvil.cli.output.HumanReadableText;
+import dev.anvil.cli.output.StatusLine;
+import dev.anvil.client.AdminServiceClient;
+import dev.anvil.client.ClientFailure;
+import dev.anvil.client.ClusterInfo;
+import dev.anvil.client.DrainPreview;
+import dev.anvil.client.DriveShardCount;
+import dev.anvil.client.TaskInfo;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.io.Console;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The steps of a command that drains a node or a drive. */
+final class Drain {
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+    private static final int MAX_FAILED_POLLS = 90;
+    private static final int MAX_TASKS = 1_000;
+
+    private final AdminServiceClient server;
+    private final String id;
+    private final String label;
+
+    /** One or more calls that change nothing. */
+    interface Poll<T> {
+        T run() throws InterruptedException;
+    }
+
+    /** @param label names the node or drive in messages, as in {@code node second} */
+    Drain(AdminServiceClient server, String id, String label) {
+        this.server = server;
+        this.id = id;
+        this.label = label;
+    }
+
+    /** Prints what the drain costs, and fails if it would be refused. Returns whether it needs consent. */
+    boolean preview() {
+        DrainPreview preview = server.previewDrain(id);
+        preview.sentences(bytes -> new HumanReadableBytes(bytes).toString())
+                .forEach(sentence -> System.err.println(HumanReadableText.escaped(sentence)));
+        if (!preview.obstacle().isEmpty()) {
+            throw new ClientFailure(label + " cannot be drained. " + preview.obstacle());
+        }
+        return preview.needsConsent();
+    }
+
+    void start(boolean confirmed) {
+        if (preview() && !confirmed) {
+            ask();
+        }
+        ClusterInfo _ = server.setNodeState(id, "draining", false, "");
+    }
+
+    private void ask() {
+        String answer = Optional.ofNullable(System.console())
+                .filter(Console::isTerminal)
+                .map(console -> console.readLine("Drain %s? [y/N] ", HumanReadableText.escaped(label)))
+                .orElse("");
+        if (!Set.of("y", "yes").contains(answer.strip().toLowerCase(Locale.ROOT))) {
+            throw new ClientFailure("nothing was changed: to drain " + label + ", repeat the command with --yes");
+        }
+    }
+
+    /** Returns when no object has a shard there. Workers repeat what fails, so a delay is only reported. */
+    void awaitEmpty() throws InterruptedException {
+        long most = 0;
+        String reported = "";
+        try (StatusLine status = new StatusLine()) {
+            while (true) {
+                List<DriveShardCount> counts = despiteHandover(() -> server.nodeShards(id));
+                long left = counts.stream().mapToLong(DriveShardCount::shards).sum();
+                if (left == 0) {
+                    return;
+                }
+                Set<String> drives =
+                        counts.stream().map(DriveShardCount::driveId).collect(Collectors.toSet());
+                if (most > 0 && despiteHandover(() -> isCancelled(drives))) {
+                    throw new ClientFailure("the drain of " + label + " was cancelled");
+                }
+                String delay = despiteHandover(() -> lastError(drives)).orElse(reported);
+                if (!delay.equals(reported)) {
+                    reported = delay;
+                    status.show("");
+                    System.err.println(
+                            "The drain is delayed and will be tried again: " + HumanReadableText.escaped(delay));
+                }
+                most = Math.max(most, left);
+                status.show(String.format(
+                        Locale.ROOT,
+                        "draining: %,d of %,d shards are left (%d %% done)",
+                        left,
+                        most,
+                        100 * (most - left) / most));
+                Thread.sleep(POLL_INTERVAL);
+            }
+        }
+    }
+
+    private boolean isCancelled(Set<String> drives) {
+        return server.clusterView().nodes().stream()
+                .flatMap(node -> node.drives().stream())
+                .anyMatch(drive ->
+                        drives.contains(drive.driveId()) && drive.state().equals("up"));
+    }
+
+    private Optional<String> lastError(Set<String> drives) {
+        return server.tasks(Optional.empty(), Optional.of("drain"), MAX_TASKS).stream()
+                .filter(task ->
+                        Set.of("pending", "dead-letter").contains(task.state()) && drives.contains(task.subject()))
+                .map(TaskInfo::lastError)
+                .filter(error -> !error.isEmpty())
+                .findFirst();
+    }
+
+    /** Calls can fail while the primary of the catalogue hands over, which the drain itself may cause. */
+    static <T> T despiteHandover(Poll<T> poll) throws InterruptedException {
+        for (int failures = 0; ; failures++) {
+            try {
+                return poll.run();
+            } catch (StatusRuntimeException e) {
+                Status.Code code = e.getStatus().getCode();
+                if ((code != Status.Code.UNAVAILABLE && code != Status.Code.DEADLINE_EXCEEDED)
+                        || failures == MAX_FAILED_POLLS) {
+                    throw e;
+                }
+                Thread.sleep(POLL_INTERVAL);
+            }
+        }
+    }
+}

@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.anvil.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Tool;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.services.s3.S3Client;
+
+/** Follows "Removing a node" in docs/operations/scaling.md from three machines down to one, and removes a drive. */
+@RunsIn(Level.OPERATIONS)
+@Timeout(1_800)
+class ShrinkingClusterIT {
+    private static final Duration LIMIT = Duration.ofMinutes(5);
+
+    private final StoredObjects objects = new StoredObjects("shrinking");
+
+    @Test
+    void threeMachinesBecomeOneWithFewerDrives(@TempDir Path folder) {
+        try (JoinedCluster cluster = new JoinedCluster(folder, "")) {
+            cluster.useDisks(4);
+            try (S3Client s3 = cluster.add().node().client()) {
+                objects.createBucket(s3);
+            }
+            cluster.addTwo();
+            cluster.awaitHealthy();
+
+            assertThat(removePrimary(cluster))
+                    .contains("4+2 (now: 8+4)", "2 disks (now: 4 disks or 1 node)", "gets the only catalogue");
+            assertThat(removePrimary(cluster)).contains("2+2 (now: 4+2)");
+            Machine last = cluster.machines().getFirst();
+            removeADrive(last.node());
+            last.cutPower();
+            last.start();
+
+            writeAndRead(cluster);
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(last.node().run("status").output())
+                            .contains("3 copies", "Survives the loss of 2 disks"));
+        }
+    }
+
+    /** Returns what the command has said about the costs. */
+    private String removePrimary(JoinedCluster cluster) {
+        writeAndRead(cluster);
+        Machine leaving = cluster.primary();
+        ClusterNode other = cluster.except(leaving).getFirst().node();
+        Tool.Outcome unconfirmed = other.run("admin", "nodes", "drain", leaving.name(), "--wait");
+        assertThat(unconfirmed.status()).isEqualTo(1);
+        assertThat(unconfirmed.output()).contains("nothing was changed", "--yes");
+
+        System.out.println(other.run("admin", "nodes", "drain", leaving.name(), "--wait", "--yes")
+                .succeeded()
+                .output());
+        other.run("admin", "nodes", "decommission", leaving.name()).succeeded();
+        leaving.node().close();
+        cluster.remove(leaving);
+        return unconfirmed.output();
+    }
+
+    private static void removeADrive(ClusterNode node) {
+        String drive = node.view().activeNodes().getFirst().drives().getLast().driveId();
+        assertThatThrownBy(() -> node.administration().setNodeState(drive, "decommissioned", false, ""))
+                .hasMessageContaining("drain it first");
+        var _ = node.administration().setNodeState(drive, "draining", false, "");
+        Waiting.until("the drive is empty", LIMIT, () -> node.shardsOn(drive) == 0);
+        var _ = node.administration().setNodeState(drive, "decommissioned", false, "");
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(node.data().resolve("membership/intents"))
+                        .content()
+                        .contains(drive + " DECOMMISSION"));
+    }
+
+    private void writeAndRead(JoinedCluster cluster) {
+        for (int size : List.of(100, 70_000, 3 << 20)) {
+            String key = "object-" + objects.keys().size();
+            boolean _ = cluster.ask("a put", node -> {
+                try (S3Client s3 = node.client()) {
+                    objects.put(s3, key, size);
+                    return true;
+                }
+            });
+        }
+        try (S3Client s3 = cluster.nextNode().client()) {
+            objects.allReadBack(s3, "with " + cluster.machines().size() + " machines");
+        }
+    }
+}
