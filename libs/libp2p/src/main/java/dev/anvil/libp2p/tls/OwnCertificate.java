@@ -1,5 +1,7 @@
 package dev.anvil.libp2p.tls;
 
+import java.security.KeyStore;
+import javax.net.ssl.KeyManagerFactory;
 import dev.anvil.libp2p.hostkey.HostKey;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -58,6 +60,24 @@ record OwnCertificate(PrivateKey key, X509Certificate certificate, Instant notAf
                     notAfter);
         } catch (GeneralSecurityException | OperatorCreationException | IOException e) {
             throw new IllegalStateException("Cannot create a certificate for this host", e);
+        }
+    }
+
+    /**
+     * Netty would put the key into a PKCS #12 store for each dial, whose derivation of a key from a password takes
+     * longer than the handshake.
+     */
+    KeyManagerFactory keyManagers() {
+        try {
+            char[] noPassword = {};
+            KeyStore inMemory = KeyStore.getInstance("JKS");
+            inMemory.load(null, null);
+            inMemory.setKeyEntry("key", key, noPassword, new X509Certificate[] {certificate});
+            KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+            factory.init(inMemory, noPassword);
+            return factory;
+        } catch (GeneralSecurityException | IOException e) {
+            throw new IllegalStateException("Cannot use the certificate of this host", e);
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.anvil.libp2p.tls;
 
+import javax.net.ssl.KeyManagerFactory;
 import dev.anvil.libp2p.hostkey.HostKey;
 import dev.anvil.libp2p.hostkey.PeerId;
 import io.netty.handler.codec.quic.QuicSslContext;
@@ -25,7 +26,7 @@ public final class QuicSslContextProvider {
 
     private static final int RENEWAL_DENOMINATOR = 3;
 
-    private record Current(OwnCertificate certificate, Instant renewAt, QuicSslContext server) {}
+    private record Current(OwnCertificate certificate, KeyManagerFactory keys, Instant renewAt, QuicSslContext server) {}
 
     private final HostKey hostKey;
     private final Duration validity;
@@ -46,13 +47,14 @@ public final class QuicSslContextProvider {
         }
         OwnCertificate certificate = OwnCertificate.issue(hostKey, now, validity);
         Instant renewAt = now.plus(validity.multipliedBy(RENEWAL_NUMERATOR).dividedBy(RENEWAL_DENOMINATOR));
-        QuicSslContext server = QuicSslContextBuilder.forServer(certificate.key(), null, certificate.certificate())
+        KeyManagerFactory keys = certificate.keyManagers();
+        QuicSslContext server = QuicSslContextBuilder.forServer(keys, null)
                 .clientAuth(ClientAuth.REQUIRE)
                 .trustManager(new PeerTrustVerifier(null, clock))
                 .applicationProtocols(PROTOCOL)
                 .earlyData(false)
                 .build();
-        Current renewed = new Current(certificate, renewAt, server);
+        Current renewed = new Current(certificate, keys, renewAt, server);
         current = renewed;
         log.debug("New certificate, valid until {}", certificate.notAfter());
         return renewed;
@@ -67,9 +69,8 @@ public final class QuicSslContextProvider {
      * {@code expected} is null.
      */
     public QuicSslContext client(@Nullable PeerId expected) {
-        OwnCertificate certificate = current().certificate;
         return QuicSslContextBuilder.forClient()
-                .keyManager(certificate.key(), null, certificate.certificate())
+                .keyManager(current().keys, null)
                 .trustManager(new PeerTrustVerifier(expected, clock))
                 .applicationProtocols(PROTOCOL)
                 .earlyData(false)
