@@ -1,6 +1,7 @@
 package dev.anvil.cli;
 
 import dev.anvil.cli.admin.AdminCommands;
+import dev.anvil.cli.admin.AlertCommands;
 import dev.anvil.cli.admin.UserCommands;
 import dev.anvil.cli.auth.AuthCommands;
 import dev.anvil.cli.auth.ConfigureCommand;
@@ -70,6 +71,7 @@ import picocli.CommandLine.HelpCommand;
             MergeCommand.class,
             UserCommands.class,
             StatusCommand.class,
+            AlertCommands.class,
             DownCommand.class,
             LogsCommand.class,
             BucketCommands.class,

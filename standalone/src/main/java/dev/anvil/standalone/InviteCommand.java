@@ -10,6 +10,7 @@ import dev.anvil.cli.instance.SupervisorPidFile;
 import dev.anvil.cli.output.CommandOutputMixin;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.history.HumanDurationFormat;
+import dev.anvil.runtime.membership.NodeName;
 import dev.anvil.standalone.join.Invitations;
 import dev.anvil.standalone.join.JoinToken;
 import dev.anvil.standalone.node.OwnAddressDetector;
@@ -91,10 +92,7 @@ final class InviteCommand implements Callable<Integer> {
                 port(instance, InstanceVariableNames.S3_ENDPOINT),
                 clusterPort(instance),
                 new Invitations(folder)
-                        .create(
-                                now,
-                                validity,
-                                "user " + System.getProperty("user.name", "unknown") + " of the machine"));
+                        .create(now, validity, System.getProperty("user.name", "unknown") + " on " + NodeName.of("")));
         Invitation invitation =
                 new Invitation(token.command(), now.plus(validity).toString());
         output.show(

@@ -33,6 +33,8 @@ final class GatewaySettingCommands {
                 "  openid/NAME   issuer, client, name, scopes, claim, roles, admins",
                 "  ldap          url, bind-dn, bind-password, user-base, user-filter,",
                 "                group-base, group-filter, roles, admins",
+                "  alert/NAME    url, format, token, user, password, from, to, delay",
+                "  mute/KIND     until (see `anvil alerts` for both)",
                 "",
                 "Example:",
                 "  anvil admin settings set webhook/shop url=https://shop.example.com/events \\",
@@ -68,7 +70,7 @@ final class GatewaySettingCommands {
         return admin.run(AdminServiceClient::settings, GatewaySettingCommands::text);
     }
 
-    private static String text(List<Setting> settings) {
+    static String text(List<Setting> settings) {
         if (settings.isEmpty()) {
             return "none";
         }

@@ -7,6 +7,7 @@ import dev.anvil.cli.output.Table;
 import dev.anvil.client.DriveSpace;
 import dev.anvil.client.NodeInfo;
 import dev.anvil.client.Rebalancing;
+import dev.anvil.model.finding.Finding;
 import dev.anvil.model.redundancy.RedundancyReport;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +16,12 @@ import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The state of an instance on this machine. */
+/**
+ * The state of an instance on this machine.
+ *
+ * @param findings those of the whole store
+ * @param warnings what the services of this process report about themselves
+ */
 record InstanceStatus(
         boolean running,
         String state,
@@ -35,6 +41,7 @@ record InstanceStatus(
         @Nullable RedundancyReport redundancy,
         String coder,
         @Nullable Rebalancing rebalancing,
+        List<Finding> findings,
         List<String> warnings) {
     private static final int NEEDS_ATTENTION = 3;
 
@@ -94,18 +101,19 @@ record InstanceStatus(
                 null,
                 "",
                 null,
+                List.of(),
                 warning.stream().toList());
     }
 
     /** A degraded store fails only on request, because a health check would restart it during its repair. */
-    int exitCode(boolean checkRedundancy) {
+    int exitCode(boolean check) {
         if (!state.equals(InstanceStatusReader.READY)) {
             return 1;
         }
         boolean isFine = redundancy != null
-                && redundancy.state() == RedundancyReport.State.COMPLETE
-                && !redundancy.backup().needsAttention();
-        return checkRedundancy && !isFine ? NEEDS_ATTENTION : 0;
+                && redundancy.state() != RedundancyReport.State.COUNTING
+                && findings.stream().noneMatch(Finding::isProblem);
+        return check && !isFine ? NEEDS_ATTENTION : 0;
     }
 
     /**
@@ -155,20 +163,8 @@ record InstanceStatus(
             summary.row("rebalancing", RebalancingProgressFormatter.of(rebalancing));
             RebalancingProgressFormatter.oldShards(rebalancing).ifPresent(note -> summary.row("note", note));
         }
-        if (redundancy != null && redundancy.isKnown()) {
-            redundancy.warnings().forEach(finding -> summary.row("WARNING", finding.text()));
-        }
+        findings.stream().filter(Finding::isProblem).forEach(finding -> summary.row("WARNING", finding.text()));
         warnings.forEach(warning -> summary.row("WARNING", warning));
-        drives.stream()
-                .filter(drive -> !drive.problem().isEmpty() && !drive.state().equals("decommissioned"))
-                .forEach(
-                        drive -> summary.row("WARNING", drive.path() + " of " + drive.node() + ": " + drive.problem()));
-        nodes.stream()
-                .filter(NodeInfo::hasUnreachableDrives)
-                .forEach(node -> summary.row(
-                        "WARNING",
-                        "no other node reaches the drives of " + node.address()
-                                + ", so they do not count; `anvil status` on that node names the port"));
         List<Table> tables = new ArrayList<>(List.of(summary, serviceTable, nodeTable, driveTable));
         if (withTasks) {
             tables.add(taskTable());
@@ -208,7 +204,7 @@ record InstanceStatus(
         return new HumanReadableBytes(space.usedBytes()) + " used, " + new HumanReadableBytes(space.freeBytes())
                 + " free, which is room for up to "
                 + new HumanReadableBytes(redundancy.objectBytesIn(space.freeBytes()))
-                + " of objects" + (space.isAlmostFull() ? "; WARNING: the disks are almost full" : "");
+                + " of objects";
     }
 
     private static String withAdvice(String coder) {

@@ -5,7 +5,6 @@ import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.cli.instance.InstanceLock;
 import dev.anvil.cli.instance.InstanceVariableNames;
-import dev.anvil.cli.instance.InvokedCommandName;
 import dev.anvil.cli.instance.ServiceAddresses;
 import dev.anvil.cli.instance.SupervisorPidFile;
 import dev.anvil.client.ClusterInfo;
@@ -13,7 +12,7 @@ import dev.anvil.client.DriveSpace;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.Rebalancing;
 import dev.anvil.client.RefusalReasonTrailer;
-import dev.anvil.client.SweepState;
+import dev.anvil.model.finding.Finding;
 import dev.anvil.model.redundancy.RedundancyReport;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -24,7 +23,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Determines the state of an instance: its data folder shows whether it runs, and its gateway reports the cluster. */
 final class InstanceStatusReader {
@@ -57,20 +55,23 @@ final class InstanceStatusReader {
         Optional<ClusterInfo> view = Optional.empty();
         Optional<Rebalancing> rebalancing = Optional.empty();
         Optional<RedundancyReport> redundancy = Optional.empty();
-        Optional<SweepState> sweep = Optional.empty();
+        List<Finding> findings = List.of();
         Optional<String> whyNoPrimary = Optional.empty();
         String state = READY;
         if (hasView) {
             try (GatewayConnection server = ConnectionOptions.to(folder.root()).open()) {
                 try {
                     view = Optional.of(server.administration().clusterView());
+                    findings = server.administration().findings();
                     redundancy = fetch(server.administration()::redundancy);
                     // The view comes from gossip, whereas this call needs the catalogue, as all objects do.
                     rebalancing = Optional.of(server.administration().rebalancing());
-                    sweep = fetch(server.administration()::sweepState);
                 } catch (StatusRuntimeException e) {
                     state = stateAfter(e, view.isPresent());
                     whyNoPrimary = RefusalReasonTrailer.whyNoPrimary(e);
+                    if (view.isEmpty()) {
+                        findings = whyNoPrimary.map(Finding::ofOutage).stream().toList();
+                    }
                 }
             }
         }
@@ -100,14 +101,10 @@ final class InstanceStatusReader {
                 redundancy.orElse(null),
                 health.coder(),
                 rebalancing.orElse(null),
-                Stream.of(
-                                view.map(ClusterInfo::warnings).orElse(List.of()),
-                                whyNoPrimary
-                                        .map(reason -> withoutPrimary(reason, health.warnings()))
-                                        .orElse(health.warnings()),
-                                sweep.map(this::warnings).orElse(List.of()))
-                        .flatMap(List::stream)
-                        .toList());
+                findings,
+                whyNoPrimary
+                        .map(reason -> withoutPrimary(reason, health.warnings()))
+                        .orElse(health.warnings()));
     }
 
     private static String stateAfter(StatusRuntimeException failure, boolean viewWasRead) {
@@ -120,25 +117,11 @@ final class InstanceStatusReader {
                 : READY;
     }
 
-    /** All background tasks fail for the reason that the state gives, so advice replaces their warnings. */
+    /** All background tasks fail for the reason that the state gives, so their warnings are left out. */
     static List<String> withoutPrimary(String reason, List<String> warnings) {
-        String advice = "This node reaches no primary. Start the nodes that are down, or repair the network. If they"
-                + " are lost for good, see \"In a cluster\" in docs/operations/recovery.md.";
-        return Stream.concat(
-                        Stream.of(advice),
-                        warnings.stream()
-                                .filter(warning ->
-                                        !warning.startsWith("the background task") || !warning.contains(reason)))
+        return warnings.stream()
+                .filter(warning -> !warning.startsWith("the background task") || !warning.contains(reason))
                 .toList();
-    }
-
-    private List<String> warnings(SweepState sweep) {
-        if (!sweep.halted()) {
-            return List.of();
-        }
-        return List.of("Deletion of shards is halted after a restore or a recovery, so no space is freed. Check `"
-                + InvokedCommandName.withFolder("admin verify", folder) + "`, and if no newer catalogue exists, run `"
-                + InvokedCommandName.withFolder("admin sweep resume", folder) + "`.");
     }
 
     private static Instant startOf(long pid) {

@@ -24,7 +24,7 @@ public final class StatusCommand implements Callable<Integer> {
 
     @Option(
             names = "--check",
-            description = "Exit with 3 if the redundancy is not complete, or a backup has failed or is overdue.")
+            description = "Exit with 3 if the store has a problem, or its redundancy is not known yet.")
     private boolean check;
 
     @Mixin

@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.client.DriveSpace;
 import dev.anvil.model.RedundancyScheme;
+import dev.anvil.model.finding.Finding;
+import dev.anvil.model.finding.Finding.Kind;
+import dev.anvil.model.finding.Finding.Severity;
 import dev.anvil.model.redundancy.CatalogueServer;
 import dev.anvil.model.redundancy.CatalogueServer.Standby;
 import dev.anvil.model.redundancy.LastBackup;
 import dev.anvil.model.redundancy.RedundancyReport;
-import dev.anvil.model.redundancy.RedundancyReport.Finding;
 import dev.anvil.model.redundancy.RedundancyReport.Repair;
-import dev.anvil.model.redundancy.RedundancyReport.Severity;
 import dev.anvil.model.redundancy.RedundancyReport.State;
 import dev.anvil.model.redundancy.RedundancyReport.StoredObjects;
 import java.util.List;
@@ -29,21 +30,24 @@ class InstanceStatusTest {
         assertThat(instance().text(false, false))
                 .contains("1.0 KiB used, 3.0 MiB free, which is room for up to 2.0 MiB of objects")
                 .contains("4+2. Survives the loss of 1 more disk. 1 drive is missing.")
-                .contains("/data/drive-3 of first: Input/output error");
+                .containsPattern("/data/drive-3 +first +down");
     }
 
     @Test
-    void doesNotWarnOfTheDrivesOfADecommissionedNode() {
-        assertThat(withFailedDrive("decommissioned").text(false, false)).doesNotContain("Input/output error");
+    void everyProblemFailsTheCheckButNoNoticeDoes() {
+        assertThat(with(new Finding(Kind.DELETION_HALTED, Severity.WARN, "Halted", ""))
+                        .exitCode(true))
+                .isEqualTo(3);
+        assertThat(with(new Finding(Kind.OBJECTS_DEGRADED, Severity.INFO, "Muted", ""))
+                        .exitCode(true))
+                .isZero();
     }
 
     @Test
-    void adviceReplacesTheTasksThatFailWithoutAPrimary() {
+    void omitsTheTasksThatFailWithoutAPrimary() {
         List<String> warnings = List.of("the background task a fails: alone", "the background task b fails: full");
         assertThat(InstanceStatusReader.withoutPrimary("alone", warnings))
-                .satisfiesExactly(
-                        advice -> assertThat(advice).contains("Start the nodes that are down"),
-                        other -> assertThat(other).endsWith("full"));
+                .containsExactly("the background task b fails: full");
     }
 
     @Test
@@ -94,14 +98,14 @@ class InstanceStatusTest {
                         3,
                         List.of(standby))),
                 LastBackup.NONE,
-                List.of(new Finding(Severity.WARN, "30 objects are being repaired", "Wait.")));
+                List.of(new Finding(Kind.OBJECTS_DEGRADED, Severity.WARN, "30 objects are being repaired", "Wait.")));
     }
 
     private static InstanceStatus instance() {
-        return withFailedDrive("down");
+        return with(duringARepair().findings().getFirst());
     }
 
-    private static InstanceStatus withFailedDrive(String state) {
+    private static InstanceStatus with(Finding finding) {
         return new InstanceStatus(
                 true,
                 "ready",
@@ -116,11 +120,13 @@ class InstanceStatusTest {
                 List.of(new InstanceStatus.BackgroundTaskStatus("metadata", "upkeep", "every 60.0 s")),
                 List.of(new InstanceStatus.Memory("grpc-calls", "heap", 1 << 10, 9 << 20)),
                 List.of(),
-                List.of(new InstanceStatus.Drive("/data/drive-3", "first", "id", state, "Input/output error", 0, 0, 0)),
+                List.of(new InstanceStatus.Drive(
+                        "/data/drive-3", "first", "id", "down", "Input/output error", 0, 0, 0)),
                 new DriveSpace(1 << 10, 3 << 20, 4 << 20),
                 duringARepair(),
                 "ISA-L",
                 null,
+                List.of(finding),
                 List.of());
     }
 }

@@ -1,5 +1,6 @@
 package dev.anvil.console.admin;
 
+import dev.anvil.model.finding.Finding;
 import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.BucketEntry;
 import dev.anvil.client.BucketServiceClient;
@@ -32,6 +33,7 @@ import org.springframework.web.bind.annotation.ResponseBody;
 final class AdminHomeController {
     private static final Duration RECENT = Duration.ofMinutes(5);
     private static final int MAX_ROWS = 5;
+    private static final int MAX_FINDINGS = 8;
 
     private final SignedInGatewayClient client;
     private final InstantSource clock;
@@ -55,7 +57,12 @@ final class AdminHomeController {
             return "redirect:/buckets";
         }
         AdminServiceClient server = client.administration(session);
-        DriveSpace space = addStatus(server, model);
+        List<Finding> findings = server.findings();
+        if (findings.stream().anyMatch(finding -> finding.kind() == Finding.Kind.CATALOGUE_UNREACHABLE)) {
+            // Only that page can show the findings and the nodes without the catalogue.
+            return "redirect:" + Finding.CLUSTER_PAGE;
+        }
+        DriveSpace space = addStatus(server, findings, model);
         model.addAttribute("forecast", SpaceForecast.text(server.traffic(Instant.EPOCH), space.freeBytes()));
         model.addAttribute(
                 "changes", AuditSentence.newest(client, session, MAX_ROWS).toList());
@@ -66,11 +73,12 @@ final class AdminHomeController {
     /** The part of the page that is refreshed. It does not read the traffic of the whole hour. */
     @GetMapping("/admin/home/status")
     String status(ConsoleSession session, Model model) {
-        DriveSpace _ = addStatus(client.administration(session), model);
+        AdminServiceClient server = client.administration(session);
+DriveSpace _ = addStatus(server, server.findings(), model);
         return "admin/home :: status";
     }
 
-    private DriveSpace addStatus(AdminServiceClient server, Model model) {
+    private DriveSpace addStatus(AdminServiceClient server, List<Finding> findings, Model model) {
         ClusterInfo cluster = server.clusterView();
         List<NodeInfo> nodes = cluster.activeNodes();
         TrafficTotals traffic = TrafficTotals.of(server.traffic(clock.instant().minus(RECENT)));
@@ -82,8 +90,7 @@ final class AdminHomeController {
                 "driveCount",
                 nodes.stream().mapToLong(node -> node.drives().size()).sum());
         model.addAttribute(
-                "findings",
-                ClusterHealthFinding.of(cluster, redundancy, server.countTasks(), server.sweepState(), traffic));
+                "findings", findings.stream().limit(MAX_FINDINGS).toList());
         model.addAttribute("space", space);
         model.addAttribute("redundancy", redundancy);
         model.addAttribute("traffic", traffic);

@@ -13,11 +13,13 @@ import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.session.ConsoleSession;
+import dev.anvil.model.finding.Finding;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -29,6 +31,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 /** Nodes, drives and zones, and the repair of objects that lost some of their redundancy. */
 @Controller
 final class ClusterController {
+    private static final Set<String> WORKING = Set.of("up", "draining");
 
     private final SignedInGatewayClient client;
     private final InstantSource clock;
@@ -45,7 +48,11 @@ final class ClusterController {
         List<NodeInfo.Drive> drives =
                 nodes.stream().flatMap(node -> node.drives().stream()).toList();
         model.addAttribute("region", cluster.region());
-        model.addAttribute("warnings", cluster.warnings());
+        model.addAttribute(
+                "problems",
+                client.administration(session).findings().stream()
+                        .filter(finding -> finding.isProblem() && finding.page().startsWith(Finding.CLUSTER_PAGE))
+                        .toList());
         model.addAttribute("zones", Zone.of(nodes));
         model.addAttribute(
                 "retired",
@@ -53,11 +60,18 @@ final class ClusterController {
         model.addAttribute("nodeCount", nodes.size());
         model.addAttribute(
                 "nodesAway",
-                nodes.stream().filter(node -> !node.state().equals("up")).count());
+                nodes.stream().filter(node -> !WORKING.contains(node.state())).count());
         model.addAttribute("driveCount", drives.size());
         model.addAttribute(
                 "drivesAway",
-                drives.stream().filter(drive -> !drive.state().equals("up")).count());
+                drives.stream()
+                        .filter(drive -> !WORKING.contains(drive.state()))
+                        .count());
+        model.addAttribute(
+                "drivesDraining",
+                drives.stream()
+                        .filter(drive -> drive.state().equals("draining"))
+                        .count());
         model.addAttribute("space", DriveSpace.of(nodes));
         model.addAttribute("redundancy", client.administration(session).redundancy());
         model.addAttribute("loopback", cluster.clusterAddress().startsWith("/ip4/127."));

@@ -1,5 +1,6 @@
 package dev.anvil.console.admin;
 
+import dev.anvil.client.SpaceGrowth;
 import dev.anvil.client.TrafficStatistics;
 import dev.anvil.console.page.TemplateValueFormatter;
 import java.time.Duration;
@@ -17,26 +18,21 @@ final class SpaceForecast {
         if (freeBytes == 0) {
             return "Uploads fail until space is free";
         }
-        // A gateway that has just started knows no drives. A drive that is added or missing changes the sums, too.
-        List<TrafficStatistics> known = samples.reversed().stream()
-                .takeWhile(sample -> sample.capacityBytes() == samples.getLast().capacityBytes())
-                .toList()
-                .reversed();
-        Duration span = known.isEmpty()
-                ? Duration.ZERO
-                : Duration.between(known.getFirst().start(), known.getLast().start());
+        SpaceGrowth growth = SpaceGrowth.of(samples);
+        Duration span = growth.span();
         if (span.compareTo(MIN_SPAN) < 0) {
             return "A forecast needs " + MIN_SPAN.toMinutes() + " minutes of measurements";
         }
         String basis = "the last " + span.toMinutes() + " minutes";
-        long growth = known.getLast().usedBytes() - known.getFirst().usedBytes();
-        if (growth <= 0) {
-            return "No growth in " + basis;
+        return growth.timeToFill(freeBytes)
+                .map(left -> inWords(left) + " at the growth of " + basis)
+                .orElse("No growth in " + basis);
+    }
+
+    private static String inWords(Duration left) {
+        if (left.compareTo(MIN_SPAN) < 0) {
+            return "Full within minutes";
         }
-        double seconds = (double) freeBytes / growth * span.toSeconds();
-        return (seconds > HORIZON.toSeconds()
-                        ? "Lasts more than a year"
-                        : "Full in about " + FORMAT.duration(Duration.ofSeconds(Math.round(seconds))))
-                + " at the growth of " + basis;
+        return left.compareTo(HORIZON) > 0 ? "Lasts more than a year" : "Full in about " + FORMAT.duration(left);
     }
 }

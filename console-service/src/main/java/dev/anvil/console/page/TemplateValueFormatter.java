@@ -1,6 +1,7 @@
 package dev.anvil.console.page;
 
 import dev.anvil.client.DrainPreview;
+import dev.anvil.client.QuantityFormat;
 import dev.anvil.client.ShellArgumentQuoter;
 import dev.anvil.client.history.HumanDurationFormat;
 import dev.anvil.model.PointInTime;
@@ -14,20 +15,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Formats values in templates, as {@code format}. */
 public final class TemplateValueFormatter {
-    private static final String[] UNITS = {"B", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB"};
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("d MMM uuuu, HH:mm 'UTC'", Locale.ENGLISH)
             .withZone(ZoneOffset.UTC);
 
     /** Formats a size with three digits, for example {@code 1.25 GiB}. */
     public String bytes(long bytes) {
-        double value = bytes;
-        int unit = 0;
-        while (value >= 1_000 && unit < UNITS.length - 1) {
-            value /= 1_024;
-            unit++;
-        }
-        String digits = unit == 0 ? "%.0f" : value < 10 ? "%.2f" : value < 100 ? "%.1f" : "%.0f";
-        return String.format(Locale.ROOT, digits, value) + " " + UNITS[unit];
+        return QuantityFormat.bytes(bytes);
     }
 
     public String count(long number) {
@@ -36,13 +29,18 @@ public final class TemplateValueFormatter {
 
     /** Returns a noun in the singular or plural with its number. */
     public String count(long number, String singular, String plural) {
-        return count(number) + " " + (number == 1 ? singular : plural);
+        return QuantityFormat.count(number, singular, plural);
     }
 
     /** Returns the letter that stands for a person. Of TENANT/NAME and ROLE/SESSION, the last part counts. */
     public String initial(String name) {
         String own = name.substring(name.lastIndexOf('/') + 1);
         return own.isEmpty() ? "?" : Character.toString(own.codePointAt(0)).toUpperCase(Locale.ROOT);
+    }
+
+    /** Returns the parts of a text, of which every second one is a command. */
+    public List<String> splitAtBackticks(String text) {
+        return List.of(text.split("`", -1));
     }
 
     /** Quotes a key for a suggested command, because another person may have chosen it. */

@@ -31,6 +31,7 @@ class SpaceForecastTest {
         assertThat(SpaceForecast.text(samples, 7_200))
                 .isEqualTo("Full in about 3 days at the growth of the last 30 minutes");
         assertThat(SpaceForecast.text(samples, Long.MAX_VALUE)).startsWith("Lasts more than a year");
+        assertThat(SpaceForecast.text(samples, 1)).startsWith("Full within minutes");
         assertThat(SpaceForecast.text(samples, 0)).startsWith("Uploads fail");
     }
 

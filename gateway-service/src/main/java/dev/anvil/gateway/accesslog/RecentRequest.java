@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * credentials.
  *
  * @param caller null if the signature was not accepted
+ * @param refusedAccessKey the id of the key whose signature was not accepted, or empty
  * @param bucket the bucket, if it was looked up
  * @param bucketName as the client sent it, or empty
  * @param key the key of the object or the prefix of a listing, or empty
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 public record RecentRequest(
         GatewayAccessLogEntry entry,
         @Nullable Caller caller,
+        String refusedAccessKey,
         @Nullable Bucket bucket,
         String bucketName,
         String key,

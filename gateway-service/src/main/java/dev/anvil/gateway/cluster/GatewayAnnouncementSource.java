@@ -1,11 +1,13 @@
 package dev.anvil.gateway.cluster;
 
 import dev.anvil.model.NodeId;
+import dev.anvil.model.TimeOrderedUuid;
 import dev.anvil.runtime.membership.AdvertisedAddressResolver;
 import dev.anvil.runtime.membership.AnnouncementSource;
 import dev.anvil.runtime.membership.NodeAnnouncement;
 import dev.anvil.runtime.membership.NodeRole;
 import dev.anvil.runtime.setting.HostPort;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -15,16 +17,22 @@ import org.springframework.stereotype.Component;
 
 /**
  * Announces this gateway to membership, as soon as its port is known. The node id is new after each start, because
- * gateways are stateless.
+ * gateways are stateless. The gateway that started first has the lowest id.
  */
 @Component
-final class GatewayAnnouncementSource implements AnnouncementSource, ApplicationListener<GrpcServerStartedEvent> {
-    private final NodeId nodeId = NodeId.create();
+public final class GatewayAnnouncementSource
+        implements AnnouncementSource, ApplicationListener<GrpcServerStartedEvent> {
+    private final NodeId nodeId;
     private final MembershipAnnouncementSettings settings;
     private volatile @Nullable NodeAnnouncement announcement;
 
-    GatewayAnnouncementSource(MembershipAnnouncementSettings settings) {
+    GatewayAnnouncementSource(MembershipAnnouncementSettings settings, InstantSource clock) {
+        this.nodeId = new NodeId(TimeOrderedUuid.create(clock.instant()));
         this.settings = settings;
+    }
+
+    public NodeId nodeId() {
+        return nodeId;
     }
 
     @Override

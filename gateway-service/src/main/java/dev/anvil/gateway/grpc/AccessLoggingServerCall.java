@@ -123,6 +123,7 @@ final class AccessLoggingServerCall<ReqT, RespT> extends SimpleForwardingServerC
             recent.add(new RecentRequest(
                     entry,
                     authenticated.app(),
+                    "",
                     null,
                     GrpcAccessLogFields.field(request, "bucket_name"),
                     GrpcAccessLogFields.field(request, "object_key") + GrpcAccessLogFields.field(request, "prefix"),

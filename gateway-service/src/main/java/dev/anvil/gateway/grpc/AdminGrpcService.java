@@ -74,6 +74,7 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
     private final IamExecutor iam;
     private final IdentityProviderAdministration identityProviders;
     private final IdentityImporter identityImporter;
+    private final AlertAdministration alerts;
     private final SettingAdministration settings;
     private final LocalAddressFilter addresses;
     private final BiFunction<ReplicationTarget, Boolean, ReplicationTarget> targetPreparer;
@@ -97,6 +98,7 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
             IamExecutor iam,
             IdentityProviderAdministration identityProviders,
             IdentityImporter identityImporter,
+            AlertAdministration alerts,
             SettingAdministration settings,
             LocalAddressFilter addresses,
             Optional<NodeInviter> inviter,
@@ -108,6 +110,7 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
         this.iam = iam;
         this.identityProviders = identityProviders;
         this.identityImporter = identityImporter;
+        this.alerts = alerts;
         this.settings = settings;
         this.addresses = addresses;
         this.inviter = inviter;
@@ -197,6 +200,8 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
                 r -> settings.list(r, backends, ApiCaller.current().adminRole()));
         methods.change(AdminServiceGrpc.getPutSettingMethod(), r -> settings.put(r, backends));
         methods.change(AdminServiceGrpc.getDeleteSettingMethod(), r -> settings.delete(r, backends));
+        methods.view(AdminServiceGrpc.getListFindingsMethod(), _ -> alerts.findings());
+        methods.change(AdminServiceGrpc.getTestAlertsMethod(), alerts::test);
 
         methods.view(
                 AdminServiceGrpc.getListBucketsMethod(), r -> backends.buckets().listAllBuckets(r));

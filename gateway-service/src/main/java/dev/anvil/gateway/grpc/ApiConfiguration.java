@@ -4,7 +4,9 @@ import dev.anvil.catalogue.ObjectCatalogue;
 import dev.anvil.gateway.admission.FairRequestMemoryLimiter;
 import dev.anvil.gateway.admission.GrpcCallSizeLimits;
 import dev.anvil.gateway.admission.QuotaGuard;
+import dev.anvil.gateway.alert.AlertSender;
 import dev.anvil.gateway.cache.CatalogueChangeListeners;
+import dev.anvil.gateway.finding.FindingCollector;
 import dev.anvil.gateway.iam.AdministratorIamExecutor;
 import dev.anvil.gateway.identityprovider.ProviderDiagnostics;
 import dev.anvil.gateway.outbound.LocalAddressFilter;
@@ -80,6 +82,8 @@ class ApiConfiguration {
             TenantIamClient actions,
             IdentityImporter importer,
             ProviderDiagnostics diagnostics,
+            FindingCollector findings,
+            AlertSender alerts,
             List<StoredSettingSchema<?>> settingTypes,
             StoredSettingCache storedSettings,
             LocalAddressFilter addresses,
@@ -96,6 +100,7 @@ class ApiConfiguration {
                 accounts::execute,
                 new IdentityProviderAdministration(actions, diagnostics),
                 importer,
+                new AlertAdministration(findings::collect, alerts::test),
                 new SettingAdministration(settingTypes, storedSettings, addresses),
                 addresses,
                 Optional.ofNullable(inviter.getIfAvailable()),

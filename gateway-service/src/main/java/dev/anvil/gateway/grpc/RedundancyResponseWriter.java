@@ -1,13 +1,13 @@
 package dev.anvil.gateway.grpc;
 
 import dev.anvil.admin.v1.GetRedundancyResponse;
-import dev.anvil.admin.v1.GetRedundancyResponse.Finding;
 import dev.anvil.admin.v1.GetRedundancyResponse.Severity;
 import dev.anvil.admin.v1.GetRedundancyResponse.State;
 import dev.anvil.admin.v1.GetRedundancyResponse.Survives;
 import dev.anvil.catalogue.peer.CopiesProtoConverter;
 import dev.anvil.catalogue.redundancy.CatalogueCopies;
 import dev.anvil.model.RedundancyScheme;
+import dev.anvil.model.finding.Finding;
 import dev.anvil.model.redundancy.RedundancyReport;
 
 /** Converts the report about the redundancy for the administration API. */
@@ -44,8 +44,11 @@ final class RedundancyResponseWriter {
         return message.build();
     }
 
-    private static Finding message(RedundancyReport.Finding finding) {
-        return Finding.newBuilder()
+    static GetRedundancyResponse.Finding message(Finding finding) {
+        return GetRedundancyResponse.Finding.newBuilder()
+                .setKind(finding.kind().toString())
+                .setSubject(finding.subject())
+                .setPage(finding.page())
                 .setSeverity(
                         switch (finding.severity()) {
                             case BAD -> Severity.SEVERITY_BAD;

@@ -12,6 +12,8 @@ import dev.anvil.gateway.body.HttpRequestBody;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.gateway.s3.S3Response.Header;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.http.Method;
 import java.util.List;
 import java.util.Objects;
@@ -35,6 +37,7 @@ final class HttpRequestState implements AutoCloseable {
     private @Nullable String operation;
     private @Nullable String errorCode;
     private String errorMessage = "";
+    private String refusedAccessKey = "";
     private @Nullable Denial denial;
     private RequestTargetResolver.@Nullable BucketAndKey target;
     private List<Header> responseHeaders = List.of();
@@ -136,6 +139,17 @@ final class HttpRequestState implements AutoCloseable {
         errorCode = code;
         errorMessage = Objects.requireNonNullElse(error.getMessage(), "");
         denial = Denial.of(error);
+        if (error instanceof S3ErrorException refusal) {
+            refusedAccessKey = accessKeyOf(refusal);
+        }
+    }
+
+    /** An unknown id may be a secret in the wrong place, so only its end is kept. */
+    private static String accessKeyOf(S3ErrorException refusal) {
+        String id = refusal.details().getOrDefault("AWSAccessKeyId", "");
+        return id.isEmpty() || refusal.code() == S3ErrorCode.SIGNATURE_DOES_NOT_MATCH
+                ? id
+                : "…" + id.substring(Math.max(0, id.length() - 4));
     }
 
     /** @param target the names that the client has sent, before they are validated */
@@ -175,6 +189,7 @@ final class HttpRequestState implements AutoCloseable {
                 new RecentRequest(
                         entry,
                         caller,
+                        refusedAccessKey,
                         null,
                         target == null ? "" : target.bucket(),
                         target == null ? "" : target.key(),
@@ -185,7 +200,14 @@ final class HttpRequestState implements AutoCloseable {
 
     private RecentRequest describe(GatewayAccessLogEntry entry, Bucket bucket, String key) {
         return new RecentRequest(
-                entry, caller, bucket, bucket.name().value(), key, errorMessage, ignoredHeaders(entry.status()));
+                entry,
+                caller,
+                refusedAccessKey,
+                bucket,
+                bucket.name().value(),
+                key,
+                errorMessage,
+                ignoredHeaders(entry.status()));
     }
 
     Optional<S3Request> request() {

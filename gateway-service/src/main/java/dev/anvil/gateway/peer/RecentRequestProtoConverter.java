@@ -34,6 +34,7 @@ final class RecentRequestProtoConverter {
                 .setBucket(BucketName.isValid(request.bucketName()) ? request.bucketName() : "")
                 .setKey(cut(request.key(), MAX_KEY))
                 .setStatus(entry.status())
+                .setRefusedAccessKey(cut(request.refusedAccessKey(), MAX_TEXT))
                 .setErrorCode(known(entry.code()))
                 // Messages about invalid requests can quote their headers.
                 .setErrorMessage(entry.status() == 403 || entry.status() >= 500 ? cut(request.message(), MAX_TEXT) : "")

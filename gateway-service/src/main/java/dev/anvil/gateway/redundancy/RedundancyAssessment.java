@@ -5,13 +5,14 @@ import dev.anvil.catalogue.redundancy.BlobRedundancy;
 import dev.anvil.catalogue.redundancy.BlobRedundancy.Condition;
 import dev.anvil.catalogue.redundancy.CatalogueCopies;
 import dev.anvil.catalogue.redundancy.Tolerance;
+import dev.anvil.model.finding.Finding;
+import dev.anvil.model.finding.Finding.Kind;
+import dev.anvil.model.finding.Finding.Severity;
 import dev.anvil.model.redundancy.CatalogueServer;
 import dev.anvil.model.redundancy.CatalogueServer.Standby;
 import dev.anvil.model.redundancy.LastBackup;
 import dev.anvil.model.redundancy.RedundancyReport;
-import dev.anvil.model.redundancy.RedundancyReport.Finding;
 import dev.anvil.model.redundancy.RedundancyReport.Repair;
-import dev.anvil.model.redundancy.RedundancyReport.Severity;
 import dev.anvil.model.redundancy.RedundancyReport.State;
 import dev.anvil.model.redundancy.RedundancyReport.StoredObjects;
 import java.util.ArrayList;
@@ -264,6 +265,7 @@ final class RedundancyAssessment {
         List<Finding> findings = new ArrayList<>();
         if (!blobs.survives().isReadable()) {
             findings.add(new Finding(
+                    Kind.OBJECTS_UNREADABLE,
                     Severity.BAD,
                     summary(),
                     "Keep the missing disks: the objects return with them. `anvil admin verify` lists the objects."));
@@ -272,13 +274,21 @@ final class RedundancyAssessment {
         layoutFinding().ifPresent(findings::add);
         if (blobs.isCounting()) {
             findings.add(new Finding(
-                    Severity.INFO, countingProgress(), "Until the count is complete, Anvil assumes the worst case."));
+                    Kind.COUNTING,
+                    Severity.INFO,
+                    countingProgress(),
+                    "Until the count is complete, Anvil assumes the worst case."));
         }
         servers.forEach(server -> addCatalogue(server, findings));
         if (!backup.failure().isEmpty()) {
-            findings.add(new Finding(Severity.WARN, "The last backup has failed", "The reason: " + backup.failure()));
+            findings.add(new Finding(
+                    Kind.BACKUP_FAILED,
+                    Severity.WARN,
+                    "The last backup has failed",
+                    "The reason: " + backup.failure()));
         } else if (backup.overdue()) {
             findings.add(new Finding(
+                    Kind.BACKUP_FAILED,
                     Severity.WARN,
                     "The scheduled backup is overdue",
                     "Check that the node with the schedule runs, and read its log."));
@@ -298,19 +308,22 @@ final class RedundancyAssessment {
                 case COMPLETE, UNREADABLE -> Optional.empty();
                 case REPAIRING ->
                     Optional.of(new Finding(
+                            Kind.OBJECTS_DEGRADED,
                             severity,
                             subject + " being repaired",
                             "Do not remove a drive or stop a node until the repair has ended."));
                 case DRIVE_ABSENT ->
                     Optional.of(new Finding(
+                            Kind.OBJECTS_DEGRADED,
                             severity,
                             subject + " waiting for a missing drive",
                             "If its node is down, start it. If the disk has died, mount an empty one in its place"
                                     + " and restart the node. Otherwise"
-                                    + " they are repaired after ANVIL_DRIVE_ABSENCE, but only if there are more"
+                                    + " they are repaired after 30 minutes by default, but only if there are more"
                                     + " drives than an object has shards."));
                 case NO_TARGET ->
                     Optional.of(new Finding(
+                            Kind.OBJECTS_DEGRADED,
                             severity,
                             count(number, "object") + " cannot be repaired",
                             "No drive can take the missing shards. Replace the failed drive, or add one."));
@@ -324,6 +337,7 @@ final class RedundancyAssessment {
         if (drives.areOnOneDisk()) {
             return Optional.of(
                     new Finding(
+                            Kind.LIMITED_REDUNDANCY,
                             Severity.INFO,
                             "Anvil runs on a single disk",
                             "If this disk fails, the objects are lost. For important data, give each drive a disk of its own."));
@@ -331,8 +345,13 @@ final class RedundancyAssessment {
         return limitOfObjects()
                 .filter(_ -> weakestDegraded() == 0)
                 .map(limit -> objects.disks() == 0
-                        ? new Finding(Severity.WARN, "The failure of one disk can lose objects", limit + ".")
-                        : new Finding(Severity.INFO, "The redundancy is limited", limit + "."));
+                        ? new Finding(
+                                Kind.NO_REDUNDANCY,
+                                Severity.WARN,
+                                "The failure of one disk can lose objects",
+                                limit + ".")
+                        : new Finding(
+                                Kind.LIMITED_REDUNDANCY, Severity.INFO, "The redundancy is limited", limit + "."));
     }
 
     private void addCatalogue(CatalogueServer server, List<Finding> findings) {
@@ -340,33 +359,39 @@ final class RedundancyAssessment {
             addMembers(server, findings);
         } else if (server.synchronousStandbys() < server.quorum()) {
             findings.add(new Finding(
+                    Kind.CATALOGUE_COPIES,
                     Severity.BAD,
                     copiesOf(server),
                     "Writes wait until " + count(server.quorum(), "copy confirms", "copies confirm") + " them."));
         } else if (server.isExternal() && server.quorum() == 0) {
             findings.add(new Finding(
+                    Kind.CATALOGUE_COPIES,
                     Severity.WARN,
                     copiesOf(server),
                     "No object can be read without it. Give it a standby, with synchronous_standby_names and"
                             + " synchronous_commit = on. A managed server may have one that Anvil cannot see."));
         } else if (server.unverifiedStandbys() > 0) {
             findings.add(new Finding(
+                    Kind.CATALOGUE_COPIES,
                     Severity.WARN,
                     copiesOf(server),
                     "A copy counts only if Anvil can see that it is up to date. Grant pg_monitor to Anvil's role."));
         } else if (server.missingStandbys() > 0) {
             findings.add(new Finding(
+                    Kind.CATALOGUE_COPIES,
                     Severity.WARN,
                     copiesOf(server),
                     "Anvil creates the missing ones on disks that work. If this lasts, anvil.log has the reason."));
         } else if (server.quorum() == 0 && objects.disks() > 0) {
             findings.add(new Finding(
+                    Kind.CATALOGUE_COPIES,
                     Severity.WARN,
                     copiesOf(server),
                     "No object can be read without it. It gets copies when its node has drives on further disks."));
         }
         if (isOnOneOfSeveralNodes(server) && !drives.areOnOneDisk()) {
             findings.add(new Finding(
+                    Kind.CATALOGUE_ON_ONE_NODE,
                     Severity.WARN,
                     onlyCatalogue(server),
                     "No node serves requests while that machine is down, and all objects are lost with its disks. "
@@ -393,12 +418,14 @@ final class RedundancyAssessment {
                             + (member.note().isEmpty() ? "it is catching up" : member.note()) + ". ")
                     .collect(Collectors.joining());
             findings.add(new Finding(
+                    Kind.CATALOGUE_COPIES,
                     Severity.WARN,
                     noFailover(server),
                     reasons + "Do not stop another member. If a machine is lost, add one with `anvil join`."));
         }
         if (server.clockDifferenceSeconds() > MAX_CLOCK_DIFFERENCE_SECONDS) {
             findings.add(new Finding(
+                    Kind.CLOCKS_DIFFER,
                     Severity.WARN,
                     "The clocks of the catalogue's members differ by "
                             + count(server.clockDifferenceSeconds(), "second"),

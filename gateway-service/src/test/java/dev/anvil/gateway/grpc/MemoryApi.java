@@ -182,6 +182,7 @@ final class MemoryApi implements AutoCloseable {
                         (_, account, action, _) -> account.name() + " " + action,
                         new IdentityProviderAdministration(new TenantIamClient(identities), new NoReports()),
                         new IdentityImporter(new TenantIamClient(identities), identities),
+                        new AlertAdministration(List::of, (_, _) -> List.of()),
                         new SettingAdministration(
                                 List.of(new StoredSettingSchema<>(
                                         "hook", false, "", List.of("url", "issuer"), Set.of(), StoredSetting::name)),

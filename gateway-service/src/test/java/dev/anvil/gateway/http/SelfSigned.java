@@ -16,11 +16,11 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
 /** A certificate for this machine, made by the JDK's keytool, and the PEM files for the gateway's settings. */
-record SelfSigned(X509Certificate certificate) {
+public record SelfSigned(X509Certificate certificate) {
     private static final String PASSWORD = "password";
 
     /** Writes {@code certificate.pem} and {@code key.pem}, replacing existing files. */
-    static SelfSigned write(Path folder) throws IOException, GeneralSecurityException, InterruptedException {
+    public static SelfSigned write(Path folder) throws IOException, GeneralSecurityException, InterruptedException {
         Path store = Files.createTempDirectory("anvil-tls").resolve("store.p12");
         Process tool = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "keytool")

@@ -89,7 +89,7 @@ final class RecentRequestReporterTest {
     private void add(Caller caller, String client, int status, String key, @Nullable Denial denial) {
         GatewayAccessLogEntry entry =
                 new GatewayAccessLogEntry("ID", client, "-", "GET", "/", "GetObject", status, "-", 0, 0, 0, denial);
-        reporter.add(new RecentRequest(entry, caller, PHOTOS, "photos", key, "Credential=SECRET", List.of()));
+        reporter.add(new RecentRequest(entry, caller, "", PHOTOS, "photos", key, "Credential=SECRET", List.of()));
     }
 
     private static Denial denialOfRead(Caller caller, String key) {
@@ -194,7 +194,7 @@ final class RecentRequestReporterTest {
         for (String source : List.of("secret", "cat")) {
             GatewayAccessLogEntry entry = new GatewayAccessLogEntry(
                     "ID", "::1", "-", "PUT", "/", "CopyObject", 403, "-", 0, 0, 0, denialOfRead(anonymous, source));
-            reporter.add(new RecentRequest(entry, anonymous, target, "inbox", "copy", "", List.of()));
+            reporter.add(new RecentRequest(entry, anonymous, "", target, "inbox", "copy", "", List.of()));
         }
         reporter.report();
         assertThat(received.getFirst().getTenantId()).isEqualTo(target.tenant().toString());

@@ -11,10 +11,12 @@ import dev.anvil.admin.v1.GetRedundancyRequest;
 import dev.anvil.admin.v1.ImportIdentityRequest;
 import dev.anvil.admin.v1.InviteNodeRequest;
 import dev.anvil.admin.v1.InviteNodeResponse;
+import dev.anvil.admin.v1.ListFindingsRequest;
 import dev.anvil.admin.v1.ListIdentityProvidersRequest;
 import dev.anvil.admin.v1.ListTenantRequestsRequest;
 import dev.anvil.admin.v1.PreviewDrainRequest;
 import dev.anvil.admin.v1.SetBucketPublicAccessRequest;
+import dev.anvil.admin.v1.TestAlertsRequest;
 import dev.anvil.admin.v1.TestPolicyResponse;
 import dev.anvil.membership.v1.GetViewRequest;
 import dev.anvil.membership.v1.NodeState;
@@ -76,6 +78,7 @@ import dev.anvil.metadata.v1.UpdateBucketRequest;
 import dev.anvil.metadata.v1.UpdateRegionRequest;
 import dev.anvil.metadata.v1.UpdateTenantRequest;
 import dev.anvil.model.AppPolicy;
+import dev.anvil.model.finding.Finding;
 import dev.anvil.model.redundancy.RedundancyReport;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -624,6 +627,37 @@ public final class AdminServiceClient {
                 default -> throw e;
             };
         }
+    }
+
+    /** Returns all problems and notices of the region, the most urgent first. */
+    public List<Finding> findings() {
+        try {
+            return withDeadline().listFindings(ListFindingsRequest.getDefaultInstance()).getFindingsList().stream()
+                    .map(RedundancyResponseReader::finding)
+                    .toList();
+        } catch (StatusRuntimeException e) {
+            return switch (e.getStatus().getCode()) {
+                case UNIMPLEMENTED -> redundancy().findings();
+                case UNAVAILABLE, DEADLINE_EXCEEDED ->
+                    RedundancyReport.unknown(null, "The store does not answer.").findings();
+                default -> throw e;
+            };
+        }
+    }
+
+    /**
+     * Sends a test message, and returns the names of its receivers.
+     *
+     * @param name empty for all receivers
+     * @param fields those of a receiver that is not stored yet; otherwise empty
+     */
+    public List<String> testAlerts(String name, Map<String, String> fields) {
+        return List.copyOf(withDeadline()
+                .testAlerts(TestAlertsRequest.newBuilder()
+                        .setName(name)
+                        .putAllFields(fields)
+                        .build())
+                .getReceiversList());
     }
 
     /** Pauses the rebalancing, or resumes it. */

@@ -6,13 +6,14 @@ import dev.anvil.metadata.v1.MemberDescription;
 import dev.anvil.metadata.v1.ServerDescription;
 import dev.anvil.metadata.v1.StandbyDescription;
 import dev.anvil.model.RedundancyScheme;
+import dev.anvil.model.finding.Finding;
+import dev.anvil.model.finding.Finding.Kind;
+import dev.anvil.model.finding.Finding.Severity;
 import dev.anvil.model.redundancy.CatalogueServer;
 import dev.anvil.model.redundancy.CatalogueServer.Standby;
 import dev.anvil.model.redundancy.LastBackup;
 import dev.anvil.model.redundancy.RedundancyReport;
-import dev.anvil.model.redundancy.RedundancyReport.Finding;
 import dev.anvil.model.redundancy.RedundancyReport.Repair;
-import dev.anvil.model.redundancy.RedundancyReport.Severity;
 import dev.anvil.model.redundancy.RedundancyReport.State;
 import dev.anvil.model.redundancy.RedundancyReport.StoredObjects;
 import java.time.Instant;
@@ -61,15 +62,18 @@ final class RedundancyResponseReader {
                         .toList());
     }
 
-    private static Finding finding(GetRedundancyResponse.Finding message) {
+    static Finding finding(GetRedundancyResponse.Finding message) {
         return new Finding(
+                Kind.parse(message.getKind()).orElse(Kind.OTHER),
+                message.getSubject(),
                 switch (message.getSeverity()) {
                     case SEVERITY_BAD -> Severity.BAD;
                     case SEVERITY_INFO -> Severity.INFO;
                     case SEVERITY_WARN, SEVERITY_UNSPECIFIED, UNRECOGNIZED -> Severity.WARN;
                 },
                 message.getTitle(),
-                message.getExplanation());
+                message.getExplanation(),
+                message.getPage().isEmpty() ? Finding.CLUSTER_PAGE : message.getPage());
     }
 
     private static CatalogueServer server(ServerDescription message) {

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * A recent request. Values that are unknown are empty.
  *
  * @param user the name of the user or role; empty if the request was anonymous or its signature was not accepted
+ * @param refusedAccessKey the id of the key whose signature was not accepted; of an unknown id only the end
  * @param session the name of the session, if the user is a role
  * @param key the key of the object, or the prefix of a listing
  * @param ignoredHeaders the names of the headers that had no effect
@@ -22,6 +23,7 @@ public record RequestInfo(
         Instant ended,
         String tenant,
         String user,
+        String refusedAccessKey,
         String session,
         String clientAddress,
         String operation,
@@ -68,6 +70,7 @@ public record RequestInfo(
                 Instant.ofEpochMilli(request.getEndedMillis()),
                 request.getTenant(),
                 request.getUser(),
+                request.getRefusedAccessKey(),
                 request.getSession(),
                 request.getClientAddress(),
                 request.getOperation(),

@@ -60,6 +60,7 @@ class VersionedMigrationsTest {
             entry(
                     "regional/V22__purges_in_backups.sql",
                     "cdf050995fe137978e8acd37ccb9611ddc01c49a37d2adee4eea1a521d5b1b51"),
+            entry("regional/V25__alerts.sql", "0492e3e1a80d1d52333fafdf23102fb448c9fb270c3d0d7a15dfc2861ca5aa52"),
             entry("regional/V23__audit_rounds.sql", "283881585a88d2043ad234285695fb7a2620afb25642b22f836251155b4fbbe4"),
             entry("regional/V8__rebalancing.sql", "0b87b535e8ebb4ad8130b6ba437d4acec1391ec5125bb8f9d450084cea614261"),
             entry(

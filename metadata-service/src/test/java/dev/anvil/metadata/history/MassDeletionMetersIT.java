@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.metadata.RegionalCatalogue;
-import dev.anvil.metadata.bucket.BucketStore;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.object.ObjectVersionCommitter;
 import dev.anvil.metadata.rpc.RunningService;
@@ -24,8 +23,7 @@ import org.junit.jupiter.api.Test;
 class MassDeletionMetersIT {
     private final RunningService service = RunningService.shared();
     private final MeterRegistry registry = new SimpleMeterRegistry();
-    private final MassDeletionMeters meters =
-            new MassDeletionMeters(service.bean(BucketHistoryStore.class), service.bean(BucketStore.class), registry);
+    private final MassDeletionMeters meters = new MassDeletionMeters(service.bean(MassDeletionFinder.class), registry);
 
     @Test
     void theGaugeNamesTheTimeThatUndoesTheDeletionAndEndsWithTheRestore() {

@@ -4,6 +4,7 @@ import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.standalone.join.PortProbe.UdpResult;
 import dev.anvil.standalone.setting.UpSettings;
+import dev.anvil.standalone.standby.StandbyOptions;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -12,9 +13,11 @@ import java.util.Map;
 /**
  * The addresses of a machine that wants to join, and the greeting by which its ports are recognized.
  *
+ * @param name the name of the node; empty if it is of an earlier release
  * @param host the address at which other machines reach it
  */
-record JoiningNodeAddresses(String host, int apiPort, int s3Port, int clusterPort, byte[] greeting) {
+record JoiningNodeAddresses(String name, String host, int apiPort, int s3Port, int clusterPort, byte[] greeting) {
+    private static final String NAME = "NAME";
     private static final String HOST = "HOST";
     private static final String API = "API_PORT";
     private static final String S3 = "S3_PORT";
@@ -23,6 +26,7 @@ record JoiningNodeAddresses(String host, int apiPort, int s3Port, int clusterPor
 
     static JoiningNodeAddresses of(UpSettings settings, byte[] greeting) {
         return new JoiningNodeAddresses(
+                StandbyOptions.nodeName(System.getenv()),
                 settings.network().orElseThrow().host(),
                 settings.api().port(),
                 settings.s3().port(),
@@ -32,6 +36,7 @@ record JoiningNodeAddresses(String host, int apiPort, int s3Port, int clusterPor
 
     static JoiningNodeAddresses of(EnvFile message) {
         return new JoiningNodeAddresses(
+                message.get(NAME).orElse(""),
                 message.get(HOST).orElseThrow(),
                 Integer.parseInt(message.get(API).orElseThrow()),
                 Integer.parseInt(message.get(S3).orElseThrow()),
@@ -41,11 +46,18 @@ record JoiningNodeAddresses(String host, int apiPort, int s3Port, int clusterPor
 
     EnvFile toMessage() {
         return new EnvFile(Map.of(
-                HOST, host,
-                API, String.valueOf(apiPort),
-                S3, String.valueOf(s3Port),
-                CLUSTER, String.valueOf(clusterPort),
-                GREETING, HexFormat.of().formatHex(greeting)));
+                NAME,
+                name,
+                HOST,
+                host,
+                API,
+                String.valueOf(apiPort),
+                S3,
+                String.valueOf(s3Port),
+                CLUSTER,
+                String.valueOf(clusterPort),
+                GREETING,
+                HexFormat.of().formatHex(greeting)));
     }
 
     /** Returns the ports that this machine does not reach. */
@@ -67,6 +79,7 @@ record JoiningNodeAddresses(String host, int apiPort, int s3Port, int clusterPor
 
     @Override
     public String toString() {
-        return new HostPort(host, apiPort).toString();
+        String address = new HostPort(host, apiPort).toString();
+        return name.isEmpty() ? address : name + " (" + address + ")";
     }
 }

@@ -39,6 +39,10 @@ public record StandbyOptions(
     }
 
     public String nodeName() {
+        return nodeName(environment);
+    }
+
+    public static String nodeName(Map<String, String> environment) {
         return NodeName.of(
                 environment.getOrDefault("ANVIL_NODE_NAME", environment.getOrDefault("CLUSTER_NODE_NAME", "")));
     }

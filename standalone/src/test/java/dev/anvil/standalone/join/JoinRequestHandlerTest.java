@@ -48,7 +48,7 @@ class JoinRequestHandlerTest {
     private EnvFile join(byte[] code, List<Integer> ports) {
         InvitationKey key = InvitationKey.of(code);
         JoiningNodeAddresses node =
-                new JoiningNodeAddresses("127.0.0.1", ports.get(0), ports.get(1), ports.get(2), GREETING);
+                new JoiningNodeAddresses("node3", "127.0.0.1", ports.get(0), ports.get(1), ports.get(2), GREETING);
         byte[] answer = admission.admit(key.id(), key.encrypt(Sender.NEW_NODE, node.toMessage()));
         assertThat(new String(answer)).doesNotContain("secret");
         return key.decrypt(Sender.INVITING_NODE, answer).orElseThrow();
@@ -78,7 +78,7 @@ class JoinRequestHandlerTest {
     void invitedMachineGetsTheSettingsOnce() throws IOException {
         byte[] code = invitations.create(now, VALIDITY, "ada");
         assertThat(joinWithOpenPorts(code).values()).isEqualTo(SETTINGS);
-        assertThat(audit).hasSize(1);
+        assertThat(audit).singleElement().asString().startsWith("node3 (127.0.0.1:");
         assertThatThrownBy(() -> joinWithOpenPorts(code))
                 .isInstanceOf(ServiceFailure.class)
                 .hasMessageContaining("anvil admin nodes invite");
@@ -126,7 +126,7 @@ class JoinRequestHandlerTest {
     void requestsWithoutTheCodeAreRefused() throws IOException {
         InvitationKey key = InvitationKey.of(invitations.create(now, VALIDITY, "ada"));
         InvitationKey other = InvitationKey.of(new byte[JoinToken.CODE_BYTES]);
-        byte[] request = new JoiningNodeAddresses("127.0.0.1", 1, 1, 1, GREETING)
+        byte[] request = new JoiningNodeAddresses("node3", "127.0.0.1", 1, 1, 1, GREETING)
                 .toMessage()
                 .render()
                 .getBytes();

@@ -3,6 +3,7 @@ package dev.anvil.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.anvil.model.finding.Finding;
 import dev.anvil.model.redundancy.RedundancyReport;
 import dev.anvil.testkit.Checkout;
 import dev.anvil.testkit.Tool;
@@ -197,9 +198,7 @@ final class JoinedCluster implements AutoCloseable {
         RedundancyReport report = node.administration().redundancy();
         Map<String, Long> nodes = node.counts();
         String status = nodes + " " + report.text()
-                + report.warnings().stream()
-                        .map(RedundancyReport.Finding::title)
-                        .toList();
+                + report.warnings().stream().map(Finding::title).toList();
         if (!status.equals(lastStatus)) {
             lastStatus = status;
             System.out.println(Instant.now() + " " + status);

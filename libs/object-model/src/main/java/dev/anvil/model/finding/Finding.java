@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 package dev.anvil.model.finding;
 
 import java.util.Arrays;
@@ -72,6 +71,15 @@ public record Finding(Kind kind, String subject, Severity severity, String title
 
     public Finding(Kind kind, Severity severity, String title, String explanation) {
         this(kind, "", severity, title, explanation);
+    }
+
+    public static Finding ofOutage(String reason) {
+        return new Finding(
+                Kind.CATALOGUE_UNREACHABLE,
+                Severity.BAD,
+                "Requests are refused, because the catalogue does not answer",
+                "The reason: " + reason + ". Start the nodes that are down or the database, or repair the network."
+                        + " If they are lost for good, see docs/operations/recovery.md.");
     }
 
     public String id() {

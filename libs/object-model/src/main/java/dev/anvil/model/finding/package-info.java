@@ -1,4 +1,3 @@
-// SPDX-License-Identifier: Apache-2.0
 /** What an operator should know about the store. */
 @NullMarked
 package dev.anvil.model.finding;

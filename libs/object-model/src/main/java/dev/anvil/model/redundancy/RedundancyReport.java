@@ -1,6 +1,7 @@
 package dev.anvil.model.redundancy;
 
 import dev.anvil.model.RedundancyScheme;
+import dev.anvil.model.finding.Finding;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -62,20 +63,6 @@ public record RedundancyReport(
         }
     }
 
-    /** A problem or a notice. The title has no period. */
-    public record Finding(Severity severity, String title, String explanation) {
-        public String text() {
-            return (title + ". " + explanation).strip();
-        }
-    }
-
-    /** How urgent a finding is. */
-    public enum Severity {
-        BAD,
-        WARN,
-        INFO
-    }
-
     public RedundancyReport {
         catalogue = List.copyOf(catalogue);
         findings = List.copyOf(findings);
@@ -96,7 +83,7 @@ public record RedundancyReport(
                 new Repair(0, 0, 0),
                 List.of(),
                 LastBackup.NONE,
-                List.of(new Finding(Severity.WARN, summary, reason)));
+                List.of(new Finding(Finding.Kind.REDUNDANCY_UNKNOWN, Finding.Severity.WARN, summary, reason)));
     }
 
     public boolean isKnown() {
@@ -110,9 +97,7 @@ public record RedundancyReport(
 
     /** Returns the findings that are more than a notice. */
     public List<Finding> warnings() {
-        return findings.stream()
-                .filter(finding -> finding.severity() != Severity.INFO)
-                .toList();
+        return findings.stream().filter(Finding::isProblem).toList();
     }
 
     /** Returns at most how many bytes of objects fit into this space, which must also hold their parity. */

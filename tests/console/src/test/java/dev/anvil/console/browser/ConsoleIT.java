@@ -1012,6 +1012,9 @@ class ConsoleIT {
 
         page.reload();
         assertThat(page.getByText("120 files were deleted or overwritten")).isVisible();
+        link("Home").click();
+        assertThat(page.locator(".findings code")).containsText(new String[] {"anvil restore cleared --to "});
+        page.getByText("120 objects in cleared were deleted or overwritten").click();
         click("Undo");
         clickInDialog("Restore");
 
@@ -1347,7 +1350,7 @@ class ConsoleIT {
         link("Home").click();
         assertThat(page.getByText("The charts are not up to date")).isVisible();
         page.unroute("**/home/traffic?*");
-        assertThat(page.locator(".findings h2")).hasText("Anvil runs on a single disk");
+        assertThat(page.locator(".findings")).containsText("Anvil runs on a single disk");
         assertThat(page.locator(".changes li").first()).containsText("admin made posters public");
         assertThat(page.locator(".changes time").first()).hasText(Pattern.compile("just now|ago"));
         assertThat(page.locator(".halves a.name").first()).hasText("posters");

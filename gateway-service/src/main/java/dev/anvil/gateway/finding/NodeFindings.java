@@ -1,0 +1,111 @@
+package dev.anvil.gateway.finding;
+
+import static dev.anvil.client.QuantityFormat.count;
+
+import dev.anvil.client.ClusterInfo;
+import dev.anvil.client.DrainFeasibility;
+import dev.anvil.client.NodeInfo;
+import dev.anvil.client.TaskCounts;
+import dev.anvil.model.finding.Finding;
+import dev.anvil.model.finding.Finding.Kind;
+import dev.anvil.model.finding.Finding.Severity;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** The findings about nodes and their drives. The subject of a drive is {@code NODE:FOLDER}. */
+final class NodeFindings {
+    private static final Set<String> UNREACHABLE_STATES = Set.of("suspect", "down", "lost");
+
+    private NodeFindings() {}
+
+    /** @param risk a space and a sentence about what the store survives now, or an empty text */
+    static List<Finding> of(ClusterInfo cluster, String risk) {
+        List<Finding> findings = new ArrayList<>();
+        List<NodeInfo> nodes = cluster.activeNodes();
+        for (NodeInfo node : nodes) {
+            String subject = subjectOf(node, nodes);
+            if (UNREACHABLE_STATES.contains(node.state())) {
+                findings.add(new Finding(
+                        Kind.NODE_DOWN,
+                        subject,
+                        Severity.BAD,
+                        "Node " + node.label() + " does not answer",
+                        node.drives().isEmpty()
+                                ? "Other nodes serve its clients. Check the machine and its network."
+                                : "Start the node again, or retire it if it is lost." + risk));
+            } else {
+                addDrives(node, subject, risk, findings);
+            }
+        }
+        cluster.warnings()
+                .forEach(warning -> findings.add(
+                        new Finding(Kind.MEMBERSHIP, Severity.WARN, "Nodes cannot reach each other", warning)));
+        return findings;
+    }
+
+    static List<Finding> ofDrains(List<NodeInfo> nodes, TaskCounts tasks) {
+        List<Finding> findings = new ArrayList<>();
+        for (NodeInfo node : nodes) {
+            if (node.state().equals("draining") && !node.drives().isEmpty() && tasks.count("drain", "pending") > 0) {
+                DrainFeasibility.of(node, nodes)
+                        .obstacle()
+                        .ifPresent(obstacle -> findings.add(new Finding(
+                                Kind.DRAIN_STUCK,
+                                subjectOf(node, nodes),
+                                Severity.WARN,
+                                "The drain of node " + node.label() + " cannot finish",
+                                obstacle)));
+            }
+        }
+        return findings;
+    }
+
+    /** Names are not unique. */
+    private static String subjectOf(NodeInfo node, List<NodeInfo> nodes) {
+        return nodes.stream()
+                                .filter(other -> other.label().equals(node.label()))
+                                .count()
+                        > 1
+                ? node.address()
+                : node.label();
+    }
+
+    private static void addDrives(NodeInfo node, String subject, String risk, List<Finding> findings) {
+        if (node.hasUnreachableDrives()) {
+            findings.add(
+                    new Finding(
+                            Kind.DRIVES_UNREACHABLE,
+                            subject,
+                            Severity.BAD,
+                            "No other node reaches the drives of node " + node.label(),
+                            "They add no redundancy. Open the port that `anvil status` names on this node, or correct its address."));
+        }
+        node.drives().stream()
+                .filter(drive -> drive.state().equals("down"))
+                .forEach(drive -> findings.add(new Finding(
+                        Kind.DRIVE_FAILED,
+                        subject + ":" + drive.location(),
+                        Severity.BAD,
+                        "Drive " + node.nameOf(drive) + " of " + node.label() + " has failed",
+                        problemOf(drive) + risk,
+                        "/admin/cluster/drives/" + drive.driveId())));
+        List<NodeInfo.Drive> full = node.drives().stream()
+                .filter(drive -> drive.state().equals("read-only"))
+                .toList();
+        if (!full.isEmpty()) {
+            findings.add(new Finding(
+                    Kind.DRIVES_FULL,
+                    subject,
+                    Severity.BAD,
+                    count(full.size(), "drive", "drives") + " of " + node.label()
+                            + (full.size() == 1 ? " is full" : " are full"),
+                    problemOf(full.getFirst())
+                            + " Objects can still be read and deleted. Free some space, or add drives."));
+        }
+    }
+
+    private static String problemOf(NodeInfo.Drive drive) {
+        return "The drive in " + drive.location() + " reports: " + (drive.problem().isEmpty() ? "it takes no data" : drive.problem()) + ".";
+    }
+}

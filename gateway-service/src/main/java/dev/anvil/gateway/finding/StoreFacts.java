@@ -1,0 +1,30 @@
+package dev.anvil.gateway.finding;
+
+import dev.anvil.client.ClusterInfo;
+import dev.anvil.client.TaskCounts;
+import dev.anvil.client.TrafficStatistics;
+import dev.anvil.model.finding.Finding;
+import java.time.Instant;
+import java.util.List;
+
+/** What other services know about the region. Each method throws {@code ServiceFailure} if they do not answer. */
+public interface StoreFacts {
+    /** A restore to the point in time {@code undoAt} undoes the deletion. */
+    record MassDeletion(String tenant, String bucket, String undoAt, long objects) {}
+
+    ClusterInfo cluster();
+
+    TaskCounts tasks();
+
+    boolean isDeletionHalted();
+
+    List<TrafficStatistics> traffic(Instant after);
+
+    List<MassDeletion> massDeletions();
+
+    /** Returns what the other gateways have shared in the last two minutes. */
+    List<Finding> sharedFindings();
+
+    /** Replaces the findings that only this gateway knows. */
+    void share(List<Finding> findings);
+}

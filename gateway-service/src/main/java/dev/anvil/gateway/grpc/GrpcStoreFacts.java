@@ -1,0 +1,101 @@
+package dev.anvil.gateway.grpc;
+
+import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callIfImplemented;
+import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callWithRetries;
+
+import com.google.protobuf.ByteString;
+import dev.anvil.client.ClusterInfo;
+import dev.anvil.client.TaskCounts;
+import dev.anvil.client.TrafficStatistics;
+import dev.anvil.gateway.alert.FindingJsonCodec;
+import dev.anvil.gateway.cluster.GatewayAnnouncementSource;
+import dev.anvil.gateway.finding.StoreFacts;
+import dev.anvil.membership.v1.GetViewRequest;
+import dev.anvil.metadata.v1.AlertCatalogueGrpc;
+import dev.anvil.metadata.v1.BlobCatalogueGrpc;
+import dev.anvil.metadata.v1.CountTasksRequest;
+import dev.anvil.metadata.v1.GetSweepStateRequest;
+import dev.anvil.metadata.v1.GetTrafficRequest;
+import dev.anvil.metadata.v1.ListMassDeletionsRequest;
+import dev.anvil.metadata.v1.ListSharedFindingsRequest;
+import dev.anvil.metadata.v1.ShareFindingsRequest;
+import dev.anvil.metadata.v1.TaskQueueGrpc;
+import dev.anvil.model.finding.Finding;
+import dev.anvil.runtime.message.UuidBytes;
+import io.grpc.Channel;
+import java.time.Instant;
+import java.util.List;
+import org.springframework.stereotype.Component;
+
+/** Asks the services behind the administration API, without a caller. */
+@Component
+final class GrpcStoreFacts implements StoreFacts {
+    private final Channel metadata;
+    private final AlertCatalogueGrpc.AlertCatalogueBlockingStub alerts;
+    private final AdminBackendClients backends;
+    private final ByteString gateway;
+
+    GrpcStoreFacts(Channel metadata, AdminBackendClients backends, GatewayAnnouncementSource self) {
+        this.metadata = metadata;
+        this.alerts = AlertCatalogueGrpc.newBlockingStub(metadata);
+        this.backends = backends;
+        this.gateway = UuidBytes.of(self.nodeId().value());
+    }
+
+    @Override
+    public ClusterInfo cluster() {
+        return ClusterInfo.of(
+                callWithRetries(() -> backends.membership().getView(GetViewRequest.getDefaultInstance())));
+    }
+
+    @Override
+    public TaskCounts tasks() {
+        return TaskCounts.of(callWithRetries(
+                () -> TaskQueueGrpc.newBlockingStub(metadata).countTasks(CountTasksRequest.getDefaultInstance())));
+    }
+
+    @Override
+    public boolean isDeletionHalted() {
+        return callWithRetries(() -> BlobCatalogueGrpc.newBlockingStub(metadata)
+                        .getSweepState(GetSweepStateRequest.getDefaultInstance()))
+                .getHalted();
+    }
+
+    @Override
+    public List<TrafficStatistics> traffic(Instant after) {
+        GetTrafficRequest request = GetTrafficRequest.newBuilder()
+                .setAfterMillis(after.toEpochMilli())
+                .build();
+        return callWithRetries(() -> backends.traffic().getTraffic(request)).getSamplesList().stream()
+                .map(TrafficStatistics::of)
+                .toList();
+    }
+
+    @Override
+    public List<StoreFacts.MassDeletion> massDeletions() {
+        return callIfImplemented(() -> alerts.listMassDeletions(ListMassDeletionsRequest.getDefaultInstance())).stream()
+                .flatMap(response -> response.getDeletionsList().stream())
+                .map(each -> new StoreFacts.MassDeletion(
+                        each.getTenant(), each.getBucket(), each.getUndoAt(), each.getObjects()))
+                .toList();
+    }
+
+    @Override
+    public List<Finding> sharedFindings() {
+        ListSharedFindingsRequest request =
+                ListSharedFindingsRequest.newBuilder().setGatewayId(gateway).build();
+        return callIfImplemented(() -> alerts.listSharedFindings(request)).stream()
+                .flatMap(response -> response.getDocumentsList().stream())
+                .flatMap(document -> FindingJsonCodec.findings(document).stream())
+                .toList();
+    }
+
+    @Override
+    public void share(List<Finding> findings) {
+        ShareFindingsRequest request = ShareFindingsRequest.newBuilder()
+                .setGatewayId(gateway)
+                .setDocument(FindingJsonCodec.write(findings))
+                .build();
+        var _ = callIfImplemented(() -> alerts.shareFindings(request));
+    }
+}
