@@ -46,7 +46,8 @@ public final class Invariants {
                     select from (table object_version union all select (version).* from object_history) v
                     where v.bucket_id = p.bucket_id and v.commit_id = p.commit_id)""");
         VIOLATIONS.put("of each key the first version that is not replicated is available, and no other", """
-                select bucket_id, key from unreplicated_version where not failing group by bucket_id, replication_id, key
+                select bucket_id, key from unreplicated_version where not failing
+                group by bucket_id, replication_id, key
                 having count(*) filter (where due < 'infinity') <> 1
                     or min(position) <> min(position) filter (where due < 'infinity')""");
         VIOLATIONS.put("usage is what is there", """
