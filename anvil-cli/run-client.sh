@@ -1,5 +1,23 @@
 # shellcheck shell=sh
-# Runs a client command. Included by the script anvil of the repository and by that of releases.
+# Included by the script anvil of the repository and by that of releases.
+
+# stored_java_options COMMAND ARGUMENT...: prints the ANVIL_JAVA_OPTS of settings.env if the command starts a node.
+stored_java_options() {
+    case $1 in up | join | server) ;; *) return 0 ;; esac
+    data=${ANVIL_DATA:-anvil-data} previous=
+    for argument; do
+        case "$previous $argument" in
+            "--data "* | "server "[!-]*) data=$argument ;;
+            *" --data="*) data=${argument#--data=} ;;
+        esac
+        previous=$argument
+    done
+    # Options of the JVM can run code, so they are not taken from the folder of another user.
+    # shellcheck disable=SC3067  # dash, bash and BusyBox have -O.
+    if [ -O "$data" ] && [ -r "$data/settings.env" ]; then
+        sed -nE 's/[[:space:]]+(#.*)?$//; s/^[[:space:]]*(export +)?ANVIL_JAVA_OPTS *=//p' "$data/settings.env" | tail -n 1 | tr -d "\"'"
+    fi
+}
 
 # exec_client JAVA OPTIONS_FILE JAR CACHE_FOLDER ARGUMENT...
 # With an AOT cache of the JVM a command starts faster. The first command creates it in the background. A cache

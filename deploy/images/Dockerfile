@@ -87,7 +87,7 @@ RUN HOME=/tmp /tmp/training-run /tmp/service.aot /tmp/data /app/service.jar /tmp
 FROM all AS anvil
 LABEL org.opencontainers.image.title="anvil"
 COPY --from=trained /tmp/service.aot /app/
-ENV ANVIL_DATA=/data HTTP_BIND_ADDR=0.0.0.0:9000 GRPC_BIND_ADDR=0.0.0.0:50051 CONSOLE_BIND_ADDR=0.0.0.0:9001 \
+ENV ANVIL_DATA=/data ANVIL_DEFAULT_BIND=0.0.0.0 \
     HEALTH_URL=http://127.0.0.1:20052/actuator/health/readiness
 HEALTHCHECK --interval=15s --timeout=10s --start-period=3m CMD curl -fsS -o /dev/null "$HEALTH_URL"
 VOLUME /data

@@ -11,10 +11,12 @@ anvil object put /opt/anvil/VERSION photos/version --data /var/lib/anvil
 
 # An upgrade keeps the settings and restarts the service.
 echo 'CONSOLE_BIND_ADDR=127.0.0.1:9999' >>/etc/anvil/anvil.conf
+runuser -u anvil -- anvil config set HTTP_BIND_ADDR=0.0.0.0:9000 --data /var/lib/anvil
 process=$(systemctl show -p MainPID anvil)
 dpkg -i /release/anvil_*.deb
 [ "$(systemctl show -p MainPID anvil)" != "$process" ]
 timeout 300 sh -c 'until curl -fsS http://127.0.0.1:9999/sign-in; do sleep 1; done' >/dev/null 2>&1
+anvil config show --data /var/lib/anvil | grep 'HTTP_BIND_ADDR  *0.0.0.0:9000  *settings.env'
 anvil object get photos/version - --data /var/lib/anvil | cmp - /opt/anvil/VERSION
 
 dpkg -r anvil-object-store

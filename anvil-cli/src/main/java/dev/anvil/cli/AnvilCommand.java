@@ -41,6 +41,7 @@ import picocli.CommandLine.HelpCommand;
         footer = {
             "  up         Start all services on this machine (anvil up --help).",
             "  join       Join the cluster of another machine (`anvil admin nodes invite` there).",
+            "  config     Show, check and change the settings of this node.",
             "  backup     Create, list and restore backups of the catalogue (anvil backup --help).",
             "  recover    Rebuild a lost data folder from its drives.",
             "  test       Build everything and run all tests.",

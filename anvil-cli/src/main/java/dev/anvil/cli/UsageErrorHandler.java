@@ -1,6 +1,7 @@
 package dev.anvil.cli;
 
 import dev.anvil.cli.output.CommandOutputMixin;
+import dev.anvil.model.EditDistance;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -16,7 +17,7 @@ import picocli.CommandLine.ParameterException;
 /** Reports invalid arguments in a few lines, with the option or command that was probably meant. */
 public final class UsageErrorHandler implements IParameterExceptionHandler {
     /** Commands that the script {@code anvil} passes to other programs. */
-    private static final List<String> OTHER_PROGRAMS = List.of("up", "join", "bench");
+    private static final List<String> OTHER_PROGRAMS = List.of("up", "join", "config", "bench");
 
     /** Words of other tools, and ours in the order of preference. */
     private static final Map<String, List<String>> SYNONYMS = Map.ofEntries(
@@ -91,31 +92,12 @@ public final class UsageErrorHandler implements IParameterExceptionHandler {
         String typed = withoutDashes(word);
         int tolerance = (typed.length() + 2) / 4;
         return candidates.stream()
-                .filter(candidate -> distance(typed, withoutDashes(candidate)) <= tolerance
+                .filter(candidate -> EditDistance.between(typed, withoutDashes(candidate)) <= tolerance
                         || (typed.length() > 2 && withoutDashes(candidate).startsWith(typed)))
-                .min(Comparator.comparingInt(candidate -> distance(typed, withoutDashes(candidate))));
+                .min(Comparator.comparingInt(candidate -> EditDistance.between(typed, withoutDashes(candidate))));
     }
 
     private static String withoutDashes(String word) {
         return word.replaceFirst("^-+", "");
-    }
-
-    /** The Levenshtein distance, in which a transposition of two adjacent letters counts as one edit. */
-    private static int distance(String a, String b) {
-        int[][] edits = new int[a.length() + 1][b.length() + 1];
-        for (int i = 0; i <= a.length(); i++) {
-            for (int j = 0; j <= b.length(); j++) {
-                if (i == 0 || j == 0) {
-                    edits[i][j] = i + j;
-                    continue;
-                }
-                int replace = edits[i - 1][j - 1] + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
-                edits[i][j] = Math.min(replace, Math.min(edits[i - 1][j], edits[i][j - 1]) + 1);
-                if (i > 1 && j > 1 && a.charAt(i - 1) == b.charAt(j - 2) && a.charAt(i - 2) == b.charAt(j - 1)) {
-                    edits[i][j] = Math.min(edits[i][j], edits[i - 2][j - 2] + 1);
-                }
-            }
-        }
-        return edits[a.length()][b.length()];
     }
 }

@@ -1,8 +1,11 @@
 package dev.anvil.standalone;
 
 import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.cli.instance.EnvFile;
+import dev.anvil.cli.instance.InstanceVariableNames;
 import dev.anvil.cli.instance.InvokedCommandName;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.model.DurableFile;
 import dev.anvil.standalone.output.ReadyMessage;
 import dev.anvil.standalone.process.SelfLauncher;
 import java.io.File;
@@ -26,9 +29,6 @@ import java.util.concurrent.TimeUnit;
  */
 final class DetachedProcessLauncher {
     private static final long POLL_INTERVAL_MILLIS = 100;
-
-    /** Printed by every JVM that uses the Vector API, including this one. */
-    private static final String INCUBATOR_WARNING = "WARNING: Using incubator modules: jdk.incubator.vector\n";
 
     private static final String DETACHED_PROPERTY = "anvil.detached";
 
@@ -64,7 +64,7 @@ final class DetachedProcessLauncher {
         Files.deleteIfExists(folder.pid());
         Files.deleteIfExists(folder.env());
         Files.deleteIfExists(folder.console());
-        // The output contains the credentials of the first administrator.
+        // The output contains a link that signs in to the console once.
         Path console = Files.createFile(
                 folder.console(), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         Process process = new ProcessBuilder(command())
@@ -108,10 +108,27 @@ final class DetachedProcessLauncher {
     private void printNewOutput(RandomAccessFile output) throws IOException {
         byte[] bytes = new byte[(int) (output.length() - output.getFilePointer())];
         output.readFully(bytes);
-        String text = new String(bytes, StandardCharsets.UTF_8).replace(INCUBATOR_WARNING, "");
+        // An unfinished line is read again with its end.
+        int length = new String(bytes, StandardCharsets.ISO_8859_1).lastIndexOf('\n') + 1;
+        output.seek(output.getFilePointer() - bytes.length + length);
+        String text = new String(bytes, 0, length, StandardCharsets.UTF_8);
         printed.append(text);
-        out.print(text);
+        out.print(Files.exists(folder.env()) ? withSecrets(text, EnvFile.read(folder.env())) : text);
         out.flush();
+    }
+
+    /** The instance only says where its secrets are, because people pass its output on when they ask for help. */
+    String withSecrets(String text, EnvFile instance) throws IOException {
+        String key = InstanceVariableNames.SECRET_ENCRYPTION_KEY;
+        if (text.contains(key + ", which ")) {
+            DurableFile.write(folder.keyShown(), "");
+        }
+        return text.replace(
+                        key + ", which is in " + folder.secrets(),
+                        key + "=" + instance.get(key).orElseThrow())
+                .replace(
+                        ReadyMessage.HIDDEN_SECRET,
+                        instance.get(InstanceVariableNames.SECRET_ACCESS_KEY).orElse(ReadyMessage.HIDDEN_SECRET));
     }
 
     private static String supervisorScript() throws IOException {
@@ -123,6 +140,7 @@ final class DetachedProcessLauncher {
     private List<String> command() throws IOException {
         List<String> command = new ArrayList<>(SelfLauncher.inOwnSession());
         command.addAll(List.of("/bin/sh", "-c", supervisorScript(), "anvil-supervisor", folder.toString()));
+        command.addAll(IncubatorWarningFilter.script());
         List<String> options = new ArrayList<>(SelfLauncher.ownJvmOptions());
         options.add("-D" + DETACHED_PROPERTY + "=true");
         command.addAll(new SelfLauncher(StandaloneApplication.class)

@@ -9,6 +9,7 @@ import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.log.StartupWaitLog;
 import dev.anvil.runtime.memory.SoftHeapLimit;
 import dev.anvil.runtime.setting.HostPort;
+import dev.anvil.runtime.setting.UnknownSetting;
 import dev.anvil.runtime.watchdog.GarbageCollectionWatchdog;
 import dev.anvil.standalone.backup.BackupSchedule;
 import dev.anvil.standalone.database.InstanceDatabases;
@@ -27,6 +28,7 @@ import dev.anvil.standalone.process.SelfLauncher;
 import dev.anvil.standalone.service.ServiceLauncher;
 import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.setting.ServiceRole;
+import dev.anvil.standalone.setting.SettingsFile;
 import dev.anvil.standalone.setting.UpSettings;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
@@ -39,6 +41,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -102,14 +105,23 @@ final class InstanceLifecycle {
             out.println("  with " + requestedSettings.remembered() + "\n  from " + folder.settings()
                     + ", which options and variables override");
         }
+        List<String> warnings = new ArrayList<>(SettingsFile.read(folder).warnings());
+        UnknownSetting.among(requestedSettings.sources().variables())
+                .forEach(unknown -> warnings.add(unknown.message()));
+        warnings.forEach(warning -> out.println("  WARNING: " + warning));
         if (InstanceDatabases.wouldBeCreated(requestedSettings)) {
             requireUnusedDrives();
         }
         EmbeddedPostgres.makeRoomForStart(folder.postgres());
-        requestedSettings.remembered().write(folder);
+        // A restart after a crash repeats old options, which must not replace later changes of the file.
+        if (DetachedProcessLauncher.lastExit().isEmpty()) {
+            requestedSettings.remembered().write(folder);
+        }
         removeReadyFiles();
+        requestedSettings.sources().write(folder);
         UpSettings settings = requestedSettings.withFreePorts(progress::print);
         InstanceLogFile log = InstanceLogFile.to(folder.log(), settings.logFormat(), settings.logLevel());
+        warnings.forEach(warning -> LOG.warn("Check the settings: {}", warning));
         OutOfMemoryHeapDumps dumps = new OutOfMemoryHeapDumps(folder.dumps());
         DetachedProcessLauncher.lastExit().ifPresent(code -> reportCrash(code, dumps));
         if (dumps.setPath()) {
@@ -160,17 +172,21 @@ final class InstanceLifecycle {
                 "liveness check",
                 HangWatchdogScript.start(management, s3, folder.dumps(), DetachedProcessLauncher.isDetached()));
         // The output may be kept in the log of a container or of systemd. There, only the start that has generated the
-        // secret prints it.
-        boolean showSecret =
-                accessKey.filter(InitialTenantCreator.InitialAccessKey::isNew).isPresent()
-                        || DetachedProcessLauncher.isDetached()
-                        || System.console() != null && System.console().isTerminal();
+        // secret prints it. The output of a detached instance is a file, so its launcher adds the secrets.
+        boolean detached = DetachedProcessLauncher.isDetached();
+        boolean showSecret = !detached
+                && (accessKey
+                                .filter(InitialTenantCreator.InitialAccessKey::isNew)
+                                .isPresent()
+                        || System.console() != null && System.console().isTerminal());
+        boolean showLink =
+                showSecret || detached && DetachedProcessLauncher.lastExit().isEmpty();
         Optional<String> console =
-                startConsole(settings, secrets, services.consoleMetrics(), accessKey.filter(_ -> showSecret));
+                startConsole(settings, secrets, services.consoleMetrics(), accessKey.filter(_ -> showLink));
         if (hasCopies && Files.notExists(folder.keyShown())) {
             showEncryptionKey(secrets, showSecret);
         }
-        new ReadyMessage(settings, accessKey, showSecret, console, services.redundancy()).print(out);
+        new ReadyMessage(settings, accessKey, showSecret, showLink, console, services.redundancy()).print(out);
         if (!DetachedProcessLauncher.isDetached()) {
             log.showOnTerminal();
         }
@@ -288,7 +304,7 @@ final class InstanceLifecycle {
                 if (!UNREACHABLE.contains(e.getStatus().getCode())) {
                     throw e;
                 }
-                wait.failed(String.valueOf(e.getMessage()));
+                wait.failed(FailureMessage.of(e));
                 Thread.sleep(RETRY_INTERVAL);
             }
         }
@@ -314,6 +330,7 @@ final class InstanceLifecycle {
         Files.deleteIfExists(folder.pid());
         Files.deleteIfExists(folder.env());
         Files.deleteIfExists(folder.services());
+        Files.deleteIfExists(folder.startedSettings());
     }
 
     private void stop() {

@@ -41,6 +41,8 @@ final class InviteCommand implements Callable<Integer> {
     /** One argument for the parser, so that the help and the errors show the command as people type it. */
     static final String NAME = "admin nodes invite";
 
+    private static final Duration RESTART_TIMEOUT = Duration.ofMinutes(10);
+
     @Option(
             names = "--data",
             paramLabel = "DIR",
@@ -113,12 +115,12 @@ final class InviteCommand implements Callable<Integer> {
         if (!SupervisorPidFile.isRunning(folder)) {
             throw new ClientFailure("the instance in " + folder + " listens for this machine only. Stop it, start it"
                     + " with `" + InvokedCommandName.asTyped() + " up --network " + address + " --data " + folder
-                    + "`, and run this command again. For a service of systemd or a container, set ANVIL_NETWORK="
-                    + address + " in its configuration");
+                    + "`, and run this command again. For a service of systemd or a container, run `anvil config set ANVIL_NETWORK="
+                    + address + " --data " + folder + "` and restart it");
         }
         System.err.println("The instance listens for this machine only. It restarts with the address " + address
                 + ", which takes a few seconds. Other machines then also reach its S3 port.");
-        new RestartForRemoteAccess(folder).run(address);
+        new RestartForRemoteAccess(folder, RESTART_TIMEOUT).run(address);
     }
 
     private static int port(EnvFile instance, String variable) {

@@ -16,6 +16,7 @@ import dev.anvil.standalone.join.ClusterJoinProcedure;
 import dev.anvil.standalone.join.JoinToken;
 import dev.anvil.standalone.node.OwnAddressDetector;
 import dev.anvil.standalone.setting.PersistedStartOptions;
+import dev.anvil.standalone.setting.SettingsFile;
 import dev.anvil.standalone.setting.UpOptions;
 import dev.anvil.standalone.setting.UpSettings;
 import java.io.IOException;
@@ -95,9 +96,12 @@ final class JoinCommand implements Callable<Integer> {
     }
 
     /** Without another address, others reach this machine at the one from which it connects to the inviting node. */
-    private static Map<String, String> environment(JoinToken invitation) {
+    private Map<String, String> environment(JoinToken invitation) {
         Map<String, String> environment = new HashMap<>(System.getenv());
         OwnAddressDetector.towards(new InetSocketAddress(invitation.host(), invitation.apiPort()))
+                .filter(_ -> SettingsFile.read(options.folder())
+                        .placeOf(PersistedStartOptions.NETWORK)
+                        .isEmpty())
                 .ifPresent(address -> environment.merge(
                         PersistedStartOptions.NETWORK, address, (set, own) -> set.isBlank() ? own : set));
         return environment;

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -54,19 +55,16 @@ final class MinioServerCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        Map<String, String> translated = MinioVariables.translate(System.getenv());
-        // The services also read system properties.
-        translated.forEach(System::setProperty);
-        Map<String, String> environment = new HashMap<>(Map.of(S3, "0.0.0.0:9000", CONSOLE, "0.0.0.0:9001"));
-        environment.putAll(System.getenv());
-        environment.putAll(translated);
-        boolean console = !UpSettings.OFF.equals(environment.get(CONSOLE));
-        return UpCommand.run(UpCommand.readSettings(
-                new UpOptions(
-                        folder(environment),
-                        address(address, environment.get("MINIO_ADDRESS")),
-                        console ? address(consoleAddress, environment.get("MINIO_CONSOLE_ADDRESS")) : UpSettings.OFF),
-                environment));
+        Map<String, String> environment = new HashMap<>(System.getenv());
+        environment.putAll(MinioVariables.translate(System.getenv()));
+        // As with MinIO, the addresses apply to this start only, so they are passed as variables.
+        Optional.ofNullable(address(address, environment.get("MINIO_ADDRESS")))
+                .ifPresent(s3 -> environment.put(S3, s3));
+        Optional.ofNullable(address(consoleAddress, environment.get("MINIO_CONSOLE_ADDRESS")))
+                .filter(_ -> !UpSettings.OFF.equals(environment.get(CONSOLE)))
+                .ifPresent(console -> environment.put(CONSOLE, console));
+        UpOptions options = new UpOptions(folder(environment), Map.of(S3, "0.0.0.0:9000", CONSOLE, "0.0.0.0:9001"));
+        return UpCommand.run(UpCommand.readSettings(options, environment));
     }
 
     private Path folder(Map<String, String> environment) {

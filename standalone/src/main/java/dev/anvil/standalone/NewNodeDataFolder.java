@@ -13,7 +13,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The data folder of a node that does not exist yet. It may contain folders without files, such as mounted disks.
+ * The data folder of a node that does not exist yet. It may contain its settings, and folders without files, such as
+ * mounted disks.
  *
  * @param existing what was there before
  */
@@ -31,6 +32,7 @@ record NewNodeDataFolder(Path root, Set<Path> existing) {
             Set<Path> existing = new HashSet<>(files.toList());
             existing.stream()
                     .filter(file -> !Files.isDirectory(file))
+                    .filter(file -> !file.equals(folder.settings()) && !file.equals(folder.settingsLock()))
                     .findFirst()
                     .ifPresent(file -> {
                         throw new ClientFailure(folder + " is already in use (it contains "

@@ -30,7 +30,7 @@ record NormalizedArguments(List<String> all) {
         } else if (command.matches("admin databases?( -h| --help)?|help admin databases?")) {
             // The group has only this command.
             words = List.of(MoveDatabaseCommand.NAME, "--help");
-        } else if (command.matches("backup|help backup( .*)?")) {
+        } else if (command.matches("backup|config|help (backup|config)( .*)?")) {
             words.remove("help");
             words.add("--help");
         }

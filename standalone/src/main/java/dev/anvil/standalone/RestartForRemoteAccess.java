@@ -3,13 +3,16 @@ package dev.anvil.standalone;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.cli.instance.InstanceLock;
+import dev.anvil.cli.instance.SupervisorPidFile;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.standalone.setting.PersistedStartOptions;
+import dev.anvil.standalone.setting.SettingsFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -17,37 +20,61 @@ import java.util.Optional;
  * and environment, and the address is added to the settings in the data folder.
  */
 final class RestartForRemoteAccess {
-    private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final long POLL_INTERVAL_MILLIS = 100;
 
     /** Printed by the supervisor. */
     private static final String FAILED = "anvil: ended with exit code";
 
     private final DataFolder folder;
+    private final Duration timeout;
 
-    RestartForRemoteAccess(DataFolder folder) {
+    RestartForRemoteAccess(DataFolder folder, Duration timeout) {
         this.folder = folder;
+        this.timeout = timeout;
     }
 
     /** Returns when the instance is ready again. If it does not start with the address, its settings are restored. */
     void run(String address) throws IOException, InterruptedException {
         ProcessHandle instance = ProcessHandle.of(InstanceLock.holder(folder).orElseThrow())
                 .orElseThrow(() -> new ClientFailure("the instance in " + folder + " has ended"));
-        PersistedStartOptions before = PersistedStartOptions.read(folder);
         long printedBefore = Files.size(folder.console());
-        before.with(PersistedStartOptions.NETWORK, address).write(folder);
+        remember(address);
         Files.deleteIfExists(folder.restart());
         Files.createFile(folder.restart());
         boolean _ = instance.destroy();
-        long end = System.nanoTime() + TIMEOUT.toNanos();
-        while (network(folder).isEmpty()) {
-            if (System.nanoTime() > end || printedSince(printedBefore).contains(FAILED)) {
-                before.write(folder);
+        await(address, printedBefore);
+    }
+
+    /** A slow start is no failure: it has read the address, so the settings must keep it. */
+    void await(String address, long printedBefore) throws IOException, InterruptedException {
+        long began = System.nanoTime();
+        boolean failed = false;
+        while (true) {
+            boolean ready = Files.exists(folder.env());
+            if (network(folder).isPresent()) {
+                // After a failure, the next attempt may have read the address before it was removed.
+                remember(address);
+                return;
+            }
+            boolean late = System.nanoTime() - began > timeout.toNanos();
+            boolean stopped = !SupervisorPidFile.isRunning(folder);
+            if (!failed && printedSince(printedBefore).contains(FAILED)) {
+                failed = true;
+                SettingsFile.update(folder, file -> file.without(List.of(PersistedStartOptions.NETWORK)));
+            } else if (failed && (ready || late || stopped)) {
                 throw new ClientFailure("the instance does not start with --network " + address
-                        + ", and starts again with its earlier settings: see " + folder.console());
+                        + ", and has its earlier settings again: see " + folder.console());
+            } else if (late || stopped) {
+                throw new ClientFailure("the instance " + (stopped ? "was stopped" : "is still restarting")
+                        + ", and keeps the address " + address + ": repeat this command when it is ready, and see "
+                        + folder.console());
             }
             Thread.sleep(POLL_INTERVAL_MILLIS);
         }
+    }
+
+    private void remember(String address) throws IOException {
+        SettingsFile.update(folder, file -> file.with(PersistedStartOptions.NETWORK, address));
     }
 
     private String printedSince(long start) throws IOException {

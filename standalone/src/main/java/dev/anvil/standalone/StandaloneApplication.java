@@ -22,6 +22,7 @@ import picocli.CommandLine.Command;
         subcommands = {
             UpCommand.class,
             JoinCommand.class,
+            ConfigCommands.class,
             RecoverCommand.class,
             InviteCommand.class,
             MoveDatabaseCommand.class,
@@ -34,6 +35,7 @@ public final class StandaloneApplication {
     private StandaloneApplication() {}
 
     public static void main(String[] arguments) {
+        IncubatorWarningFilter.remove();
         CommandLine serviceCommands = commandLine();
         NormalizedArguments normalized = NormalizedArguments.of(arguments);
         if (normalized.startWith(serviceCommands.getSubcommands().keySet())) {
@@ -42,7 +44,7 @@ public final class StandaloneApplication {
         AnvilCli.main(normalized.toArray());
     }
 
-    private static CommandLine commandLine() {
+    static CommandLine commandLine() {
         CommandLine commands = new CommandLine(new StandaloneApplication());
         commands.setExecutionExceptionHandler((failure, failed, _) -> {
             CommandOutputMixin.printFailure(

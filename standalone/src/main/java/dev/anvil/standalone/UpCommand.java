@@ -36,7 +36,8 @@ import picocli.CommandLine.Spec;
         description = "Start all services on this machine, with PostgreSQL, and run until Ctrl-C.",
         footer = {
             "",
-            "Every option can also be set with the variable named in its description. More variables:",
+            "Every option can also be set with the variable named in its description, and variables can be stored",
+            "with `anvil config set NAME=VALUE`. `anvil config show --all` lists them, among them:",
             "  GLOBAL_DATABASE_URL, REGIONAL_DATABASE_URL  postgres:// URLs; if set, no PostgreSQL is started",
             "  JWT_SECRET, ANVIL_SECRET_ENCRYPTION_KEY, ANVIL_CLUSTER_SECRET  generated and kept in DIR if not set",
             "  BOOTSTRAP_ADDRS, ENABLE_MDNS, PUBLIC_CLUSTER_ADDRS, PUBLIC_API_ADDR  discovery of the other nodes",
@@ -135,7 +136,7 @@ final class UpCommand implements Callable<Integer> {
             if (DetachedProcessLauncher.lastExit().isPresent() && !Files.exists(folder.supervisor())) {
                 return 0;
             }
-            AotContexts.enableIfApplicable(settings, System.getenv(), System.getProperties());
+            AotContexts.enableIfApplicable(settings, settings.environment(), System.getProperties());
             new InstanceLifecycle(settings, System.out).run();
         }
         return 0;

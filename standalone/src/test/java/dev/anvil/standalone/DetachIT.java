@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.cli.AnvilCli;
 import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.testkit.Checkout;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
@@ -62,7 +63,10 @@ class DetachIT {
         assertThat(starter.status()).as(starter.output()).isZero();
         try {
             assertThat(starter.output()).contains("ready", "secret access key", "anvil down --data");
-            assertThat(files.env()).exists();
+            EnvFile instance = EnvFile.read(files.env());
+            String secret = instance.get("AWS_SECRET_ACCESS_KEY").orElseThrow();
+            assertThat(starter.output()).contains(secret).doesNotContain("incubator");
+            assertThat(files.console()).content().doesNotContain(secret, "incubator");
             assertFilesWithSecretsAreReadableByTheOwnerOnly(files);
 
             Tool.Outcome status = anvil("status", "--json", "--data", data);

@@ -50,6 +50,16 @@ public record DataFolder(Path root) {
         return root.resolve("settings.env");
     }
 
+    /** Locked while the settings are changed. */
+    public Path settingsLock() {
+        return root.resolve(".settings.lock");
+    }
+
+    /** The settings with which the running instance has started, and their origins. */
+    public Path startedSettings() {
+        return root.resolve(".settings.started");
+    }
+
     /** The URLs of the databases after a move to a PostgreSQL server. The included one is then not started. */
     public Path databases() {
         return root.resolve("databases.env");

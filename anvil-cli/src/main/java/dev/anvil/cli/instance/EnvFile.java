@@ -60,7 +60,7 @@ public record EnvFile(Map<String, String> values) {
         return UNQUOTED.matcher(value).matches() ? value : "'" + value.replace("'", "'\\''") + "'";
     }
 
-    private static String unquoted(String value) {
+    public static String unquoted(String value) {
         if (value.length() >= 2 && value.startsWith("'") && value.endsWith("'")) {
             return value.substring(1, value.length() - 1).replace("'\\''", "'");
         }

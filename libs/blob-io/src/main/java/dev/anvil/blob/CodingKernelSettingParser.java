@@ -11,16 +11,18 @@ public final class CodingKernelSettingParser {
 
     private CodingKernelSettingParser() {}
 
-    public static ErasureCoderFactory coding(String value) {
+    public static CodingKernelType type(String value) {
         String name = value.strip().toUpperCase(Locale.ROOT).replace('-', '_');
-        CodingKernelType choice;
         try {
-            choice = CodingKernelType.valueOf(name);
+            return CodingKernelType.valueOf(name);
         } catch (IllegalArgumentException _) {
             throw new InvalidSettingException(VARIABLE, "'" + value + "'", "give AUTO, ISA_L, VECTOR or WORDS");
         }
+    }
+
+    public static ErasureCoderFactory coding(String value) {
         try {
-            return ErasureCoderFactory.choose(choice);
+            return ErasureCoderFactory.choose(type(value));
         } catch (IllegalStateException e) {
             throw new InvalidSettingException(VARIABLE, "'" + value + "'", String.valueOf(e.getMessage()));
         }

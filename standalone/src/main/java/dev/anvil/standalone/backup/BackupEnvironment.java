@@ -10,6 +10,7 @@ import dev.anvil.standalone.postgres.EmbeddedPostgres;
 import dev.anvil.standalone.setting.DatabaseUrls;
 import dev.anvil.standalone.setting.EncryptionKeyPrompt;
 import dev.anvil.standalone.setting.Secrets;
+import dev.anvil.standalone.setting.SettingsFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,8 +29,8 @@ record BackupEnvironment(DataFolder folder, Map<String, String> variables) {
 
     /** As for {@code anvil up}, the variables of the process override the files of the folder. */
     static BackupEnvironment read(DataFolder folder, Map<String, String> process) throws IOException {
-        Map<String, String> variables = new HashMap<>();
-        for (Path file : List.of(folder.settings(), folder.secrets(), folder.databases())) {
+        Map<String, String> variables = new HashMap<>(SettingsFile.read(folder).values());
+        for (Path file : List.of(folder.secrets(), folder.databases())) {
             variables.putAll(variablesIn(file));
         }
         Map<String, String> given = new HashMap<>(process);

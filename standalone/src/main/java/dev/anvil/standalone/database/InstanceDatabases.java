@@ -26,6 +26,7 @@ import dev.anvil.standalone.setting.DatabaseUrls;
 import dev.anvil.standalone.setting.PersistedStartOptions;
 import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.setting.ServiceRole;
+import dev.anvil.standalone.setting.SettingsFile;
 import dev.anvil.standalone.setting.UpSettings;
 import dev.anvil.standalone.standby.LocalServer;
 import dev.anvil.standalone.standby.NodeRecords;
@@ -348,7 +349,7 @@ public final class InstanceDatabases implements MovedDatabaseUrls, PrimaryWait, 
 
     private void useExternal(DatabaseUrls urls) throws IOException {
         external = urls;
-        PersistedStartOptions.read(folder).with(EXTERNAL, "true").write(folder);
+        SettingsFile.update(folder, file -> file.with(EXTERNAL, "true"));
     }
 
     /** Returns the current URLs, or {@link DatabaseUrls#NONE}. */

@@ -2,11 +2,13 @@ package dev.anvil.standalone.join;
 
 import dev.anvil.cli.instance.InstanceVariableNames;
 import dev.anvil.runtime.setting.HostPort;
+import dev.anvil.runtime.setting.KnownSetting;
 import dev.anvil.standalone.setting.DatabaseUrls;
 import dev.anvil.standalone.setting.PersistedStartOptions;
 import dev.anvil.standalone.setting.QuicMultiaddr;
 import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.setting.ServiceRole;
+import dev.anvil.standalone.setting.SettingsFile;
 import dev.anvil.standalone.setting.UpSettings;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,7 +36,12 @@ public final class NewNodeEnvironmentVariables {
      */
     public static Map<String, String> forNewNode(
             UpSettings settings, Secrets secrets, Optional<DatabaseUrls> databases) {
-        Map<String, String> variables = new LinkedHashMap<>();
+        Map<String, String> variables =
+                new LinkedHashMap<>(SettingsFile.read(settings.folder()).values());
+        variables
+                .keySet()
+                .removeIf(name ->
+                        KnownSetting.named(name).filter(KnownSetting::isShared).isEmpty());
         variables.put(InstanceVariableNames.JWT_SECRET, secrets.jwt());
         variables.put(InstanceVariableNames.SECRET_ENCRYPTION_KEY, secrets.encryptionKey());
         variables.put(InstanceVariableNames.CLUSTER_SECRET, secrets.cluster());

@@ -143,7 +143,7 @@ public final class CatalogueNodeStart {
                         return Optional.of(nodes.enrol(seed, ""));
                     } catch (StatusRuntimeException e) {
                         mayCreate &= e.getStatus().getCode() == Status.Code.NOT_FOUND;
-                        failures.add(seed + ": " + e.getMessage());
+                        failures.add(seed + ": " + FailureMessage.of(e));
                     }
                 }
                 if (mayCreate) {

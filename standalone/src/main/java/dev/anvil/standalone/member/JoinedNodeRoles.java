@@ -9,6 +9,7 @@ import dev.anvil.standalone.member.rpc.Enrolment;
 import dev.anvil.standalone.member.rpc.FailoverClient;
 import dev.anvil.standalone.setting.PersistedStartOptions;
 import dev.anvil.standalone.setting.ServiceRole;
+import dev.anvil.standalone.setting.SettingsFile;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -63,9 +64,10 @@ public record JoinedNodeRoles(
                     + " connections for " + MetadataNodes.MAX + " only.");
         }
         if (admitted != hasRole) {
-            options.with(PersistedStartOptions.ROLES, String.join(",", roles))
-                    .with(PersistedStartOptions.CATALOGUE, admitted ? seeds : "")
-                    .write(folder);
+            SettingsFile.update(
+                    folder,
+                    file -> file.with(PersistedStartOptions.ROLES, String.join(",", roles))
+                            .with(PersistedStartOptions.CATALOGUE, admitted ? seeds : ""));
         }
     }
 

@@ -5,6 +5,7 @@ import dev.anvil.failover.CatalogueMember;
 import dev.anvil.failover.Roster;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.standalone.setting.PersistedStartOptions;
+import dev.anvil.standalone.setting.SettingsFile;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -39,9 +40,7 @@ public record MemberOptions(
                 .distinct()
                 .collect(Collectors.joining(","));
         if (!others.isEmpty()) {
-            PersistedStartOptions.read(folder)
-                    .with(PersistedStartOptions.CATALOGUE, others)
-                    .write(folder);
+            SettingsFile.update(folder, file -> file.with(PersistedStartOptions.CATALOGUE, others));
         }
     }
 

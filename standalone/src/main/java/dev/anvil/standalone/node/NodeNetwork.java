@@ -30,7 +30,7 @@ public record NodeNetwork(
     /** Does not open a port yet. */
     public static NodeNetwork of(UpSettings settings, Secrets secrets) {
         ClusterSecret secret = ClusterSecret.of(secrets.cluster());
-        Optional<ClusterTls> tls = ClusterTls.of(System.getenv())
+        Optional<ClusterTls> tls = ClusterTls.of(settings.environment())
                 .or(() -> settings.network().map(_ -> ClusterCertificates.issue(secret, Instant.now())));
         ClusterSecretProof credential = new ClusterSecretProof(secret, InstantSource.system());
         InProcessServerRegistry local = new InProcessServerRegistry();

@@ -16,12 +16,15 @@ public record ReadyMessage(
         UpSettings settings,
         Optional<InitialTenantCreator.InitialAccessKey> accessKey,
         boolean showSecret,
+        boolean showLink,
         Optional<String> console,
         Optional<RedundancyReport> redundancy) {
+    public static final String HIDDEN_SECRET = "in the environment file";
+
     /** This line is in every message. */
     private static final String LAST_ADDRESS = "environment file  ";
 
-    /** @param console its URL if it answers; with {@code showSecret} a link that signs the first person in */
+    /** @param console its URL if it answers; with {@code showLink} a link that signs the first person in */
     public ReadyMessage {}
 
     /** Returns whether the output of an instance contains the message. */
@@ -66,7 +69,7 @@ public record ReadyMessage(
                 Try in another terminal:
                 %s
                 """,
-                console.map(link -> showSecret ? link + "  (signs you in once, within 15 minutes)" : link)
+                console.map(link -> showLink ? link + "  (signs you in once, within 15 minutes)" : link)
                         .orElseGet(() -> settings.consoleUrl()
                                 .map(url -> url + "  (does not answer yet, see anvil.log)")
                                 .orElse("off")),
@@ -74,7 +77,7 @@ public record ReadyMessage(
                 settings.s3Url(),
                 settings.region(),
                 key.id(),
-                showSecret ? key.secret() : "in the environment file",
+                showSecret ? key.secret() : HIDDEN_SECRET,
                 settings.drives(),
                 settings.folder().drives(),
                 redundancy.map(ReadyMessage::redundancyLines).orElse("unknown"),

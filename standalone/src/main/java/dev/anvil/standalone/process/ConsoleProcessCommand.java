@@ -41,7 +41,7 @@ public final class ConsoleProcessCommand implements Callable<Integer> {
         Thread.ofPlatform().daemon().name("parent").start(() -> awaitStop(in));
         OneTimeSignInLink links = new OneTimeSignInLink(new SecureRandom(), InstantSource.system());
         String path = input.firstSignIn().map(links::create).orElse("");
-        try (RunningConsole console = RunningConsole.start(input.variables(), links)) {
+        try (RunningConsole console = RunningConsole.start(System.getenv(), input.variables(), links)) {
             out.println(READY + path);
             do {
                 if (console.isAnswering(METRICS_INTERVAL)) {

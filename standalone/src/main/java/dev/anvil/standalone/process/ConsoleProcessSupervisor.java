@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -115,19 +114,12 @@ public final class ConsoleProcessSupervisor implements AutoCloseable {
             SelfLauncher program,
             ConsoleMetrics metrics,
             Optional<Credentials> firstSignIn) {
-        Map<String, String> environment = new HashMap<>(System.getenv());
+        Map<String, String> environment = new HashMap<>(settings.environment());
         environment
                 .keySet()
                 .removeIf(name -> !CONSOLE_VARIABLES.matcher(name).matches()
                         && !SYSTEM_VARIABLES.matcher(name).matches());
-        Map<String, String> variables = new HashMap<>();
-        // `anvil server` sets the equivalents of MinIO's variables as system properties.
-        System.getProperties().stringPropertyNames().stream()
-                .filter(name -> CONSOLE_VARIABLES
-                        .matcher(name.toUpperCase(Locale.ROOT).replace('.', '_'))
-                        .matches())
-                .forEach(name -> variables.put(name, System.getProperty(name)));
-        variables.putAll(RunningConsole.variables(settings, secrets, environment));
+        Map<String, String> variables = RunningConsole.variables(settings, secrets, environment);
         List<String> command = new ArrayList<>(SelfLauncher.inOwnSession());
         command.addAll(program.command(
                 jvmOptions(environment.getOrDefault(USER_OPTIONS, "")), List.of(ConsoleProcessCommand.NAME)));

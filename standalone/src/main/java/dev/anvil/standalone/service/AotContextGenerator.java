@@ -68,7 +68,7 @@ final class AotContextGenerator extends ContextAotProcessor {
         System.setProperty(AbstractEnvironment.IGNORE_GETENV_PROPERTY_NAME, "true");
         // Otherwise Spring Data would connect to the database.
         System.setProperty("spring.aot.repositories.enabled", "false");
-        UpSettings settings = UpSettings.read(new UpOptions(), Map.of());
+        UpSettings settings = UpSettings.read(new UpOptions(output.resolve("data"), Map.of()), Map.of());
         Secrets secrets = new Secrets("unused", "unused", "unused-cluster-secret", "unused", "");
         ServiceEnvironmentVariables variables = new ServiceEnvironmentVariables(settings, secrets);
         ServiceLauncher services = new ServiceLauncher(
@@ -90,7 +90,7 @@ final class AotContextGenerator extends ContextAotProcessor {
         generate(
                 output,
                 ConsoleApplication.class,
-                _ -> RunningConsole.start(RunningConsole.variables(settings, secrets, Map.of()), links));
+                _ -> RunningConsole.start(Map.of(), RunningConsole.variables(settings, secrets, Map.of()), links));
         compile(output, Path.of(arguments[1]));
         Files.write(checksums, checksumsOfTheClassPath());
         // Some services have started threads already.

@@ -6,6 +6,7 @@ import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.standalone.member.MetadataNodes;
 import dev.anvil.standalone.setting.PersistedStartOptions;
+import dev.anvil.standalone.setting.SettingsFile;
 import dev.anvil.standalone.setting.UpSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -38,9 +39,8 @@ final class RemoteMetadataServices {
                 .toList();
         try {
             if (!running.isEmpty()) {
-                PersistedStartOptions.read(folder)
-                        .with(PersistedStartOptions.METADATA, String.join(",", running))
-                        .write(folder);
+                SettingsFile.update(
+                        folder, file -> file.with(PersistedStartOptions.METADATA, String.join(",", running)));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -60,10 +60,11 @@ public final class RunningConsole implements AutoCloseable {
     }
 
     /** @param links contains the link that will be printed */
-    public static RunningConsole start(Map<String, String> variables, OneTimeSignInLink links) {
+    public static RunningConsole start(
+            Map<String, String> environment, Map<String, String> variables, OneTimeSignInLink links) {
         LongAdder requests = new LongAdder();
         return new RunningConsole(
-                RunningService.start("console", ConsoleApplication.class, variables, context -> {
+                RunningService.start("console", ConsoleApplication.class, environment, variables, context -> {
                     RunningService.register(context, "signInLinks", OneTimeSignInLink.class, () -> links);
                     context.addApplicationListener((ApplicationEvent event) -> {
                         if (event instanceof RequestHandledEvent) {

@@ -1,5 +1,6 @@
 package dev.anvil.standalone.service;
 
+import dev.anvil.runtime.setting.UnknownSettingLogger;
 import dev.anvil.standalone.meter.MetricSource;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.util.List;
@@ -22,12 +23,14 @@ record RunningService(String name, ConfigurableApplicationContext context) imple
             List.of("--spring.jmx.enabled=false", "--spring.main.banner-mode=off");
 
     /**
+     * @param environment replaces the variables of the process
      * @param variables the service's environment variables, which take precedence over those of the process
      * @param additions beans that are needed only if several services share a process
      */
     static RunningService start(
             String name,
             Class<?> application,
+            Map<String, String> environment,
             Map<String, String> variables,
             ApplicationContextInitializer<GenericApplicationContext> additions) {
         SpringApplication spring = new SpringApplication(application);
@@ -36,7 +39,10 @@ record RunningService(String name, ConfigurableApplicationContext context) imple
         spring.setRegisterShutdownHook(false);
         spring.setListeners(spring.getListeners().stream()
                 .filter(listener -> !(listener instanceof LoggingApplicationListener))
+                // The node reports unknown names once for all services.
+                .filter(listener -> !(listener instanceof UnknownSettingLogger))
                 .toList());
+        spring.addListeners(new NodeEnvironment(environment));
         spring.addInitializers(additions);
         if (AotDetector.useGeneratedArtifacts()) {
             spring.addInitializers(AotContexts.initializerOf(application));

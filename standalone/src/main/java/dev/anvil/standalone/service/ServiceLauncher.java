@@ -39,6 +39,7 @@ import dev.anvil.standalone.output.StartupProgress;
 import dev.anvil.standalone.peer.AuditLogClient;
 import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.setting.ServiceRole;
+import dev.anvil.standalone.setting.SettingsFile;
 import dev.anvil.standalone.setting.UpSettings;
 import dev.anvil.storage.StorageNodeApplication;
 import io.grpc.BindableService;
@@ -207,7 +208,11 @@ public final class ServiceLauncher implements AutoCloseable {
 
     RunningService launch(String name, Map<String, String> serviceVariables) {
         RunningService service = RunningService.start(
-                name, applicationOf(name), serviceVariables, context -> registerBeans(name, context));
+                name,
+                applicationOf(name),
+                settings.environment(),
+                serviceVariables,
+                context -> registerBeans(name, context));
         running.put(name, service);
         progress.print(name);
         return service;
@@ -246,7 +251,7 @@ public final class ServiceLauncher implements AutoCloseable {
 
     private void registerNetwork(String name, GenericApplicationContext context, HostPort address) {
         // If the certificates are in files, each service creates this bean itself.
-        if (ClusterTls.of(System.getenv()).isEmpty()) {
+        if (ClusterTls.of(settings.environment()).isEmpty()) {
             RunningService.register(context, "nodeTls", ClusterTls.class, tls::orElseThrow);
         }
         if (name.equals(GATEWAY)) {
@@ -331,7 +336,7 @@ public final class ServiceLauncher implements AutoCloseable {
         };
     }
 
-    private static ServiceRole roleOf(String name) {
+    static ServiceRole roleOf(String name) {
         return switch (name) {
             case MEMBERSHIP -> ServiceRole.MEMBERSHIP;
             case METADATA -> ServiceRole.METADATA;
@@ -343,11 +348,12 @@ public final class ServiceLauncher implements AutoCloseable {
 
     /** The message for the user is in the innermost cause. */
     private RuntimeException toStartFailure(CompletionException failure) {
+        Optional<InvalidSettingException> invalid = ServiceSettingsCheck.invalidSetting(failure);
+        if (invalid.isPresent()) {
+            return settings.sources().located(invalid.get(), SettingsFile.read(settings.folder()));
+        }
         Throwable rootCause = failure;
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause instanceof InvalidSettingException invalidSetting) {
-                return invalidSetting;
-            }
             if (cause instanceof ClientFailure explained) {
                 return explained;
             }

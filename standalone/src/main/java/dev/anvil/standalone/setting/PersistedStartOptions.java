@@ -1,22 +1,17 @@
 package dev.anvil.standalone.setting;
 
 import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.cli.instance.EnvFile;
-import dev.anvil.client.ClientFailure;
-import dev.anvil.model.FailureMessage;
+import dev.anvil.runtime.setting.KnownSetting;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Options of earlier starts and the settings of a joined cluster, by variable. They are stored in the data folder and
- * apply if neither an option nor a variable overrides them. Variables of the environment are not stored: they are in a
- * configuration that is read at every start.
+ * The values of the {@link SettingsFile}: the operator's settings, the options of earlier starts, and the settings of a
+ * joined cluster. Variables of the environment are not stored: they are in a configuration that is read at every start.
  */
 public record PersistedStartOptions(Map<String, String> values) {
     public static final String NETWORK = "ANVIL_NETWORK";
@@ -30,24 +25,12 @@ public record PersistedStartOptions(Map<String, String> values) {
     public static final String ROLES = "ANVIL_ROLES";
     public static final String CATALOGUE = "ANVIL_CATALOGUE_ADDRS";
 
-    /** Other names of the same settings. */
-    private static final Map<String, String> SYNONYMS = Map.of(API, "GRPC_BIND_ADDR", CLUSTER, "QUIC_BIND_ADDR");
-
-    private static final List<String> WITH_PASSWORD = List.of("GLOBAL_DATABASE_URL", "REGIONAL_DATABASE_URL");
-
     public PersistedStartOptions {
         values = Map.copyOf(values);
     }
 
     public static PersistedStartOptions read(DataFolder folder) {
-        try {
-            return new PersistedStartOptions(
-                    Files.exists(folder.settings())
-                            ? EnvFile.read(folder.settings()).values()
-                            : Map.of());
-        } catch (IOException e) {
-            throw new ClientFailure(folder.settings() + " cannot be read: " + FailureMessage.of(e), e);
-        }
+        return new PersistedStartOptions(SettingsFile.read(folder).values());
     }
 
     /** Replaces the values of the options that are given. */
@@ -72,6 +55,7 @@ public record PersistedStartOptions(Map<String, String> values) {
 
     private static void put(Map<String, String> settings, String name, @Nullable String value) {
         if (value != null) {
+            KnownSetting.synonyms(name).forEach(settings::remove);
             settings.put(name, value.strip());
         }
     }
@@ -84,35 +68,24 @@ public record PersistedStartOptions(Map<String, String> values) {
 
     /** Returns the environment with the stored values that it does not override. */
     public Map<String, String> addTo(Map<String, String> environment) {
-        Map<String, String> all = new HashMap<>(environment);
-        values.forEach((name, value) -> {
-            if (isUnset(environment, name) && isUnset(environment, SYNONYMS.getOrDefault(name, name))) {
-                all.put(name, value);
-            }
-        });
-        return all;
+        return SettingSources.over(environment, values);
     }
 
-    private static boolean isUnset(Map<String, String> environment, String name) {
-        return environment.getOrDefault(name, "").isBlank();
-    }
-
-    /** Writes the file if it has changed. */
+    /** Makes these the values of the file. {@link SettingsFile#update} changes single ones while the node runs. */
     public void write(DataFolder folder) throws IOException {
-        if (!values.equals(read(folder).values)) {
-            Files.createDirectories(folder.root());
-            Map<String, String> sorted = new LinkedHashMap<>();
-            values.keySet().stream().sorted().forEach(name -> sorted.put(name, values.get(name)));
-            new EnvFile(sorted).write(folder.settings());
-        }
+        SettingsFile.update(
+                folder,
+                file -> file.with(values)
+                        .without(file.values().keySet().stream()
+                                .filter(name -> Collections.disjoint(KnownSetting.synonyms(name), values.keySet()))
+                                .toList()));
     }
 
-    /** Does not contain the URLs of databases, which have passwords. */
+    /** Does not contain secrets. */
     @Override
     public String toString() {
         return values.entrySet().stream()
-                .filter(value -> !WITH_PASSWORD.contains(value.getKey()))
-                .map(value -> value.getKey() + "=" + value.getValue())
+                .map(value -> value.getKey() + "=" + KnownSetting.masked(value.getKey(), value.getValue()))
                 .sorted()
                 .collect(Collectors.joining(" "));
     }

@@ -1,8 +1,14 @@
 package dev.anvil.standalone.setting;
 
 import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.runtime.setting.KnownSetting;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** The options of {@code up}. */
@@ -101,12 +107,32 @@ public final class UpOptions {
     @Nullable
     String backupTo;
 
+    /** By the names of their variables. */
+    Map<String, String> defaults = Map.of();
+
     public UpOptions() {}
 
-    public UpOptions(Path data, @Nullable String s3, @Nullable String console) {
+    public UpOptions(Path data, Map<String, String> defaults) {
         this.data = data;
-        this.s3 = s3;
-        this.console = console;
+        this.defaults = Map.copyOf(defaults);
+    }
+
+    /** Returns the options that are given, by the names of their variables. */
+    Map<String, String> byVariable() {
+        CommandSpec command = CommandSpec.forAnnotatedObject(this);
+        Map<String, String> given = new HashMap<>();
+        for (KnownSetting setting : KnownSetting.values()) {
+            setting.option()
+                    .filter(_ -> setting != KnownSetting.ANVIL_DATA)
+                    .map(command::findOption)
+                    .map(option -> option.<@Nullable Object>getValue())
+                    .map(value -> value instanceof List<?> list
+                            ? list.stream().map(String::valueOf).collect(Collectors.joining(","))
+                            : value.toString())
+                    .filter(value -> !value.isEmpty())
+                    .ifPresent(value -> given.put(setting.name(), value));
+        }
+        return given;
     }
 
     /** The data folder. */

@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The settings of {@code up}. Options take precedence over variables, variables over options of earlier starts, and
- * these over defaults. All values are validated, except for whether ports are free.
+ * The settings of {@code up}. Options take precedence over variables, variables over the {@link SettingsFile}, and
+ * the file over defaults. All values are validated, except for whether ports are free.
  *
  * @param remembered what later starts use if they have no other options
  * @param invitesFromConsole whether super-administrators can create invitations through the API
@@ -41,7 +41,8 @@ public record UpSettings(
         List<InitialBucket> buckets,
         BackupSettings backups,
         LogFormat logFormat,
-        LogLevel logLevel) {
+        LogLevel logLevel,
+        SettingSources sources) {
     /** The value of the console's address that disables the console. */
     public static final String OFF = "off";
 
@@ -51,9 +52,20 @@ public record UpSettings(
     private static final int MAX_DRIVES = 256;
 
     public static UpSettings read(UpOptions options, Map<String, String> variables) {
+        SettingsFile file = SettingsFile.read(options.folder());
+        try {
+            return read(options, variables, file);
+        } catch (InvalidSettingException e) {
+            throw SettingSources.of(options, variables, file).located(e, file);
+        }
+    }
+
+    public static UpSettings read(UpOptions options, Map<String, String> variables, SettingsFile file) {
+        file.requireWellFormed();
         DataFolder folder = options.folder();
-        PersistedStartOptions remembered = PersistedStartOptions.read(folder);
-        Map<String, String> environment = remembered.addTo(variables);
+        PersistedStartOptions remembered = new PersistedStartOptions(file.values());
+        SettingSources sources = SettingSources.of(options, variables, file);
+        Map<String, String> environment = sources.environment();
         SettingValueWithOrigin.of(environment, "ANVIL_TLS_CERTIFICATE").ifPresent(setting -> {
             throw new InvalidSettingException(
                     setting.name(),
@@ -96,9 +108,15 @@ public record UpSettings(
                         SettingValueWithOrigin.of("--buckets", options.buckets, environment, BUCKETS_VARIABLE)),
                 BackupSettings.read(options.backupTo, environment),
                 LogFormat.of(SettingValueWithOrigin.of(environment, "ANVIL_LOG_FORMAT")),
-                LogLevel.read(name -> environment.getOrDefault(name, "")));
+                LogLevel.read(name -> environment.getOrDefault(name, "")),
+                sources);
         settings.requireReachableAddresses();
         return settings;
+    }
+
+    /** Replaces {@link System#getenv()}, which lacks the values of the file. */
+    public Map<String, String> environment() {
+        return sources.environment();
     }
 
     /** Other nodes call only drives and members. */
@@ -151,7 +169,8 @@ public record UpSettings(
                 buckets,
                 backups,
                 logFormat,
-                logLevel);
+                logLevel,
+                sources);
     }
 
     /** The console must not prevent the start. Unless its port was set explicitly, it uses another if this is taken. */

@@ -19,7 +19,7 @@ record TraceSettings(
     TraceSettings {
         throwIf(!(sample >= 0 && sample <= 1), "ANVIL_TRACING_SAMPLE", sample, "give a number from 0 to 1");
         throwIf(
-                !UrlValidator.isValid(endpoint, "http", "https"),
+                !endpoint.isBlank() && !UrlValidator.isValid(endpoint, "http", "https"),
                 "ANVIL_TRACING_ENDPOINT",
                 endpoint,
                 "give the URL of a collector, for example http://collector:4318/v1/traces");

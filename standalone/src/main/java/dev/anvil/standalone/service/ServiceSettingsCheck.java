@@ -1,0 +1,157 @@
+package dev.anvil.standalone.service;
+
+import dev.anvil.blob.CodingKernelSettingParser;
+import dev.anvil.console.ConsoleApplication;
+import dev.anvil.model.FailureMessage;
+import dev.anvil.runtime.setting.HostPort;
+import dev.anvil.runtime.setting.InvalidSettingException;
+import dev.anvil.runtime.setting.KnownSetting;
+import dev.anvil.runtime.tls.ClusterTls;
+import dev.anvil.runtime.tls.TrustedAuthorities;
+import dev.anvil.standalone.setting.DatabaseUrls;
+import dev.anvil.standalone.setting.Secrets;
+import dev.anvil.standalone.setting.UpSettings;
+import java.security.SecureRandom;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcessor;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.BindException;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationProperty;
+import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.core.type.filter.AnnotationTypeFilter;
+import org.springframework.util.ClassUtils;
+
+/** Creates the records with the settings of each service, which validate themselves, without starting anything. */
+public final class ServiceSettingsCheck {
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([A-Z0-9_]+)");
+
+    private final UpSettings settings;
+    private final Map<String, InvalidSettingException> invalid = new TreeMap<>();
+
+    private ServiceSettingsCheck(UpSettings settings) {
+        this.settings = settings;
+    }
+
+    public static List<InvalidSettingException> invalidIn(UpSettings settings) {
+        ServiceSettingsCheck check = new ServiceSettingsCheck(settings);
+        check.services();
+        check.others();
+        return List.copyOf(check.invalid.values());
+    }
+
+    /** Examples stand for the values that only a start provides. */
+    private void services() {
+        String secret = Secrets.generate(new SecureRandom());
+        Secrets secrets = new Secrets(secret, secret, secret, secret, "");
+        ServiceEnvironmentVariables variables = new ServiceEnvironmentVariables(settings, secrets);
+        List<HostPort> address = List.of(new HostPort(ServiceEnvironmentVariables.LOOPBACK, 1));
+        RequiredServiceAddresses addresses = new RequiredServiceAddresses(address, address, "");
+        DatabaseUrls databases =
+                new DatabaseUrls("postgres://anvil@localhost/global", "postgres://anvil@localhost/regional");
+        service(ServiceLauncher.MEMBERSHIP, variables::membership);
+        service(ServiceLauncher.METADATA, () -> variables.metadata(databases));
+        service(ServiceLauncher.STORAGE, () -> variables.storage(addresses));
+        service(ServiceLauncher.GC_WORKER, () -> variables.worker(addresses));
+        service(ServiceLauncher.GATEWAY, () -> variables.gateway(addresses));
+        bind("console", Map.of(), ConsoleApplication.class.getPackageName());
+    }
+
+    /** The services validate these only when they use them. */
+    private void others() {
+        attempt(() -> CodingKernelSettingParser.type(settings.environment().getOrDefault("ANVIL_CODER", "AUTO")));
+        attempt(() -> ClusterTls.of(settings.environment()));
+        settings.environment().forEach((name, value) -> {
+            if (name.endsWith("_CA") && KnownSetting.named(name).isPresent()) {
+                attempt(() -> new TrustedAuthorities(name, value));
+            }
+        });
+    }
+
+    private void service(String name, Supplier<Map<String, String>> variables) {
+        if (settings.roles().runs(ServiceLauncher.roleOf(name))) {
+            bind(name, variables.get(), ServiceLauncher.applicationOf(name).getPackageName(), "dev.anvil.runtime");
+        }
+    }
+
+    /** @param roots the packages below which the records are */
+    private void bind(String service, Map<String, String> variables, String... roots) {
+        StandardEnvironment environment = new StandardEnvironment();
+        new NodeEnvironment(settings.environment()).applyTo(environment);
+        Map<String, Object> own = new HashMap<>(variables);
+        own.put("spring.config.name", service);
+        environment.getPropertySources().addFirst(new MapPropertySource(service, own));
+        ConfigDataEnvironmentPostProcessor.applyTo(environment);
+        Binder binder = Binder.get(environment);
+        var scanner = new ClassPathScanningCandidateComponentProvider(false, environment);
+        scanner.setResourcePattern("**/*Settings.class");
+        scanner.addIncludeFilter(new AnnotationTypeFilter(ConfigurationProperties.class));
+        for (String root : roots) {
+            for (BeanDefinition found : scanner.findCandidateComponents(root)) {
+                Class<?> type = ClassUtils.resolveClassName(Objects.requireNonNull(found.getBeanClassName()), null);
+                String prefix = Objects.requireNonNull(type.getAnnotation(ConfigurationProperties.class))
+                        .value();
+                attempt(() -> binder.bindOrCreate(prefix, type));
+            }
+        }
+    }
+
+    private void attempt(Supplier<?> creation) {
+        try {
+            var _ = creation.get();
+        } catch (BindException | InvalidSettingException e) {
+            InvalidSettingException failure = invalidSetting(e).orElseThrow(() -> e);
+            invalid.putIfAbsent(failure.variable(), failure);
+        }
+    }
+
+    /** Returns the setting that has caused a failure, if one has. */
+    static Optional<InvalidSettingException> invalidSetting(Throwable failure) {
+        Optional<InvalidSettingException> found = Optional.empty();
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof InvalidSettingException explained) {
+                return Optional.of(explained);
+            }
+            if (cause instanceof BindException unbound) {
+                found = Optional.of(explain(unbound));
+            }
+        }
+        return found;
+    }
+
+    /** Spring names its own property, whose text in the service's YAML has the variable. */
+    private static InvalidSettingException explain(BindException failure) {
+        ConfigurationProperty property = failure.getProperty();
+        Matcher placeholder = PLACEHOLDER.matcher(
+                property != null && property.getName().equals(failure.getName())
+                        ? property.getValue().toString()
+                        : "");
+        String name = failure.getName().toString().toUpperCase(Locale.ROOT).replace('.', '_');
+        String joined = name.replace("-", "");
+        String derived = KnownSetting.named(joined).isPresent() ? joined : name.replace('-', '_');
+        Class<?> type = ClassUtils.resolvePrimitiveIfNecessary(
+                failure.getTarget().getType().toClass());
+        String fix = switch (type.getSimpleName()) {
+            case "Duration" -> "give a duration such as 30s, 15m, 12h or 7d";
+            case "DataSize" -> "give a size such as 64MB or 2GB";
+            case "Integer", "Long" -> "give a whole number";
+            case "Double" -> "give a number such as 0.25";
+            case "Boolean" -> "give true or false";
+            default -> FailureMessage.of(NestedExceptionUtils.getMostSpecificCause(failure));
+        };
+        return new InvalidSettingException(placeholder.lookingAt() ? placeholder.group(1) : derived, "not valid", fix);
+    }
+}
