@@ -249,7 +249,7 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
         methods.change(AdminServiceGrpc.getSetNodeStateMethod(), nodes::setState);
         methods.change(AdminServiceGrpc.getInviteNodeMethod(), _ -> inviteNode());
         methods.view(AdminServiceGrpc.getCountNodeShardsMethod(), r -> nodes.countShards(r.getNodeId()));
-        methods.view(AdminServiceGrpc.getPreviewDrainMethod(), r -> nodes.preview(r.getNodeId()));
+        methods.view(AdminServiceGrpc.getGetDrainPreviewMethod(), r -> nodes.preview(r.getNodeId()));
         methods.view(
                 AdminServiceGrpc.getGetRedundancyMethod(), _ -> RedundancyResponseWriter.message(redundancy.get()));
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.gateway.grpc;
 
+import dev.anvil.admin.v1.GetDrainPreviewResponse;
 import dev.anvil.admin.v1.GetRedundancyResponse;
-import dev.anvil.admin.v1.PreviewDrainResponse;
 import dev.anvil.catalogue.redundancy.DriveTopology;
 import dev.anvil.catalogue.redundancy.RemainingDrives;
 import dev.anvil.catalogue.redundancy.Tolerance;
@@ -72,7 +72,7 @@ final class DrainForecast {
     }
 
     /** @param hasFailover whether nodes elect the primary of the catalogue */
-    PreviewDrainResponse response(boolean hasFailover) {
+    GetDrainPreviewResponse response(boolean hasFailover) {
         Tolerance now = tolerance(before);
         Tolerance then = tolerance(after);
         boolean isNew = !before.draining().equals(after.draining());
@@ -82,7 +82,7 @@ final class DrainForecast {
                                 .distinct()
                                 .count()
                         < NODES_FOR_FAILOVER;
-        PreviewDrainResponse.Builder response = PreviewDrainResponse.newBuilder()
+        GetDrainPreviewResponse.Builder response = GetDrainPreviewResponse.newBuilder()
                 .setObstacle(isNew ? obstacle() : "")
                 .setNeedsConsent(isNew
                         && (rewrittenBlobs > 0 || endsFailover || !then.min(now).equals(now)))

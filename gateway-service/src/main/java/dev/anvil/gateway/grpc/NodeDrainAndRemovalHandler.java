@@ -2,7 +2,7 @@ package dev.anvil.gateway.grpc;
 
 import dev.anvil.admin.v1.CountNodeShardsResponse;
 import dev.anvil.admin.v1.DriveShards;
-import dev.anvil.admin.v1.PreviewDrainResponse;
+import dev.anvil.admin.v1.GetDrainPreviewResponse;
 import dev.anvil.blob.BlobIoSettings;
 import dev.anvil.membership.v1.ClusterView;
 import dev.anvil.membership.v1.Drive;
@@ -80,14 +80,14 @@ final class NodeDrainAndRemovalHandler {
         return backends.membership().getView(GetViewRequest.getDefaultInstance());
     }
 
-    PreviewDrainResponse preview(String subject) {
+    GetDrainPreviewResponse preview(String subject) {
         return preview(subject, redundancy.get().catalogue().stream().anyMatch(CatalogueServer::hasFailover));
     }
 
-    private PreviewDrainResponse preview(String subject, boolean hasFailover) {
+    private GetDrainPreviewResponse preview(String subject, boolean hasFailover) {
         ClusterView view = view();
         if (isLastDrive(subject, view)) {
-            return PreviewDrainResponse.newBuilder().setObstacle(LAST_DRIVE).build();
+            return GetDrainPreviewResponse.newBuilder().setObstacle(LAST_DRIVE).build();
         }
         Set<DriveId> drives = drivesOf(subject).stream().map(DriveId::parse).collect(Collectors.toSet());
         return new DrainForecast(MembershipProtoConverter.view(view), drives, this::measure).response(hasFailover);

@@ -3,7 +3,7 @@ package dev.anvil.gateway.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.admin.v1.PreviewDrainResponse;
+import dev.anvil.admin.v1.GetDrainPreviewResponse;
 import dev.anvil.metadata.v1.MeasureBlobsResponse;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class DrainForecastTest {
     @Test
     void fiveOfSixDrivesNeedMoreSpaceForTheSameRedundancy() {
-        PreviewDrainResponse preview = drainFirst(400, 1_000, 1_000, 1_000, 1_000, 1_000, 1_000);
+        GetDrainPreviewResponse preview = drainFirst(400, 1_000, 1_000, 1_000, 1_000, 1_000, 1_000);
 
         assertThat(preview.getObstacle()).isEmpty();
         assertThat(preview.getNeedsConsent()).isTrue();
@@ -50,7 +50,7 @@ class DrainForecastTest {
                 .isFalse();
     }
 
-    private static PreviewDrainResponse drainFirst(long usedPerDrive, long... capacities) {
+    private static GetDrainPreviewResponse drainFirst(long usedPerDrive, long... capacities) {
         List<DriveView> drives = LongStream.of(capacities)
                 .mapToObj(capacity -> new DriveView(DriveId.create(), capacity, usedPerDrive, true, true))
                 .toList();

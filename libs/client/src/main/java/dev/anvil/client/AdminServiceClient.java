@@ -7,6 +7,7 @@ import dev.anvil.admin.v1.CreateIdentityProviderRequest;
 import dev.anvil.admin.v1.CreateTenantBucketRequest;
 import dev.anvil.admin.v1.DeleteIdentityProviderRequest;
 import dev.anvil.admin.v1.GetCallerRequest;
+import dev.anvil.admin.v1.GetDrainPreviewRequest;
 import dev.anvil.admin.v1.GetRedundancyRequest;
 import dev.anvil.admin.v1.ImportIdentityRequest;
 import dev.anvil.admin.v1.InviteNodeRequest;
@@ -14,7 +15,6 @@ import dev.anvil.admin.v1.InviteNodeResponse;
 import dev.anvil.admin.v1.ListFindingsRequest;
 import dev.anvil.admin.v1.ListIdentityProvidersRequest;
 import dev.anvil.admin.v1.ListTenantRequestsRequest;
-import dev.anvil.admin.v1.PreviewDrainRequest;
 import dev.anvil.admin.v1.SetBucketPublicAccessRequest;
 import dev.anvil.admin.v1.TestAlertsRequest;
 import dev.anvil.admin.v1.TestPolicyResponse;
@@ -797,8 +797,8 @@ public final class AdminServiceClient {
     /** @param subject a node, or the id of a drive */
     public DrainPreview previewDrain(String subject) {
         return DrainPreview.of(stub.withDeadlineAfter(SHARD_COUNT_DEADLINE_SECONDS, TimeUnit.SECONDS)
-                .previewDrain(
-                        PreviewDrainRequest.newBuilder().setNodeId(subject).build()));
+                .getDrainPreview(
+                        GetDrainPreviewRequest.newBuilder().setNodeId(subject).build()));
     }
 
     /** Returns the number of shards on each drive of a node, or on the one drive with this id. */

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.client;
 
+import dev.anvil.admin.v1.GetDrainPreviewResponse;
 import dev.anvil.admin.v1.GetRedundancyResponse;
-import dev.anvil.admin.v1.PreviewDrainResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -25,7 +25,7 @@ public record DrainPreview(
         long usedBytesAfter,
         long totalBytes,
         List<String> redundancy) {
-    static DrainPreview of(PreviewDrainResponse response) {
+    static DrainPreview of(GetDrainPreviewResponse response) {
         List<String> redundancy = new ArrayList<>();
         redundancy.add("Objects are stored as " + change(response.getSchemeBefore(), response.getSchemeAfter()));
         redundancy.add("They survive the loss of "

@@ -63,7 +63,7 @@ public final class InstanceDatabases implements MovedDatabaseUrls, PrimaryWait, 
     private static final Duration STOP_DELAY = Duration.ofSeconds(3);
 
     private final DataFolder folder;
-    private final StandbyOptions standbys;
+    private volatile StandbyOptions standbys;
     private final FailoverGrpcService service = new FailoverGrpcService();
     private final Runnable afterMove;
     private final BackgroundTask nodeRecords = new BackgroundTask("node-records", this::recordNode);
@@ -176,6 +176,8 @@ public final class InstanceDatabases implements MovedDatabaseUrls, PrimaryWait, 
                         }
                     }
                 }));
+        // At its first start, a node that joins has only now received the password of the cluster.
+        standbys = standbys.withPostgresPassword(node.orElseThrow().password());
     }
 
     /** Runs during the start of the instance, or later if this node is the last member of the catalogue. */

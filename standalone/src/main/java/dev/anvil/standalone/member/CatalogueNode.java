@@ -146,6 +146,10 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
         return EmbeddedPostgres.urls(sessionPort, password);
     }
 
+    public String password() {
+        return password;
+    }
+
     public Roster roster() {
         return failover.roster();
     }

@@ -260,7 +260,7 @@ final class MemberServer {
         if (Files.exists(folder.data())) {
             Path aside = folder.root().resolve("data.before-" + Instant.now().getEpochSecond());
             DurableFile.move(folder.data(), aside);
-            LOG.warn("The cluster does not use the catalogue of this node, which you can delete: {}", aside);
+            LOG.warn("The cluster does not use the catalogue of this node; delete it after the next backup: {}", aside);
         }
     }
 

@@ -44,6 +44,10 @@ public record Secrets(
         return secrets;
     }
 
+    public Secrets withPostgresPassword(String password) {
+        return new Secrets(jwt, encryptionKey, cluster, password, decryptionKeys);
+    }
+
     /** All servers of a cluster are copies of the first one, and have its password. */
     public static void storePostgresPassword(DataFolder folder, String password) throws IOException {
         Map<String, String> stored = new LinkedHashMap<>(
