@@ -239,7 +239,7 @@ services:
       <<: *common
       ANVIL_CONSOLE_S3_ENDPOINT: http://admin-gateway:9000
       ANVIL_CONSOLE_API_ENDPOINT: http://admin-gateway:50051
-      ANVIL_CONSOLE_PUBLIC_S3_ENDPOINT: ${ANVIL_CONSOLE_PUBLIC_S3_ENDPOINT:-http://127.0.0.1:9000}
+      ANVIL_PUBLIC_URL: ${ANVIL_PUBLIC_URL:-http://127.0.0.1:9000}
     ports:
       - "127.0.0.1:9001:9001"
     depends_on: [admin-gateway]

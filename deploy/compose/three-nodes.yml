@@ -17,7 +17,9 @@ x-node: &node
     ENABLE_MDNS: "false"
     ANVIL_DRIVES: "2"
     ANVIL_DRAIN_DELAY: 3s
-    ANVIL_CONSOLE_PUBLIC_S3_ENDPOINT: http://127.0.0.1:9000
+    ANVIL_PUBLIC_URL: ${ANVIL_PUBLIC_URL:-http://127.0.0.1:9000}
+    # The nodes publish no ports, so only the proxy reaches them, from one of the ranges of container networks.
+    ANVIL_TRUSTED_PROXIES: 10.0.0.0/8,172.16.0.0/12,192.168.0.0/16
   tmpfs:
     - /tmp
   read_only: true

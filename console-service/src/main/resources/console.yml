@@ -63,6 +63,6 @@ anvil:
     s3-endpoint: ${ANVIL_CONSOLE_S3_ENDPOINT:http://127.0.0.1:9000}
     api-endpoint: ${ANVIL_CONSOLE_API_ENDPOINT:http://127.0.0.1:50051}
     trusted-proxies: ${ANVIL_TRUSTED_PROXIES:}
-    public-s3-endpoint: ${ANVIL_CONSOLE_PUBLIC_S3_ENDPOINT:}
+    public-s3-endpoint: ${ANVIL_CONSOLE_PUBLIC_S3_ENDPOINT:${ANVIL_PUBLIC_URL:}}
     grafana: ${ANVIL_CONSOLE_GRAFANA:}
     region: ${REGION:us-east-1}

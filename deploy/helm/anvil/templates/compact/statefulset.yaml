@@ -72,7 +72,7 @@ spec:
                 "ANVIL_APP_REQUESTS_PER_SECOND" .Values.gateway.appRequestsPerSecond
                 "ANVIL_TRUSTED_PROXIES" (join "," .Values.gateway.trustedProxies)
                 "ANVIL_SIGV2" .Values.gateway.sigV2
-                "ANVIL_CONSOLE_PUBLIC_S3_ENDPOINT" (.Values.console.publicS3Endpoint | default (printf "http://%s-gateway:9000" $full)) }}
+                "ANVIL_PUBLIC_URL" (.Values.console.publicS3Endpoint | default (printf "http://%s-gateway:9000" $full)) }}
             - name: {{ $name }}
               value: {{ $value | quote }}
             {{- end }}

@@ -39,7 +39,7 @@ spec:
               value: {{ $gateway }}:9000
             - name: ANVIL_CONSOLE_API_ENDPOINT
               value: {{ $gateway }}:50051
-            - name: ANVIL_CONSOLE_PUBLIC_S3_ENDPOINT
+            - name: ANVIL_PUBLIC_URL
               value: {{ $v.publicS3Endpoint | default (printf "%s-gateway:9000" $prefix) | quote }}
             - name: ANVIL_TRUSTED_PROXIES
               value: {{ join "," .Values.gateway.trustedProxies | quote }}

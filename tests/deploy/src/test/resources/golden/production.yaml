@@ -866,7 +866,7 @@ spec:
               value: https://anvil-admin:9000
             - name: ANVIL_CONSOLE_API_ENDPOINT
               value: https://anvil-admin:50051
-            - name: ANVIL_CONSOLE_PUBLIC_S3_ENDPOINT
+            - name: ANVIL_PUBLIC_URL
               value: "https://s3.example.com"
             - name: ANVIL_TRUSTED_PROXIES
               value: ""

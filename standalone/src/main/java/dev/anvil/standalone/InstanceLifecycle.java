@@ -10,10 +10,14 @@ import dev.anvil.runtime.log.StartupWaitLog;
 import dev.anvil.runtime.memory.SoftHeapLimit;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.UnknownSetting;
+import dev.anvil.runtime.tls.CertificateRenewal;
 import dev.anvil.runtime.watchdog.GarbageCollectionWatchdog;
 import dev.anvil.standalone.backup.BackupSchedule;
 import dev.anvil.standalone.database.InstanceDatabases;
+import dev.anvil.standalone.https.CertificateRenewer;
+import dev.anvil.standalone.https.ServedCertificate;
 import dev.anvil.standalone.meter.ConsoleMetrics;
+import dev.anvil.standalone.node.AcmeAccountKey;
 import dev.anvil.standalone.node.NodeNetwork;
 import dev.anvil.standalone.output.InstanceLogFile;
 import dev.anvil.standalone.output.OutputFileRotation;
@@ -113,13 +117,13 @@ final class InstanceLifecycle {
             requireUnusedDrives();
         }
         EmbeddedPostgres.makeRoomForStart(folder.postgres());
+        removeReadyFiles();
+        UpSettings settings = requestedSettings.withFreePorts(progress::print);
         // A restart after a crash repeats old options, which must not replace later changes of the file.
         if (DetachedProcessLauncher.lastExit().isEmpty()) {
             requestedSettings.remembered().write(folder);
         }
-        removeReadyFiles();
         requestedSettings.sources().write(folder);
-        UpSettings settings = requestedSettings.withFreePorts(progress::print);
         InstanceLogFile log = InstanceLogFile.to(folder.log(), settings.logFormat(), settings.logLevel());
         warnings.forEach(warning -> LOG.warn("Check the settings: {}", warning));
         OutOfMemoryHeapDumps dumps = new OutOfMemoryHeapDumps(folder.dumps());
@@ -142,8 +146,9 @@ final class InstanceLifecycle {
         NodeNetwork network = NodeNetwork.of(settings, secrets);
         CompletableFuture<InstanceDatabases> databases = startDatabases(settings, secrets, network);
         network.listen(settings);
-        ServiceLauncher services =
-                components.add("services", ServiceLauncher.start(settings, secrets, network, databases, progress));
+        CertificateRenewal renewal = startHttps(settings, secrets);
+        ServiceLauncher services = components.add(
+                "services", ServiceLauncher.start(settings, secrets, network, databases, renewal, progress));
         components.add("handover of the catalogue", databases.join()::handOver);
         if (settings.roles().runs(ServiceRole.STORAGE)) {
             new DriveFolders(folder, settings.drives()).markAsUsed();
@@ -166,7 +171,8 @@ final class InstanceLifecycle {
                 new ServiceAddresses(services.addresses()).toFile()));
         progress.print("ready");
         HostPort management = withLocalHost(settings, settings.management());
-        HostPort s3 = settings.roles().runs(ServiceRole.GATEWAY) ? withLocalHost(settings, settings.s3()) : management;
+        HostPort s3 =
+                settings.roles().runs(ServiceRole.GATEWAY) ? withLocalHost(settings, settings.plainS3()) : management;
         // In a terminal, people stop and continue it with Ctrl-Z and `fg`.
         components.add(
                 "liveness check",
@@ -192,6 +198,23 @@ final class InstanceLifecycle {
         }
         components.add("backups", BackupSchedule.start(settings));
         new CountDownLatch(1).await();
+    }
+
+    private CertificateRenewal startHttps(UpSettings settings, Secrets secrets)
+            throws IOException, InterruptedException {
+        if (!settings.https().isEnabled() || !settings.roles().runs(ServiceRole.GATEWAY)) {
+            return Optional::empty;
+        }
+        CertificateRenewer renewer = components.add(
+                "certificate",
+                new CertificateRenewer(
+                        settings.https().source().orElseThrow(),
+                        ServedCertificate.in(folder),
+                        new AcmeAccountKey(secrets::cluster),
+                        InstantSource.system(),
+                        new SecureRandom()));
+        renewer.start(progress::print);
+        return renewer::failure;
     }
 
     /**

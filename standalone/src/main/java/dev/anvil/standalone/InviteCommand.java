@@ -6,17 +6,18 @@ import dev.anvil.cli.instance.DataFolderOwner;
 import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.cli.instance.InstanceVariableNames;
 import dev.anvil.cli.instance.InvokedCommandName;
+import dev.anvil.cli.instance.ServiceAddresses;
 import dev.anvil.cli.instance.SupervisorPidFile;
 import dev.anvil.cli.output.CommandOutputMixin;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.history.HumanDurationFormat;
 import dev.anvil.runtime.membership.NodeName;
+import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.standalone.join.Invitations;
 import dev.anvil.standalone.join.JoinToken;
 import dev.anvil.standalone.node.OwnAddressDetector;
 import dev.anvil.standalone.setting.NetworkAddress;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -90,8 +91,8 @@ final class InviteCommand implements Callable<Integer> {
         Instant now = Instant.now();
         JoinToken token = new JoinToken(
                 RestartForRemoteAccess.network(folder).orElseThrow(),
-                port(instance, InstanceVariableNames.ENDPOINT),
-                port(instance, InstanceVariableNames.S3_ENDPOINT),
+                port(folder, "gateway"),
+                port(folder, "s3"),
                 clusterPort(instance),
                 new Invitations(folder)
                         .create(now, validity, System.getProperty("user.name", "unknown") + " on " + NodeName.of("")));
@@ -123,9 +124,11 @@ final class InviteCommand implements Callable<Integer> {
         new RestartForRemoteAccess(folder, RESTART_TIMEOUT).run(address);
     }
 
-    private static int port(EnvFile instance, String variable) {
-        return instance.get(variable)
-                .map(url -> URI.create(url).getPort())
+    private static int port(DataFolder folder, String service) throws IOException {
+        return Optional.ofNullable(ServiceAddresses.of(EnvFile.read(folder.services()))
+                        .addresses()
+                        .get(service))
+                .map(address -> HostPort.parse(service, address).port())
                 .orElseThrow(
                         () -> new ClientFailure("this node has no gateway: run the command on a node that has one"));
     }

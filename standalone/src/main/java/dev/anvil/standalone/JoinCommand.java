@@ -92,6 +92,10 @@ final class JoinCommand implements Callable<Integer> {
             start(folder, settings.drives());
         }
         System.out.println(databaseAccess);
+        if (joining.lacksCertificate(cluster)) {
+            System.out.println("WARNING: The inviting node serves HTTPS, but this one serves clients without TLS."
+                    + " Start it with --tls-certificate and --tls-key.");
+        }
         return 0;
     }
 

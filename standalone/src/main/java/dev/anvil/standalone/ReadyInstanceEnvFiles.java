@@ -44,6 +44,7 @@ record ReadyInstanceEnvFiles(
         if (settings.roles().runs(ServiceRole.GATEWAY)) {
             variables.put(InstanceVariableNames.ENDPOINT, settings.apiUrl());
             variables.put(InstanceVariableNames.S3_ENDPOINT, settings.s3Url());
+            settings.publicUrl().ifPresent(url -> variables.put(InstanceVariableNames.PUBLIC_URL, url));
             settings.consoleUrl().ifPresent(url -> variables.put(InstanceVariableNames.CONSOLE, url));
         }
         variables.put(InstanceVariableNames.MANAGEMENT, settings.managementUrl());

@@ -47,13 +47,16 @@ final class ConnectionSettingsResolver {
                         .map(CaFile::new));
     }
 
-    /** Returns the address of S3 alone, if it is known for the server that {@link #find} returns. */
+    /** Returns the address of S3 for links, if it is known for the server that {@link #find} returns. */
     Optional<URI> s3Endpoint(@Nullable Path data, @Nullable String profile, @Nullable String endpoint) {
-        return endpoint != null
-                ? Optional.empty()
-                : source(data, profile, null)
-                        .get(InstanceVariableNames.S3_ENDPOINT)
-                        .map(URI::create);
+        if (endpoint != null) {
+            return Optional.empty();
+        }
+        EnvFile source = source(data, profile, null);
+        return source.get(InstanceVariableNames.PUBLIC_URL)
+                .filter(url -> !url.isBlank())
+                .or(() -> source.get(InstanceVariableNames.S3_ENDPOINT))
+                .map(URI::create);
     }
 
     Optional<String> clusterSecret(@Nullable Path data, @Nullable String profile, @Nullable String endpoint) {
@@ -88,6 +91,7 @@ final class ConnectionSettingsResolver {
         Map<String, String> variables = new java.util.LinkedHashMap<>();
         for (String name : new String[] {
             InstanceVariableNames.ENDPOINT,
+            InstanceVariableNames.PUBLIC_URL,
             InstanceVariableNames.CA_FILE,
             InstanceVariableNames.ACCESS_KEY_ID,
             InstanceVariableNames.SECRET_ACCESS_KEY,

@@ -7,6 +7,9 @@ public final class InstanceVariableNames {
     public static final String CA_FILE = "ANVIL_CA_FILE";
 
     public static final String S3_ENDPOINT = "ANVIL_S3_ENDPOINT";
+    /** The address of S3 for other machines; only with HTTPS, or if it is configured. */
+    public static final String PUBLIC_URL = "ANVIL_PUBLIC_URL";
+
     public static final String CONSOLE = "ANVIL_CONSOLE";
     public static final String MANAGEMENT = "ANVIL_MANAGEMENT";
     public static final String CLUSTER = "ANVIL_CLUSTER";

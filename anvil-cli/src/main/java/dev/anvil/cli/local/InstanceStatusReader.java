@@ -85,7 +85,9 @@ final class InstanceStatusReader {
                 pid.getAsLong(),
                 folder.toString(),
                 env.get(InstanceVariableNames.ENDPOINT).orElse(""),
-                env.get(InstanceVariableNames.S3_ENDPOINT).orElse(""),
+                env.get(InstanceVariableNames.PUBLIC_URL)
+                        .or(() -> env.get(InstanceVariableNames.S3_ENDPOINT))
+                        .orElse(""),
                 env.get(InstanceVariableNames.MANAGEMENT).orElse(""),
                 env.get(InstanceVariableNames.REGION).orElse(""),
                 view.map(ClusterInfo::clusterAddress)

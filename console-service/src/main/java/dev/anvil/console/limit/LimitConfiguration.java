@@ -2,13 +2,16 @@ package dev.anvil.console.limit;
 
 import dev.anvil.runtime.http.ConnectionEvictingHttp11Protocol;
 import dev.anvil.runtime.memory.MemoryBudget;
+import dev.anvil.runtime.tls.PublicTlsBundleName;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.apache.catalina.connector.Connector;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.ssl.SslBundles;
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
+import org.springframework.boot.web.server.Ssl;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.annotation.Bean;
@@ -24,6 +27,9 @@ import org.springframework.web.servlet.handler.MappedInterceptor;
 class LimitConfiguration {
     /** A connection with a request: Tomcat's buffers, a small form with its text, and the thread. */
     private static final int CONNECTION_BYTES = 160 << 10;
+
+    /** The additional buffers for TLS records. */
+    private static final int TLS_BYTES = 48 << 10;
 
     /** The largest document of a setting as XML, as objects and as JSON. Each page reads all settings. */
     private static final int SETTINGS_BYTES = 8 << 20;
@@ -41,9 +47,15 @@ class LimitConfiguration {
 
     @Bean
     @Order(Ordered.LOWEST_PRECEDENCE)
-    static WebServerFactoryCustomizer<TomcatServletWebServerFactory> connectionLimit(ConsoleMemoryLimits memory) {
-        int connections = memory.connections().maxItems(CONNECTION_BYTES);
+    static WebServerFactoryCustomizer<TomcatServletWebServerFactory> connectionLimit(
+            ConsoleMemoryLimits memory, SslBundles bundles) {
+        boolean tls = bundles.getBundleNames().contains(PublicTlsBundleName.BUNDLE);
+        int connections = memory.connections().maxItems(CONNECTION_BYTES + (tls ? TLS_BYTES : 0));
         return factory -> {
+            if (tls) {
+                factory.setSslBundles(bundles);
+                factory.setSsl(Ssl.forBundle(PublicTlsBundleName.BUNDLE));
+            }
             factory.setProtocol(ConnectionEvictingHttp11Protocol.class.getName());
             factory.addContextValves(new FormBufferingValve());
             factory.addConnectorCustomizers(connector -> limit(connector, connections));

@@ -7,7 +7,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
  * The addresses of the gateways. Set as ANVIL_CONSOLE_S3_ENDPOINT, ANVIL_CONSOLE_API_ENDPOINT,
- * ANVIL_CONSOLE_PUBLIC_S3_ENDPOINT, ANVIL_CONSOLE_GRAFANA and REGION.
+ * ANVIL_PUBLIC_URL, ANVIL_CONSOLE_GRAFANA and REGION.
  *
  * @param publicS3Endpoint the address of S3 in shared links and commands; the S3 endpoint if empty
  * @param grafana the address of a Grafana that shows the gateways' metrics; empty if there is none
@@ -23,7 +23,7 @@ public record GatewaySettings(
         publicS3Endpoint = publicS3Endpoint.isEmpty() ? s3Endpoint : publicS3Endpoint;
         requireUrl("ANVIL_CONSOLE_S3_ENDPOINT", s3Endpoint);
         requireUrl("ANVIL_CONSOLE_API_ENDPOINT", apiEndpoint);
-        requireUrl("ANVIL_CONSOLE_PUBLIC_S3_ENDPOINT", publicS3Endpoint);
+        requireUrl("ANVIL_PUBLIC_URL", publicS3Endpoint);
         if (!grafana.isEmpty()) {
             requireUrl("ANVIL_CONSOLE_GRAFANA", grafana);
         }

@@ -4,10 +4,12 @@ import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.standalone.database.MetadataRoleCheck;
+import dev.anvil.standalone.https.ServedCertificate;
 import dev.anvil.standalone.join.InvitationKey.Sender;
 import dev.anvil.standalone.join.PortProbe.UdpResult;
 import dev.anvil.standalone.join.rpc.JoinClient;
 import dev.anvil.standalone.setting.DatabaseUrls;
+import dev.anvil.standalone.setting.HttpsSettings;
 import dev.anvil.standalone.setting.PersistedStartOptions;
 import dev.anvil.standalone.setting.ServiceRole;
 import dev.anvil.standalone.setting.UpSettings;
@@ -105,6 +107,7 @@ public final class ClusterJoinProcedure {
         others.put(
                 PersistedStartOptions.NETWORK, settings.network().orElseThrow().host());
         Files.createDirectories(settings.folder().root());
+        adoptHttps(others);
         Optional<DatabaseUrls> databases = DatabaseUrls.of(cluster);
         boolean sharesIncluded = cluster.containsKey(PersistedStartOptions.CATALOGUE)
                 && settings.roles().runs(ServiceRole.METADATA);
@@ -131,6 +134,26 @@ public final class ClusterJoinProcedure {
                         sharesIncluded
                                 ? "This node uses the included PostgreSQL of the cluster."
                                 : "This node connects to PostgreSQL itself.");
+    }
+
+    /** Stores the certificate of the cluster, unless this node has its own, and removes it from the variables. */
+    private void adoptHttps(Map<String, String> variables) throws IOException {
+        String certificate = variables.remove(NewNodeEnvironmentVariables.CERTIFICATE);
+        if (certificate == null || !settings.roles().runs(ServiceRole.GATEWAY)) {
+            return;
+        }
+        if (settings.https().isEnabled() && settings.https().acme().isEmpty()) {
+            variables.remove(HttpsSettings.DOMAIN);
+        } else if (!certificate.isEmpty()) {
+            ServedCertificate.in(settings.folder()).replaceWithEncoded(certificate);
+        }
+    }
+
+    /** Returns whether the inviting node serves HTTPS from files, and this one has no certificate. */
+    public boolean lacksCertificate(Map<String, String> cluster) {
+        return "".equals(cluster.get(NewNodeEnvironmentVariables.CERTIFICATE))
+                && settings.roles().runs(ServiceRole.GATEWAY)
+                && !settings.https().isEnabled();
     }
 
     private Optional<String> obstacleToMetadataRole(Optional<DatabaseUrls> databases) {

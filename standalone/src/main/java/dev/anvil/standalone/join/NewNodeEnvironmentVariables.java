@@ -3,7 +3,9 @@ package dev.anvil.standalone.join;
 import dev.anvil.cli.instance.InstanceVariableNames;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.KnownSetting;
+import dev.anvil.standalone.https.ServedCertificate;
 import dev.anvil.standalone.setting.DatabaseUrls;
+import dev.anvil.standalone.setting.HttpsSettings;
 import dev.anvil.standalone.setting.PersistedStartOptions;
 import dev.anvil.standalone.setting.QuicMultiaddr;
 import dev.anvil.standalone.setting.Secrets;
@@ -27,6 +29,9 @@ public final class NewNodeEnvironmentVariables {
             InstanceVariableNames.CLUSTER_SECRET);
 
     static final String METADATA_ADDRESSES = "METADATA_ADDRS";
+
+    /** Present with HTTPS: the certificate and its key if they came by ACME, and otherwise empty. */
+    static final String CERTIFICATE = "SERVED_CERTIFICATE";
 
     private NewNodeEnvironmentVariables() {}
 
@@ -66,7 +71,22 @@ public final class NewNodeEnvironmentVariables {
                 joined(Stream.of(ServiceRole.values())
                         .filter(role -> role != ServiceRole.METADATA)
                         .map(ServiceRole::toString)));
+        addHttps(variables, settings);
         return variables;
+    }
+
+    /** The new node starts with the certificate of this one, because authorities limit the orders for a name. */
+    private static void addHttps(Map<String, String> variables, UpSettings settings) {
+        HttpsSettings https = settings.https();
+        https.publicUrl().ifPresent(url -> variables.put(InstanceVariableNames.PUBLIC_URL, url.toString()));
+        if (https.isEnabled()) {
+            variables.put(CERTIFICATE, "");
+        }
+        https.acme().ifPresent(acme -> {
+            variables.put(HttpsSettings.DOMAIN, String.join(",", acme.domains()));
+            variables.put(HttpsSettings.DIRECTORY, acme.directory().toString());
+            variables.put(CERTIFICATE, ServedCertificate.in(settings.folder()).encoded());
+        });
     }
 
     private static String joined(Stream<String> values) {

@@ -75,6 +75,10 @@ public final class ClusterCertificates {
     }
 
     private static KeyPair authorityKey(ClusterSecret secret) throws GeneralSecurityException {
+        return derivedKey(secret, PURPOSE);
+    }
+
+    static KeyPair derivedKey(ClusterSecret secret, String purpose) throws GeneralSecurityException {
         AlgorithmParameters parameters = AlgorithmParameters.getInstance("EC");
         parameters.init(new ECGenParameterSpec(CURVE));
         ECParameterSpec curve = parameters.getParameterSpec(ECParameterSpec.class);
@@ -82,7 +86,7 @@ public final class ClusterCertificates {
         // Nearly every number of 256 bits is a valid key of this curve.
         for (int attempt = 0; scalar.signum() == 0 || scalar.compareTo(curve.getOrder()) >= 0; attempt++) {
             byte[] input = ByteBuffer.allocate(Integer.BYTES).putInt(attempt).array();
-            scalar = new BigInteger(1, secret.sign(PURPOSE, input));
+            scalar = new BigInteger(1, secret.sign(purpose, input));
         }
         org.bouncycastle.math.ec.ECPoint point = ECNamedCurveTable.getParameterSpec(CURVE)
                 .getG()

@@ -45,7 +45,7 @@ public record ReadyMessage(
                 out.printf(
                         "  S3 endpoint        %s%n%nThe first access key was deleted. Use the key of another"
                                 + " administrator.%n%n",
-                        settings.s3Url());
+                        settings.publicUrl().orElse(settings.s3Url()));
             }
             out.flush();
             return;
@@ -73,8 +73,8 @@ public record ReadyMessage(
                         .orElseGet(() -> settings.consoleUrl()
                                 .map(url -> url + "  (does not answer yet, see anvil.log)")
                                 .orElse("off")),
-                settings.apiUrl(),
-                settings.s3Url(),
+                settings.shownUrl(settings.api()),
+                settings.publicUrl().orElse(settings.s3Url()),
                 settings.region(),
                 key.id(),
                 showSecret ? key.secret() : HIDDEN_SECRET,

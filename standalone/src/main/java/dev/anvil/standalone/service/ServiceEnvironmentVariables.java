@@ -2,6 +2,7 @@ package dev.anvil.standalone.service;
 
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.standalone.setting.DatabaseUrls;
+import dev.anvil.standalone.setting.HttpsSettings;
 import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.setting.ServiceRole;
 import dev.anvil.standalone.setting.UpSettings;
@@ -105,6 +106,9 @@ record ServiceEnvironmentVariables(UpSettings settings, Secrets secrets) {
         variables.put("PUBLIC_API_ADDR", settings.cluster().publicApi());
         variables.put("API_LISTEN_ADDR", settings.api().toString());
         variables.put("HTTP_BIND_ADDR", settings.s3().toString());
+        variables.putAll(settings.https().variables(settings.folder()));
+        // The console and the commands on this machine must work whatever the state of the certificate is.
+        variables.put("anvil.local-plaintext", "true");
         variables.put("ANVIL_GATEWAY_MANAGEMENT_BIND", settings.management().host());
         variables.put(
                 "ANVIL_GATEWAY_MANAGEMENT_PORT",
@@ -124,6 +128,8 @@ record ServiceEnvironmentVariables(UpSettings settings, Secrets secrets) {
         Map<String, String> variables = common();
         variables.put("ANVIL_" + service + "_BIND", LOOPBACK);
         variables.put("ANVIL_" + service + "_PORT", ANY_PORT);
+        variables.put(HttpsSettings.CERTIFICATE, "");
+        variables.put(HttpsSettings.KEY, "");
         // Only the gateway is behind a load balancer. Five consecutive delays could exceed the time that the operating
         // system allows for a shutdown.
         variables.put("anvil.drain.delay", "0s");

@@ -22,6 +22,7 @@ import dev.anvil.runtime.membership.MembershipLink;
 import dev.anvil.runtime.memory.MemoryBudget;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.InvalidSettingException;
+import dev.anvil.runtime.tls.CertificateRenewal;
 import dev.anvil.runtime.tls.ClusterTls;
 import dev.anvil.standalone.database.InstanceDatabases;
 import dev.anvil.standalone.join.ConsoleInvitations;
@@ -104,6 +105,7 @@ public final class ServiceLauncher implements AutoCloseable {
     private final ServiceChannelFactory channels;
     private final BackgroundTask metadataMemory;
     private volatile Supplier<ClusterView> knownView = () -> ClusterView.EMPTY;
+    private volatile CertificateRenewal renewal = Optional::empty;
     private volatile boolean firstStartCompleted;
 
     ServiceLauncher(
@@ -133,9 +135,11 @@ public final class ServiceLauncher implements AutoCloseable {
             Secrets secrets,
             NodeNetwork network,
             CompletableFuture<InstanceDatabases> databases,
+            CertificateRenewal renewal,
             StartupProgress progress) {
         ServiceLauncher services = new ServiceLauncher(
                 new ServiceEnvironmentVariables(settings, secrets), settings, network, databases, progress);
+        services.renewal = renewal;
         try (ExecutorService executor = Executors.newFixedThreadPool(STOP_ORDER.size())) {
             services.startAll(executor);
             services.nodeServer.markComplete();
@@ -226,6 +230,7 @@ public final class ServiceLauncher implements AutoCloseable {
                 context, "serviceLabel", ServiceLabelMeterFilter.class, () -> new ServiceLabelMeterFilter(name));
         if (name.equals(GATEWAY)) {
             RunningService.register(context, "firstStart", ReadinessCondition.class, () -> this::firstStartProblem);
+            RunningService.register(context, "certificateRenewal", CertificateRenewal.class, () -> renewal);
         }
         if (name.equals(METADATA)) {
             RunningService.register(context, "movedDatabases", MovedDatabaseUrls.class, () -> databases.join()::of);

@@ -1,8 +1,10 @@
 package dev.anvil.standalone.setting;
 
 import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.cli.instance.InstanceVariableNames;
 import dev.anvil.runtime.setting.KnownSetting;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
@@ -37,6 +39,10 @@ public record PersistedStartOptions(Map<String, String> values) {
     PersistedStartOptions with(UpOptions options) {
         Map<String, String> merged = new HashMap<>(values);
         put(merged, NETWORK, options.network);
+        put(merged, HttpsSettings.DOMAIN, options.domain);
+        put(merged, HttpsSettings.CERTIFICATE, absolute(options.tlsCertificate));
+        put(merged, HttpsSettings.KEY, absolute(options.tlsKey));
+        put(merged, InstanceVariableNames.PUBLIC_URL, options.publicUrl);
         put(merged, API, options.api);
         put(merged, S3, options.s3);
         put(merged, CLUSTER, options.cluster);
@@ -51,6 +57,12 @@ public record PersistedStartOptions(Map<String, String> values) {
                     BackupSettings.read(options.backupTo, Map.of()).place().orElse(UpSettings.OFF));
         }
         return new PersistedStartOptions(merged);
+    }
+
+    private static @Nullable String absolute(@Nullable String file) {
+        return file == null || file.equals(UpSettings.OFF)
+                ? file
+                : Path.of(file.strip()).toAbsolutePath().toString();
     }
 
     private static void put(Map<String, String> settings, String name, @Nullable String value) {

@@ -135,7 +135,9 @@ public final class PortCheck {
             return new InvalidSettingException(
                     option,
                     requested.toString(),
-                    "only root can listen on port " + requested.port() + ": choose a port above 1023");
+                    "only root can listen on port " + requested.port()
+                            + ": choose a port above 1023, or run `sysctl net.ipv4.ip_unprivileged_port_start="
+                            + requested.port() + "`");
         }
         return new InvalidSettingException(
                 option,

@@ -29,6 +29,36 @@ public final class UpOptions {
     String network;
 
     @Option(
+            names = "--domain",
+            paramLabel = "NAMES",
+            description = "Serve HTTPS for these host names, with a certificate of Let's Encrypt, whose terms you"
+                    + " accept with this option; or off. Needs the ports 80 and 443. ANVIL_TLS_DOMAIN")
+    @Nullable
+    String domain;
+
+    @Option(
+            names = "--tls-certificate",
+            paramLabel = "FILE",
+            description = "Serve HTTPS with the certificate and chain in this PEM file, or off. ANVIL_TLS_CERTIFICATE")
+    @Nullable
+    String tlsCertificate;
+
+    @Option(
+            names = "--tls-key",
+            paramLabel = "FILE",
+            description = "The PEM file with the key of that certificate, or off. ANVIL_TLS_KEY")
+    @Nullable
+    String tlsKey;
+
+    @Option(
+            names = "--public-url",
+            paramLabel = "URL",
+            description = "The address of S3 in links and shown commands, for example that of a proxy; or off"
+                    + " (default: from the certificate). ANVIL_PUBLIC_URL")
+    @Nullable
+    String publicUrl;
+
+    @Option(
             names = "--api",
             paramLabel = "HOST:PORT",
             description =

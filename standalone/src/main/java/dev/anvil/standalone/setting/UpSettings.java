@@ -6,6 +6,7 @@ import dev.anvil.runtime.log.LogLevel;
 import dev.anvil.runtime.membership.AdvertisedAddressResolver;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.InvalidSettingException;
+import java.net.URI;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ public record UpSettings(
         PersistedStartOptions remembered,
         boolean invitesFromConsole,
         Optional<NetworkAddress> network,
+        HttpsSettings https,
         HostPort api,
         HostPort s3,
         HostPort management,
@@ -66,12 +68,7 @@ public record UpSettings(
         PersistedStartOptions remembered = new PersistedStartOptions(file.values());
         SettingSources sources = SettingSources.of(options, variables, file);
         Map<String, String> environment = sources.environment();
-        SettingValueWithOrigin.of(environment, "ANVIL_TLS_CERTIFICATE").ifPresent(setting -> {
-            throw new InvalidSettingException(
-                    setting.name(),
-                    "'" + setting.value() + "'",
-                    "unset it: `anvil up` does not support TLS. Use a proxy with TLS, or run gateway-service as its own process");
-        });
+        HttpsSettings https = HttpsSettings.read(options, environment);
         Optional<SettingValueWithOrigin> management =
                 SettingValueWithOrigin.of("--management", options.management, environment, "MANAGEMENT_BIND_ADDR");
         Optional<SettingValueWithOrigin> console =
@@ -81,8 +78,10 @@ public record UpSettings(
                 .map(NetworkAddress::parse);
         HostPort api = address(
                 SettingValueWithOrigin.of("--api", options.api, environment, "API_LISTEN_ADDR", "GRPC_BIND_ADDR"),
-                50_051);
-        HostPort s3 = address(SettingValueWithOrigin.of("--s3", options.s3, environment, "HTTP_BIND_ADDR"), 9_000);
+                https.defaultAddress(50_051));
+        HostPort s3 = address(
+                SettingValueWithOrigin.of("--s3", options.s3, environment, "HTTP_BIND_ADDR"),
+                https.defaultAddress(https.acme().isPresent() ? HttpsSettings.PORT : 9_000));
         UpSettings settings = new UpSettings(
                 folder,
                 remembered.with(options),
@@ -90,13 +89,14 @@ public record UpSettings(
                         .map(SettingValueWithOrigin::isTrue)
                         .orElse(false),
                 network,
+                https,
                 network.map(address -> address.reachable(api)).orElse(api),
                 network.map(address -> address.reachable(s3)).orElse(s3),
-                address(management, 20_052),
+                address(management, new HostPort("127.0.0.1", 20_052)),
                 management.isPresent(),
                 console.filter(setting -> setting.value().equals(OFF)).isPresent()
                         ? Optional.empty()
-                        : Optional.of(address(console, 9_001)),
+                        : Optional.of(address(console, https.defaultAddress(9_001))),
                 console.isPresent(),
                 cluster(options, environment, network),
                 LocalAndRemoteServices.read(options.roles, environment),
@@ -141,6 +141,9 @@ public record UpSettings(
      */
     public UpSettings withFreePorts(Consumer<String> progress) {
         boolean hasGateway = roles.runs(ServiceRole.GATEWAY);
+        if (hasGateway) {
+            https.acme().ifPresent(acme -> PortCheck.free(HttpsSettings.CHALLENGES, acme.challenges(), progress));
+        }
         HostPort freeApi = hasGateway || network.isPresent() ? PortCheck.free("--api", api, progress) : api;
         ClusterDiscoverySettings freeCluster = roles.runs(ServiceRole.MEMBERSHIP) ? cluster.withFreePort() : cluster;
         return new UpSettings(
@@ -148,6 +151,7 @@ public record UpSettings(
                 remembered,
                 invitesFromConsole,
                 network,
+                https,
                 freeApi,
                 hasGateway ? PortCheck.free("--s3", s3, progress) : s3,
                 // If another node with a gateway runs on this machine, a free port is used, unless the port was set
@@ -202,16 +206,43 @@ public record UpSettings(
                         new HostPort(address.wildcard(), cluster.storagePort().orElse(api.port())));
     }
 
+    /** Returns the URL for programs on this machine, which need no TLS at this port. */
     public String apiUrl() {
         return url(api);
     }
 
+    /** Returns the URL of S3 for programs on this machine. */
     public String s3Url() {
-        return url(s3);
+        return url(plainS3());
+    }
+
+    /** Returns the port at which programs on this machine reach S3 without TLS. */
+    public HostPort plainS3() {
+        return https.isEnabled() ? api : s3;
+    }
+
+    /** Returns the URL of S3 for links and shown commands, if it differs from {@link #s3Url}. */
+    public Optional<String> publicUrl() {
+        return https.publicUrl()
+                .map(URI::toString)
+                .or(() -> https.isEnabled() ? Optional.of(shownUrl(s3)) : Optional.empty());
+    }
+
+    /** Returns the URL of a port for people. With HTTPS it has a name for which the certificate is valid. */
+    public String shownUrl(HostPort address) {
+        if (!https.isEnabled()) {
+            return url(address);
+        }
+        String host = https.publicUrl()
+                .map(url -> url.getHost().replaceAll("[\\[\\]]", ""))
+                .or(https::certificateHost)
+                .or(() -> network.map(NetworkAddress::host))
+                .orElse(localHost(address));
+        return ("https://" + new HostPort(host, address.port())).replaceFirst(":" + HttpsSettings.PORT + "$", "");
     }
 
     public Optional<String> consoleUrl() {
-        return console.map(this::url);
+        return console.map(this::shownUrl);
     }
 
     public String managementUrl() {
@@ -231,9 +262,8 @@ public record UpSettings(
         };
     }
 
-    private static HostPort address(Optional<SettingValueWithOrigin> setting, int port) {
-        return setting.map(found -> HostPort.parse(found.name(), found.value()))
-                .orElse(new HostPort("127.0.0.1", port));
+    private static HostPort address(Optional<SettingValueWithOrigin> setting, HostPort fallback) {
+        return setting.map(found -> HostPort.parse(found.name(), found.value())).orElse(fallback);
     }
 
     private static ClusterDiscoverySettings cluster(

@@ -273,10 +273,29 @@ class UpSettingsTest {
     }
 
     @Test
-    void tlsSettingsWithoutEffectAreRefused() {
+    void invalidSettingsOfHttpsAreNamed() {
         assertThatThrownBy(() -> read(Map.of("ANVIL_TLS_CERTIFICATE", "server.pem")))
-                .isInstanceOf(InvalidSettingException.class)
-                .hasMessageContainingAll("ANVIL_TLS_CERTIFICATE", "proxy");
+                .hasMessageContaining("--tls-key");
+        assertThatThrownBy(() -> read(Map.of("ANVIL_TLS_KEY", "key.pem"), "--domain", "s3.example.com"))
+                .hasMessageContaining("--domain off");
+        for (String domain : List.of("https://s3.example.com", "*.example.com", "192.0.2.1", "example.com,")) {
+            assertThatThrownBy(() -> read(Map.of(), "--domain", domain)).hasMessageContainingAll("--domain", domain);
+        }
+        for (String url : List.of("s3.example.com", "https://example.com/s3", "https://user@example.com")) {
+            assertThatThrownBy(() -> read(Map.of(), "--public-url", url)).hasMessageContainingAll("--public-url", url);
+        }
+    }
+
+    @Test
+    void publicUrlFollowsFromTheDomainUnlessItIsSet() {
+        UpSettings https = read(Map.of(), "--domain", "S3.example.com");
+        assertThat(https.publicUrl()).contains("https://s3.example.com");
+        assertThat(https.consoleUrl()).contains("https://s3.example.com:9001");
+        assertThat(https.s3Url()).isEqualTo("http://127.0.0.1:50051");
+
+        UpSettings proxied = read(Map.of(), "--domain", "off", "--public-url", "https://proxy.example.com/");
+        assertThat(proxied.publicUrl()).contains("https://proxy.example.com");
+        assertThat(proxied.s3Url()).isEqualTo("http://127.0.0.1:9000");
     }
 
     @Test

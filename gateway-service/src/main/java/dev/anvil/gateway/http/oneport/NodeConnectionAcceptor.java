@@ -12,10 +12,6 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
 import java.net.InetSocketAddress;
 import java.util.Optional;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.Executor;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
@@ -31,18 +27,8 @@ final class NodeConnectionAcceptor {
     /** The fastest ones. Otherwise a client could choose one that needs many times as much processor time. */
     private static final String[] KEY_EXCHANGES = {"x25519", "secp256r1"};
 
-    /**
-     * Computes the handshakes, so that clients that start many of them cannot occupy the threads that serve all
-     * connections. Handshakes that find no place in the queue fail, and other nodes try again. BoringSSL only
-     * verifies certificates here, and does the rest on the thread of the connection.
-     */
-    private static final ThreadPoolExecutor HANDSHAKE_THREAD = new ThreadPoolExecutor(
-            0,
-            1,
-            1,
-            TimeUnit.MINUTES,
-            new ArrayBlockingQueue<>(2 * MAX_HANDSHAKES),
-            Thread.ofPlatform().daemon().name("node-handshakes").factory());
+    /** BoringSSL only verifies certificates here, and does the rest on the thread of the connection. */
+    private static final HandshakeThreads THREAD = new HandshakeThreads("node-handshakes", 1, MAX_HANDSHAKES);
 
     private final SslContext context;
     private final Supplier<Optional<InetSocketAddress>> server;
@@ -65,7 +51,7 @@ final class NodeConnectionAcceptor {
     /** Returns the handler for a new connection, which is closed if the client has no certificate of the cluster. */
     SslHandler newHandler(ByteBufAllocator buffers, Channel client, Runnable accepted) {
         handshakes.add(client);
-        SslHandler handler = context.newHandler(buffers, handshakeThreadFor(client));
+        SslHandler handler = context.newHandler(buffers, THREAD.of(client));
         if (context instanceof JdkSslContext) {
             SSLParameters parameters = handler.engine().getSSLParameters();
             parameters.setNamedGroups(KEY_EXCHANGES);
@@ -80,14 +66,6 @@ final class NodeConnectionAcceptor {
             }
         });
         return handler;
-    }
-
-    /** Tasks of displaced connections leave the queue, so that they do not take the places of other connections. */
-    private static Executor handshakeThreadFor(Channel client) {
-        return task -> {
-            HANDSHAKE_THREAD.execute(task);
-            client.closeFuture().addListener(_ -> HANDSHAKE_THREAD.remove(task));
-        };
     }
 
     /** Relays a connection after its handshake. Other nodes connect again until this one has started. */

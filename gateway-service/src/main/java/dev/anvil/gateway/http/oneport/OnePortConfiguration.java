@@ -23,6 +23,7 @@ import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
 import org.springframework.grpc.server.NettyGrpcServerFactory;
 import org.springframework.grpc.server.ServerBuilderCustomizer;
 import org.springframework.grpc.server.lifecycle.GrpcServerLifecycle;
@@ -89,6 +90,7 @@ class OnePortConfiguration {
             OnePortMemoryLimits memory,
             ObjectProvider<InterNodeRelayTarget> nodePort,
             SslBundles bundles,
+            Environment environment,
             GrpcServiceDiscoverer services,
             GrpcServiceConfigurer configurer,
             GrpcServerExecutorProvider executor,
@@ -111,7 +113,7 @@ class OnePortConfiguration {
                 new OnePortNegotiator(
                         new TomcatConnectionFactory(tomcat, clients, memory.unsentRequests()),
                         Optional.ofNullable(nodePort.getIfAvailable()),
-                        OnePortTls.of(bundles),
+                        OnePortTls.of(bundles, environment.getProperty("anvil.local-plaintext", Boolean.class, false)),
                         connectionSettings,
                         sizes,
                         memory));

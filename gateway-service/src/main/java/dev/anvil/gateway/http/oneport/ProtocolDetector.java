@@ -1,5 +1,6 @@
 package dev.anvil.gateway.http.oneport;
 
+import dev.anvil.runtime.tls.ClusterTls;
 import io.grpc.Grpc;
 import io.grpc.netty.InternalProtocolNegotiationEvent;
 import io.grpc.netty.ProtocolNegotiationEvent;
@@ -24,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Inspects the first four bytes of a connection: HTTP/2 starts with {@code PRI }, and no HTTP/1.1 request does. Other
- * nodes start with TLS, if this port has none for clients. Closes connections that remain silent for too long.
+ * nodes start with TLS; if clients do too, the server name tells them apart, and the decrypted bytes of clients are
+ * inspected again. Closes connections that remain silent for too long.
  */
 final class ProtocolDetector extends ChannelInboundHandlerAdapter {
     private static final int PREFIX_BYTES = 4;
@@ -43,6 +45,7 @@ final class ProtocolDetector extends ChannelInboundHandlerAdapter {
     private final List<Object> missedEvents = new ArrayList<>();
 
     private ByteBuf received = Unpooled.EMPTY_BUFFER;
+    private boolean encrypted;
     private boolean detected;
     private @Nullable Future<?> timeoutTask;
     private OnePortConnectionLimiter.@Nullable Connection connection;
@@ -64,7 +67,6 @@ final class ProtocolDetector extends ChannelInboundHandlerAdapter {
 
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
-        tls.handler(context.alloc()).ifPresent(handler -> context.pipeline().addBefore(context.name(), "tls", handler));
         connection = connections.add(context.channel());
         timeoutTask = context.executor().schedule((Runnable) context::close, timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
@@ -94,31 +96,45 @@ final class ProtocolDetector extends ChannelInboundHandlerAdapter {
         if (detected || received.readableBytes() < PREFIX_BYTES) {
             return;
         }
-        detected = true;
         OnePortConnectionLimiter.Connection accepted = Objects.requireNonNull(connection);
-        if (received.getInt(received.readerIndex()) == HTTP2_PREFIX) {
+        boolean startsTls = !encrypted && received.getByte(received.readerIndex()) == TLS_HANDSHAKE;
+        if (startsTls && (tls.isEnabled() || nodes.isPresent())) {
+            startTls(context, accepted);
+            return;
+        }
+        detected = true;
+        if (!encrypted && !tls.allowsPlaintext(context.channel())) {
+            context.close();
+        } else if (received.getInt(received.readerIndex()) == HTTP2_PREFIX) {
             startHttp2(context, http2Handlers.apply(accepted));
-        } else if (nodes.isPresent() && received.getByte(received.readerIndex()) == TLS_HANDSHAKE) {
-            startTls(context, nodes.get(), accepted);
         } else {
             accepted.markBusy();
             relay.start(context.channel(), this);
         }
     }
 
-    /** This handler keeps the decrypted data until the relay is connected. */
-    private void startTls(
-            ChannelHandlerContext context,
-            NodeConnectionAcceptor otherNodes,
-            OnePortConnectionLimiter.Connection accepted) {
-        ByteBuf encrypted = takeReceived();
-        SslHandler handler = otherNodes.newHandler(context.alloc(), context.channel(), () -> {
+    /** From now on this handler receives decrypted data. */
+    private void startTls(ChannelHandlerContext context, OnePortConnectionLimiter.Connection accepted) {
+        encrypted = true;
+        ByteBuf hello = takeReceived();
+        ChannelHandler handler = tls.isEnabled()
+                ? new TlsSelector(name -> nodes.isPresent() && name.equals(ClusterTls.NAME)
+                        ? nodeHandler(context, accepted)
+                        : tls.newHandler(context.channel()))
+                : nodeHandler(context, accepted);
+        context.pipeline().addBefore(context.name(), "tls", handler);
+        context.pipeline().fireChannelRead(hello);
+        context.pipeline().fireChannelReadComplete();
+    }
+
+    /** This handler keeps the data of another node until the relay is connected. */
+    private SslHandler nodeHandler(ChannelHandlerContext context, OnePortConnectionLimiter.Connection accepted) {
+        detected = true;
+        NodeConnectionAcceptor otherNodes = nodes.orElseThrow();
+        return otherNodes.newHandler(context.alloc(), context.channel(), () -> {
             accepted.markBusy();
             otherNodes.relay(context.channel(), this);
         });
-        context.pipeline().addBefore(context.name(), "node-tls", handler);
-        context.pipeline().fireChannelRead(encrypted);
-        context.pipeline().fireChannelReadComplete();
     }
 
     private void startHttp2(ChannelHandlerContext context, ChannelHandler http2) {

@@ -1,7 +1,8 @@
 package dev.anvil.runtime.tls;
 
 import io.grpc.ChannelCredentials;
-import io.grpc.TlsChannelCredentials;
+import io.grpc.netty.GrpcSslContexts;
+import io.grpc.netty.NettySslContextChannelCredentials;
 import io.grpc.util.AdvancedTlsX509KeyManager;
 import io.grpc.util.AdvancedTlsX509TrustManager;
 import io.netty.handler.ssl.util.KeyManagerFactoryWrapper;
@@ -19,6 +20,8 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import javax.net.ssl.SNIHostName;
+import javax.net.ssl.SSLException;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.boot.ssl.SslManagerBundle;
@@ -95,11 +98,20 @@ public final class ClusterTls {
         }
     }
 
+    /**
+     * Clients request {@value #NAME} as the server name, by which a port with HTTPS recognizes other nodes. A name
+     * without a dot is only sent if it is set explicitly.
+     */
     public ChannelCredentials clientCredentials() {
-        return TlsChannelCredentials.newBuilder()
-                .keyManager(key)
-                .trustManager(trust)
-                .build();
+        try {
+            return NettySslContextChannelCredentials.create(GrpcSslContexts.forClient()
+                    .keyManager(key)
+                    .trustManager(trust)
+                    .serverName(new SNIHostName(NAME))
+                    .build());
+        } catch (SSLException e) {
+            throw new IllegalStateException("cannot use the certificates for TLS between services", e);
+        }
     }
 
     /** Returns the managers for a server, which should require a certificate of its clients. */

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.standalone.https;
+
+import org.jspecify.annotations.NullMarked;
