@@ -56,6 +56,19 @@ tls:
 # ANVIL_HISTORY_RETENTION, value: 72h}]. See docs/operations/settings.md.
 extraEnv: []
 
+# Buckets, users and policies, which a Job applies after each install and upgrade (docs/operations/apply.md).
+apply:
+  # The content of the file, for example {buckets: {photos: {versioning: enabled}}}. Empty: no Job.
+  manifest: {}
+  # Instead, a ConfigMap with the key anvil.yml.
+  existingConfigMap: ""
+  # Secrets whose keys the file refers to, as {env: KEY} or {file: KEY}.
+  existingSecrets: []
+  # Delete the users, keys and policies that the file omits. Buckets are never deleted.
+  prune: false
+  # The URL of the administration API, if the certificate of tls.clients does not name its Service.
+  endpoint: ""
+
 # Backups of the catalogue by a CronJob (docs/operations/backup.md).
 backup:
   # A bucket of another store: https://HOST/BUCKET/PREFIX. Empty: no backups.

@@ -256,6 +256,11 @@ tolerations: {{- toYaml . | nindent 2 }}
 {{- end }}
 {{- end -}}
 
+{{/* Not empty if a Job runs `anvil apply`. */}}
+{{- define "anvil.applies" -}}
+{{- if or .Values.apply.manifest .Values.apply.existingConfigMap }}true{{ end }}
+{{- end }}
+
 {{/* The components that run gateway-service, separated by commas. */}}
 {{- define "anvil.gateways" -}}
 gateway{{ if .Values.adminGateway.enabled }},admin{{ end }}

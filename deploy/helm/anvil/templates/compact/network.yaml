@@ -47,6 +47,10 @@ spec:
       from:
         - podSelector:
             matchLabels: {{- include "anvil.selector" (dict "root" $ "component" "test") | nindent 14 }}
+        {{- if include "anvil.applies" $ }}
+        - podSelector:
+            matchLabels: {{- include "anvil.selector" (dict "root" $ "component" "apply") | nindent 14 }}
+        {{- end }}
         {{- toYaml . | nindent 8 }}
       {{- end }}
     - ports:

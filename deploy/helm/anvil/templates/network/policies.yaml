@@ -14,7 +14,7 @@
 {{- $_ := set $callers "redis" (list (dict "ports" (list 6379) "from" $gateways)) }}
 {{- end }}
 {{- if .Values.adminGateway.enabled }}
-{{- $_ := set $callers "admin" (list (dict "ports" (list 9000 50051) "from" (list "console") "others" .Values.networkPolicy.adminsFrom)) }}
+{{- $_ := set $callers "admin" (list (dict "ports" (list 9000 50051) "from" (ternary (list "console") (list "console" "apply") (empty (include "anvil.applies" .))) "others" .Values.networkPolicy.adminsFrom)) }}
 {{- end }}
 {{- $management := dict "gateway" 20052 "admin" 20052 "metadata" 20062 "membership" 20082 "storage" 20072 "gc-worker" 20092 }}
 {{- range $component, $rules := $callers }}
@@ -38,6 +38,10 @@ spec:
       from:
         - podSelector:
             matchLabels: {{- include "anvil.selector" (dict "root" $ "component" "test") | nindent 14 }}
+        {{- if include "anvil.applies" $ }}
+        - podSelector:
+            matchLabels: {{- include "anvil.selector" (dict "root" $ "component" "apply") | nindent 14 }}
+        {{- end }}
         {{- if and $.Values.console.enabled (not $.Values.adminGateway.enabled) }}
         - podSelector:
             matchLabels: {{- include "anvil.selector" (dict "root" $ "component" "console") | nindent 14 }}

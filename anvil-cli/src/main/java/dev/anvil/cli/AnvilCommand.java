@@ -16,6 +16,8 @@ import dev.anvil.cli.history.UndeleteObjectsCommand;
 import dev.anvil.cli.local.DownCommand;
 import dev.anvil.cli.local.LogsCommand;
 import dev.anvil.cli.local.StatusCommand;
+import dev.anvil.cli.manifest.ApplyCommand;
+import dev.anvil.cli.manifest.ExportCommand;
 import dev.anvil.cli.object.BucketCommands;
 import dev.anvil.cli.object.CopyCommand;
 import dev.anvil.cli.object.ListObjectsCommand;
@@ -77,6 +79,8 @@ import picocli.CommandLine.HelpCommand;
             LogsCommand.class,
             BucketCommands.class,
             ObjectCommands.class,
+            ApplyCommand.class,
+            ExportCommand.class,
             AdminCommands.class,
             LoginCommand.class,
             AuthCommands.class,

@@ -161,6 +161,7 @@ final class InstanceLifecycle {
             accessKey.ifPresent(key -> new InitialBucketCreator(gateway, key).create(settings.buckets()));
         }
         databases.join().awaitMembers(services.view());
+        StartManifest.apply(settings, accessKey, progress::print);
         services.firstStartCompleted();
         ReadinessWaiter.await(settings, services, progress);
         setReadyFiles(new ReadyInstanceEnvFiles(

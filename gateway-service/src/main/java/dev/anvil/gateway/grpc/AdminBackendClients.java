@@ -1,5 +1,6 @@
 package dev.anvil.gateway.grpc;
 
+import dev.anvil.api.v1.HistoryServiceGrpc;
 import dev.anvil.membership.v1.MembershipServiceGrpc;
 import dev.anvil.membership.v1.MembershipServiceGrpc.MembershipServiceBlockingStub;
 import dev.anvil.metadata.v1.AppCatalogueGrpc;
@@ -11,6 +12,7 @@ import dev.anvil.metadata.v1.BlobCatalogueGrpc.BlobCatalogueBlockingStub;
 import dev.anvil.metadata.v1.BucketCatalogueGrpc;
 import dev.anvil.metadata.v1.BucketCatalogueGrpc.BucketCatalogueBlockingStub;
 import dev.anvil.metadata.v1.GetTenantRequest;
+import dev.anvil.metadata.v1.IdentityCatalogueGrpc;
 import dev.anvil.metadata.v1.KeyRingGrpc;
 import dev.anvil.metadata.v1.KeyRingGrpc.KeyRingBlockingStub;
 import dev.anvil.metadata.v1.RebalancingCatalogueGrpc;
@@ -44,6 +46,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Clients of the services that execute administrative operations. */
 final class AdminBackendClients implements AutoCloseable {
+    private static final Duration BATCH_DEADLINE = Duration.ofMinutes(5);
     private static final Duration KEYS_DEADLINE = Duration.ofMinutes(5);
     private static final Duration REPLICATION_DEADLINE = Duration.ofMinutes(1);
     private static final Duration SHARD_COUNT_DEADLINE = Duration.ofMinutes(10);
@@ -77,6 +80,16 @@ final class AdminBackendClients implements AutoCloseable {
 
     AppCatalogueBlockingStub apps() {
         return withAuditActor(AppCatalogueGrpc.newBlockingStub(metadata));
+    }
+
+    /** A batch can have thousands of actions. */
+    IdentityCatalogueGrpc.IdentityCatalogueBlockingStub identities() {
+        return IdentityCatalogueGrpc.newBlockingStub(metadata)
+                .withDeadlineAfter(BATCH_DEADLINE.toSeconds(), TimeUnit.SECONDS);
+    }
+
+    HistoryServiceGrpc.HistoryServiceBlockingStub history() {
+        return withAuditActor(HistoryServiceGrpc.newBlockingStub(metadata));
     }
 
     TaskQueueBlockingStub tasks() {

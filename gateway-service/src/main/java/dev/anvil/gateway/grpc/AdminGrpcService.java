@@ -75,6 +75,7 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
     private final IdentityProviderAdministration identityProviders;
     private final IdentityImporter identityImporter;
     private final AlertAdministration alerts;
+    private final ManifestAdministration manifests;
     private final SettingAdministration settings;
     private final LocalAddressFilter addresses;
     private final BiFunction<ReplicationTarget, Boolean, ReplicationTarget> targetPreparer;
@@ -99,6 +100,7 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
             IdentityProviderAdministration identityProviders,
             IdentityImporter identityImporter,
             AlertAdministration alerts,
+            ManifestAdministration manifests,
             SettingAdministration settings,
             LocalAddressFilter addresses,
             Optional<NodeInviter> inviter,
@@ -111,6 +113,7 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
         this.identityProviders = identityProviders;
         this.identityImporter = identityImporter;
         this.alerts = alerts;
+        this.manifests = manifests;
         this.settings = settings;
         this.addresses = addresses;
         this.inviter = inviter;
@@ -189,6 +192,7 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
         methods.add(AdminServiceGrpc.getRevokePolicyMethod(), this::revokePolicy);
         methods.view(AdminServiceGrpc.getTestPolicyMethod(), this::testPolicy);
         methods.add(AdminServiceGrpc.getCallIamMethod(), this::callIam);
+        methods.change(AdminServiceGrpc.getCallIamBatchMethod(), manifests::callIamBatch);
 
         methods.view(AdminServiceGrpc.getListIdentityProvidersMethod(), r -> identityProviders.list(r, backends));
         methods.change(AdminServiceGrpc.getCreateIdentityProviderMethod(), r -> identityProviders.create(r, backends));
@@ -211,6 +215,7 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
                 AdminServiceGrpc.getGetBucketUsageMethod(),
                 r -> backends.usage().getBucketUsage(r));
         methods.change(AdminServiceGrpc.getCreateBucketMethod(), this::createBucket);
+        methods.change(AdminServiceGrpc.getConfigureBucketMethod(), manifests::configureBucket);
         methods.change(
                 AdminServiceGrpc.getUpdateBucketMethod(),
                 r -> invalidate(backends.buckets().updateBucket(r)));
@@ -299,6 +304,7 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
         return GetCallerResponse.newBuilder()
                 .setCanInviteNodes(inviter.isPresent() && ApiCaller.current().adminRole() == AdminRole.SUPER_ADMIN)
                 .setTenant(ApiCaller.current().app().tenant().name())
+                .setArn(ApiCaller.current().app().arn())
                 .setAdminRole(
                         switch (ApiCaller.current().adminRole()) {
                             case NONE -> dev.anvil.metadata.v1.AdminRole.ADMIN_ROLE_NONE;

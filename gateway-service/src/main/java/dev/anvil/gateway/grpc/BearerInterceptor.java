@@ -84,6 +84,9 @@ final class BearerInterceptor implements ServerInterceptor {
                 throw slowDown("too many open calls: try again later");
             }
             AccessLoggingServerCall.setCaller(call, caller);
+            if (PublicGrpcServices.isLargeAdminCall(call.getMethodDescriptor())) {
+                caller.requireRole(AdminRole.SUPER_ADMIN);
+            }
             Context context = Context.current().withValues(ApiCaller.KEY, caller, LOOK_UP, lookUp);
             return Contexts.interceptCall(context, call, headers, next);
         } catch (ServiceFailure e) {

@@ -20,9 +20,14 @@ final class LockedDataGuard {
         this.clock = clock;
     }
 
+    /** Returns whether the confirmation was made with the cluster secret. */
+    boolean accepts(String confirmation, String subject) {
+        return confirmations.accepts(confirmation, subject, clock.instant());
+    }
+
     /** @param command the command that sends the confirmation */
     void requireConfirmation(String confirmation, String subject, String command) {
-        if (!confirmations.accepts(confirmation, subject, clock.instant())
+        if (!accepts(confirmation, subject)
                 && backends.blobs()
                         .findLocks(FindLocksRequest.getDefaultInstance())
                         .getFound()) {

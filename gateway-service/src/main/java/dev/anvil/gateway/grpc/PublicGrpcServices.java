@@ -1,10 +1,12 @@
 package dev.anvil.gateway.grpc;
 
+import dev.anvil.admin.v1.AdminServiceGrpc;
 import dev.anvil.api.v1.AuthServiceGrpc;
 import dev.anvil.api.v1.ObjectServiceGrpc;
 import dev.anvil.gateway.admission.GrpcCallSizeLimits;
 import io.grpc.MethodDescriptor;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** The gRPC services that clients can call. */
@@ -32,10 +34,20 @@ final class PublicGrpcServices {
     private static final String COMPLETE_UPLOAD = path(ObjectServiceGrpc.getCompleteUploadMethod());
     private static final String PUT_OBJECT = path(ObjectServiceGrpc.getPutObjectMethod());
 
+    /** The limits of large calls that only super-admins may send. Others are refused before a message is read. */
+    private static final Map<String, Long> MAX_ADMIN_CALL_BYTES = Map.of(
+            path(AdminServiceGrpc.getCallIamBatchMethod()), 4L << 20,
+            path(AdminServiceGrpc.getConfigureBucketMethod()), 512L << 10);
+
     private PublicGrpcServices() {}
 
     private static String path(MethodDescriptor<?, ?> method) {
         return "/" + method.getFullMethodName();
+    }
+
+    static boolean isLargeAdminCall(MethodDescriptor<?, ?> method) {
+        return AdminServiceGrpc.SERVICE_NAME.equals(method.getServiceName())
+                && MAX_ADMIN_CALL_BYTES.containsKey(path(method));
     }
 
     static long maxBytes(String path) {
@@ -46,7 +58,7 @@ final class PublicGrpcServices {
             return MAX_COMPLETE_UPLOAD_BYTES;
         }
         return path.startsWith("/anvil.") && !path.equals(GET_TOKEN) && !path.startsWith("/" + JOIN)
-                ? MAX_AUTHENTICATED_CALL_BYTES
+                ? MAX_ADMIN_CALL_BYTES.getOrDefault(path, MAX_AUTHENTICATED_CALL_BYTES)
                 : MAX_UNAUTHENTICATED_CALL_BYTES;
     }
 }

@@ -18,6 +18,7 @@ import dev.anvil.gateway.memory.KeptRequests;
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.outbound.LocalAddressFilter;
 import dev.anvil.gateway.s3.StaleBucketRetry;
+import dev.anvil.gateway.s3.bucket.BucketSettingsCheck;
 import dev.anvil.gateway.s3.object.ObjectLookup;
 import dev.anvil.gateway.s3.object.ServerSideObjectCopier;
 import dev.anvil.gateway.setting.StoredSetting;
@@ -33,6 +34,7 @@ import dev.anvil.metadata.v1.RegionCatalogueGrpc;
 import dev.anvil.metadata.v1.Tenant;
 import dev.anvil.metadata.v1.TenantCatalogueGrpc;
 import dev.anvil.model.IamErrorCode;
+import dev.anvil.model.RegionName;
 import dev.anvil.model.TenantId;
 import dev.anvil.model.redundancy.RedundancyReport;
 import dev.anvil.runtime.credential.ClientFacingGrpcServices;
@@ -183,6 +185,17 @@ final class MemoryApi implements AutoCloseable {
                         new IdentityProviderAdministration(new TenantIamClient(identities), new NoReports()),
                         new IdentityImporter(new TenantIamClient(identities), identities),
                         new AlertAdministration(List::of, (_, _) -> List.of()),
+                        new ManifestAdministration(
+                                new AdminBackendClients(metadataChannel, Optional::empty, _ -> metadataChannel),
+                                gateway.buckets,
+                                gateway.part(BucketSettingsCheck.class),
+                                changes,
+                                new LockedDataGuard(
+                                        new AdminBackendClients(metadataChannel, Optional::empty, _ -> metadataChannel),
+                                        ClusterSecret.of("the secret of the cluster"),
+                                        gateway.clock),
+                                RegionName.DEFAULT,
+                                gateway.clock),
                         new SettingAdministration(
                                 List.of(new StoredSettingSchema<>(
                                         "hook", false, "", List.of("url", "issuer"), Set.of(), StoredSetting::name)),

@@ -464,6 +464,10 @@ public final class AdminServiceClient {
                         .build());
     }
 
+    public ManifestClient manifests() {
+        return new ManifestClient(stub);
+    }
+
     /** Returns the admin role of the caller. */
     public AppAdminRole role() {
         return AppAdminRole.of(

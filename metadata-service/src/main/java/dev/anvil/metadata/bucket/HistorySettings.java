@@ -1,5 +1,6 @@
 package dev.anvil.metadata.bucket;
 
+import dev.anvil.model.HistoryLimits;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import java.time.Duration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -15,7 +16,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 public record HistorySettings(
         @DefaultValue("24h") Duration retention,
         @DefaultValue("5s") Duration pause) {
-    public static final Duration MAX_RETENTION = Duration.ofDays(3_660);
+    public static final Duration MAX_RETENTION = HistoryLimits.MAX_RETENTION;
 
     public HistorySettings {
         if (retention.isNegative() || retention.compareTo(MAX_RETENTION) > 0) {

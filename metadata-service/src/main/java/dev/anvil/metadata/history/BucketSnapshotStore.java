@@ -5,7 +5,9 @@ import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.model.BucketId;
+import dev.anvil.model.HistoryLimits;
 import dev.anvil.model.PointInTime;
+import dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -34,13 +36,6 @@ public final class BucketSnapshotStore {
     private static final DateTimeFormatter DEFAULT_NAME =
             DateTimeFormatter.ofPattern("'manual-'uuuuMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-    private static final int MAX_SCHEDULES = 10;
-
-    /** Below the limit in {@code create_snapshot}, because the oldest one expires after the next one was created. */
-    private static final int MAX_SCHEDULED_SNAPSHOTS = 450;
-
-    private static final Duration MIN_INTERVAL = Duration.ofMinutes(1);
-
     /** Only the snapshots of a schedule expire. */
     public record Snapshot(
             PointInTime.SnapshotName name,
@@ -49,14 +44,9 @@ public final class BucketSnapshotStore {
             @Nullable Instant expires) {}
 
     /** With {@code locked}, the snapshots are locked for as long as they are kept. */
-    public record Schedule(Duration every, Duration keep, boolean locked) {
+    public record Schedule(Duration every, Duration keep, boolean locked) implements HistoryLimits.Schedule {
         public Schedule {
-            if (every.compareTo(MIN_INTERVAL) < 0
-                    || keep.compareTo(every) < 0
-                    || keep.compareTo(HistorySettings.MAX_RETENTION) > 0) {
-                throw new IllegalArgumentException("a schedule needs an interval of at least a minute, and keeps its"
-                        + " snapshots for at least that interval and at most 10 years");
-            }
+            HistoryLimits.requireValidSchedule(every, keep);
         }
     }
 
@@ -119,16 +109,7 @@ public final class BucketSnapshotStore {
 
     /** Replaces the schedules. Existing snapshots keep their expiry and their locks. */
     public void setSchedules(BucketId bucket, List<Schedule> schedules) {
-        long kept = schedules.stream()
-                .mapToLong(schedule -> schedule.keep().dividedBy(schedule.every()))
-                .sum();
-        if (schedules.size() > MAX_SCHEDULES
-                || schedules.stream().map(Schedule::every).distinct().count() < schedules.size()) {
-            throw ServiceFailure.invalid("a bucket can have " + MAX_SCHEDULES + " schedules, with different intervals");
-        } else if (kept > MAX_SCHEDULED_SNAPSHOTS) {
-            throw ServiceFailure.invalid("the schedules would keep " + kept + " snapshots, and at most "
-                    + MAX_SCHEDULED_SNAPSHOTS + " are possible");
-        }
+        var _ = IllegalArgumentExceptionTranslator.read(schedules, HistoryLimits::requireValidSchedules);
         // A schedule that stays keeps its next time, so that repeated calls create no further snapshots.
         int _ = database.statement(jdbc -> jdbc.sql("""
                         with removed as (

@@ -162,7 +162,7 @@ final class AccessKeyActions implements IamActionFamily {
         });
     }
 
-    private static IamFailure unknown(String id) {
+    static IamFailure unknown(String id) {
         return new IamFailure(IamErrorCode.NO_SUCH_ENTITY, "The Access Key with id " + id + " cannot be found.");
     }
 }

@@ -10,11 +10,13 @@ import dev.anvil.model.IamErrorCode;
 import dev.anvil.model.TenantId;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.springframework.dao.DuplicateKeyException;
@@ -29,6 +31,8 @@ import org.springframework.transaction.support.TransactionTemplate;
 public final class IamActionExecutor {
     /** The names of parameters that tell which users, groups, roles, policies and access keys are concerned. */
     private static final Pattern IDENTIFIER = Pattern.compile(".*(Name|Arn|Id|ID|PermissionsBoundary)");
+
+    private static final int MAX_BATCH_RESULT_CHARACTERS = 4 << 20;
 
     private final Map<String, IamActionHandler> actions = new HashMap<>();
     private final TenantStore tenants;
@@ -87,6 +91,49 @@ public final class IamActionExecutor {
                 return IamActionResponse.of(IamErrorCode.DELETE_CONFLICT, failure.reason());
             }
             throw failure;
+        }
+    }
+
+    /** An action of a batch. */
+    public record Action(String name, Map<String, String> parameters) {}
+
+    /**
+     * Executes actions in one transaction, which is rolled back if one is refused. Its response is then the last one.
+     *
+     * @param account is called within the transaction, so that a dry run can create the tenant
+     */
+    public List<IamActionResponse> executeAll(
+            Supplier<TenantId> account, List<Action> batch, boolean dryRun, String userId, String caller) {
+        return transactions.execute(transaction -> {
+            if (dryRun) {
+                transaction.setRollbackOnly();
+            }
+            TenantId tenant = account.get();
+            List<IamActionResponse> responses = new ArrayList<>();
+            long characters = 0;
+            for (Action action : batch) {
+                IamActionResponse response = characters > MAX_BATCH_RESULT_CHARACTERS
+                        ? IamActionResponse.of(IamErrorCode.LIMIT_EXCEEDED, "The results are too large for one batch.")
+                        : executeInBatch(tenant, action, userId, caller);
+                responses.add(response);
+                characters += response.xml().length();
+                if (response.error() != null) {
+                    transaction.setRollbackOnly();
+                    break;
+                }
+            }
+            return responses;
+        });
+    }
+
+    private IamActionResponse executeInBatch(TenantId tenant, Action action, String userId, String caller) {
+        try {
+            return execute(tenant, action.name(), action.parameters(), userId, caller);
+        } catch (ServiceFailure failure) {
+            if (failure.kind() == ServiceFailure.Kind.UNAVAILABLE || failure.kind() == ServiceFailure.Kind.INTERNAL) {
+                throw failure;
+            }
+            return IamActionResponse.of(IamErrorCode.VALIDATION_ERROR, failure.message());
         }
     }
 

@@ -12,8 +12,12 @@ import dev.anvil.metadata.identity.AuthorizationLookup;
 import dev.anvil.metadata.identity.Identity;
 import dev.anvil.metadata.identity.IdentityKind;
 import dev.anvil.metadata.identity.IdentityRows;
+import dev.anvil.metadata.tenant.AccountId;
 import dev.anvil.metadata.tenant.TenantDetails;
+import dev.anvil.metadata.tenant.TenantName;
 import dev.anvil.metadata.tenant.TenantStore;
+import dev.anvil.metadata.v1.IamBatchRequest;
+import dev.anvil.metadata.v1.IamBatchResponse;
 import dev.anvil.metadata.v1.IamRequest;
 import dev.anvil.metadata.v1.IamResponse;
 import dev.anvil.metadata.v1.IdentityCatalogueGrpc;
@@ -29,6 +33,7 @@ import dev.anvil.metadata.v1.Role;
 import dev.anvil.model.TenantId;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -67,6 +72,34 @@ final class IdentityCatalogueService extends UnaryGrpcService {
             response.setErrorCode(result.error().code());
         }
         return response.build();
+    }
+
+    IamBatchResponse callIamBatch(IamBatchRequest request) {
+        List<IamActionResponse> responses = actions.executeAll(
+                () -> account(request),
+                request.getActionsList().stream()
+                        .map(action -> new IamActionExecutor.Action(action.getName(), action.getParametersMap()))
+                        .toList(),
+                request.getDryRun(),
+                request.getUserId(),
+                request.getCaller());
+        IamBatchResponse.Builder batch = IamBatchResponse.newBuilder();
+        if (!responses.isEmpty() && responses.getLast().error() != null) {
+            batch.setRefused(responses.size() - 1)
+                    .setErrorMessage(responses.getLast().message());
+        } else {
+            responses.forEach(response -> batch.addResults(response.xml()));
+        }
+        return batch.build();
+    }
+
+    private TenantId account(IamBatchRequest request) {
+        TenantName name = read(request.getTenant(), TenantName::new);
+        if (!request.getDryRun() || request.getNewAccountId().isEmpty()) {
+            return tenants.get(name).id();
+        }
+        AccountId id = read(request.getNewAccountId(), AccountId::new);
+        return tenants.create(name, "", "", id).id();
     }
 
     Role lookUpRole(LookUpRoleRequest request) {

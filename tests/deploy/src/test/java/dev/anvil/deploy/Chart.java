@@ -4,11 +4,15 @@ import com.marcnuri.helm.Helm;
 import com.marcnuri.helm.TemplateCommand;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.io.IOException;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Renders the chart like {@code helm template}. */
 final class Chart {
@@ -27,19 +31,36 @@ final class Chart {
     }
 
     static String render(Path values) {
-        return command().withValuesFile(values).call();
+        return command(helm()).withValuesFile(values).call();
     }
 
     static String renderWith(String... settings) {
-        TemplateCommand command = command().withValuesFile(Path.of("src/test/resources/values/defaults.yaml"));
+        return renderWith(helm(), settings);
+    }
+
+    /** The library omits hooks, so this renders a copy of the chart in which they are ordinary objects. */
+    static String renderWithHooks(Path copy, String... settings) throws IOException {
+        Path chart = DeployFolder.chart();
+        try (Stream<Path> files = Files.walk(chart, FileVisitOption.FOLLOW_LINKS)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                Path target = copy.resolve(chart.relativize(file));
+                Files.createDirectories(target.resolveSibling(""));
+                Files.writeString(target, Files.readString(file).replace("helm.sh/hook:", "hook:"));
+            }
+        }
+        return renderWith(new Helm(copy), settings);
+    }
+
+    private static String renderWith(Helm helm, String... settings) {
+        TemplateCommand command = command(helm).withValuesFile(Path.of("src/test/resources/values/defaults.yaml"));
         Arrays.stream(settings)
                 .map(setting -> setting.split("=", 2))
                 .forEach(setting -> command.set(setting[0], setting[1]));
         return command.call();
     }
 
-    private static TemplateCommand command() {
-        return helm().template().withName("anvil").withNamespace("s3").withKubeVersion("1.31.0");
+    private static TemplateCommand command(Helm helm) {
+        return helm.template().withName("anvil").withNamespace("s3").withKubeVersion("1.31.0");
     }
 
     static List<HasMetadata> objects(String rendered) {

@@ -22,6 +22,7 @@ import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.io.IOException;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -214,6 +216,36 @@ class ChartTest {
                         .getFrom())
                 .map(source -> source.getPodSelector().getMatchLabels().get(COMPONENT))
                 .containsExactly(callers.split(" "));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "compact.enabled, anvil-gateway, anvil",
+        "adminGateway.enabled, anvil-admin, anvil-admin",
+        "gateway.adminApi, anvil-gateway, anvil-gateway"
+    })
+    void applyJobReachesTheAdministrationApi(String mode, String service, String policy, @TempDir Path copy)
+            throws IOException {
+        String bucket = "apply.manifest.buckets.photos.versioning=enabled";
+        List<HasMetadata> objects = Chart.objects(Chart.renderWithHooks(
+                copy,
+                mode + "=true",
+                bucket,
+                "apply.existingSecrets[0]=keys",
+                "networkPolicy.clientsFrom[0].podSelector.matchLabels.app=shop"));
+        Job job = named(objects, Job.class, "anvil-apply");
+        assertThat(StrictObject.unknownFields(job)).isEmpty();
+        Container container =
+                job.getSpec().getTemplate().getSpec().getContainers().getFirst();
+        assertThat(container.getArgs()).containsExactly("apply", "/etc/anvil/apply/anvil.yml", "--wait", "15m");
+        assertThat(container.getEnv()).map(EnvVar::getValue).contains("http://" + service + ":50051");
+        assertThat(named(objects, ConfigMap.class, "anvil-apply").getData())
+                .containsEntry("anvil.yml", "buckets:\n  photos:\n    versioning: enabled");
+        assertThat(named(objects, NetworkPolicy.class, policy).getSpec().getIngress())
+                .flatMap(rule -> rule.getFrom())
+                .map(source -> source.getPodSelector().getMatchLabels().get(COMPONENT))
+                .contains("apply");
+        assertThatThrownBy(() -> Chart.renderWith(bucket)).hasMessageContaining("adminGateway.enabled=true");
     }
 
     @Test

@@ -56,7 +56,7 @@ final class BucketPolicyOperations implements S3OperationProvider {
         return S3Response.noContent();
     }
 
-    private static Policy parse(String document, Bucket bucket) {
+    static Policy parse(String document, Bucket bucket) {
         try {
             return Policy.ofBucket(document, bucket.name().value());
         } catch (MalformedPolicyException e) {

@@ -50,7 +50,7 @@ public record BucketHistory(
         return retention.isPositive();
     }
 
-    static BucketHistory of(History message) {
+    public static BucketHistory of(History message) {
         var deletion = message.getMassDeletion();
         return new BucketHistory(
                 TimeProtoConverter.duration(message.getRetention()),

@@ -1,5 +1,6 @@
 package dev.anvil.client.history;
 
+import dev.anvil.model.HistoryLimits;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.stream.Collectors;
  *
  * @param locked whether the snapshots cannot be deleted for as long as they are kept
  */
-public record SnapshotSchedule(Duration every, Duration keep, boolean locked) {
+public record SnapshotSchedule(Duration every, Duration keep, boolean locked) implements HistoryLimits.Schedule {
     private static final Map<String, Duration> INTERVALS = Map.of(
             "hourly", Duration.ofHours(1),
             "daily", Duration.ofDays(1),
@@ -80,7 +81,7 @@ public record SnapshotSchedule(Duration every, Duration keep, boolean locked) {
                 message.getLocked());
     }
 
-    dev.anvil.api.v1.SnapshotSchedule message() {
+    public dev.anvil.api.v1.SnapshotSchedule message() {
         return dev.anvil.api.v1.SnapshotSchedule.newBuilder()
                 .setEvery(TimeProtoConverter.message(every))
                 .setKeep(TimeProtoConverter.message(keep))

@@ -17,6 +17,9 @@ public final class LossConfirmation {
     /** The subject for resuming the sweep. That for removing a node is the node, as the request names it. */
     public static final String SWEEP = "the sweep";
 
+    /** The subject for exporting the secrets of access keys. */
+    public static final String EXPORT = "the export of secrets";
+
     private static final String PURPOSE = "anvil-accept-loss-v1";
     private static final Duration PERIOD = Duration.ofMinutes(5);
 

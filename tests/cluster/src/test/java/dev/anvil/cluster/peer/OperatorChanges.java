@@ -3,6 +3,7 @@ package dev.anvil.cluster.peer;
 import dev.anvil.admin.v1.AdminServiceGrpc;
 import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.admin.v1.CallIamRequest;
+import dev.anvil.admin.v1.ConfigureBucketRequest;
 import dev.anvil.admin.v1.CreateIdentityProviderRequest;
 import dev.anvil.admin.v1.CreateTenantBucketRequest;
 import dev.anvil.admin.v1.DeleteIdentityProviderRequest;
@@ -26,6 +27,7 @@ import dev.anvil.metadata.v1.DeleteReplicationRequest;
 import dev.anvil.metadata.v1.DeleteReplicationTargetRequest;
 import dev.anvil.metadata.v1.DeleteSettingRequest;
 import dev.anvil.metadata.v1.DeleteTenantRequest;
+import dev.anvil.metadata.v1.IamBatchRequest;
 import dev.anvil.metadata.v1.ListAuditRequest;
 import dev.anvil.metadata.v1.LookUpBucketRequest;
 import dev.anvil.metadata.v1.PauseRebalancingRequest;
@@ -253,6 +255,14 @@ public final class OperatorChanges implements AutoCloseable {
                         .putParameters("GroupName", "audited")
                         .build()));
         changes.put(
+                "CallIamBatch",
+                () -> admin.callIamBatch(IamBatchRequest.newBuilder()
+                        .setTenant(TENANT)
+                        .addActions(IamBatchRequest.Action.newBuilder()
+                                .setName("CreateGroup")
+                                .putParameters("GroupName", "batch"))
+                        .build()));
+        changes.put(
                 "ImportIdentity",
                 () -> admin.importIdentity(ImportIdentityRequest.newBuilder()
                         .setTenant(TENANT)
@@ -276,6 +286,13 @@ public final class OperatorChanges implements AutoCloseable {
                 () -> admin.updateBucket(UpdateBucketRequest.newBuilder()
                         .setName(BUCKET)
                         .setQuota(QuotaChange.newBuilder().setObjects(5))
+                        .build()));
+        changes.put(
+                "ConfigureBucket",
+                () -> admin.configureBucket(ConfigureBucketRequest.newBuilder()
+                        .setName(BUCKET)
+                        .setTenant(TENANT)
+                        .putSettings("versioning", "Enabled")
                         .build()));
         changes.put(
                 "SetBucketPublicAccess",

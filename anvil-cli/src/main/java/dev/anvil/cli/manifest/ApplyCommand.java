@@ -1,0 +1,89 @@
+package dev.anvil.cli.manifest;
+
+import dev.anvil.cli.argument.DurationConverter;
+import dev.anvil.cli.connection.ConnectionOptions;
+import dev.anvil.cli.output.CommandOutputMixin;
+import dev.anvil.cli.output.ErrorMessageFormatter;
+import dev.anvil.client.GatewayConnection;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "apply",
+        mixinStandardHelpOptions = true,
+        description = "Make buckets, users, keys and policies match a YAML file.",
+        footer = {
+            "",
+            "Example of a file (all fields are in docs/operations/apply.md):",
+            "  buckets:",
+            "    photos: {versioning: enabled, quota: 500GiB}",
+            "  users:",
+            "    shop:",
+            "      write: [photos]",
+            "      keys: [{id: shop-key, secret: {env: SHOP_SECRET}}]",
+            "",
+            "A file with a mistake changes nothing. The command can be repeated at any time."
+        })
+public final class ApplyCommand implements Callable<Integer> {
+    private static final Duration PAUSE = Duration.ofSeconds(3);
+
+    /** A new store creates its first access key after the gateways have started. */
+    private static final Set<Status.Code> NOT_READY = Set.of(
+            Status.Code.UNAVAILABLE,
+            Status.Code.DEADLINE_EXCEEDED,
+            Status.Code.UNAUTHENTICATED,
+            Status.Code.UNIMPLEMENTED);
+
+    @Mixin
+    private final ConnectionOptions connection = new ConnectionOptions();
+
+    @Mixin
+    private final CommandOutputMixin output = new CommandOutputMixin();
+
+    @Parameters(paramLabel = "FILE", description = "The file, or - for standard input.")
+    private Path file = Path.of("");
+
+    @Option(names = "--dry-run", description = "Check the file and show the difference, but change nothing.")
+    private boolean dryRun;
+
+    @Option(
+            names = "--prune",
+            description = "Also delete what the sections of the file omit, but never buckets or super-admins.")
+    private boolean prune;
+
+    @Option(
+            names = "--wait",
+            paramLabel = "DURATION",
+            converter = DurationConverter.class,
+            description = "Wait this long for a store that is still starting, for example 5m.")
+    private Duration wait = Duration.ZERO;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        ManifestFile manifest = ManifestFile.read(file, System.getenv());
+        Instant deadline = Instant.now().plus(wait);
+        while (true) {
+            try (GatewayConnection server = connection.open()) {
+                ManifestReport report = manifest.apply(server.administration(), prune, dryRun);
+                output.show(report, report::text);
+                return 0;
+            } catch (StatusRuntimeException e) {
+                if (!NOT_READY.contains(e.getStatus().getCode())
+                        || !Instant.now().isBefore(deadline)) {
+                    throw e;
+                }
+                output.remark("Waiting for the store: " + ErrorMessageFormatter.of(e));
+                Thread.sleep(PAUSE);
+            }
+        }
+    }
+}

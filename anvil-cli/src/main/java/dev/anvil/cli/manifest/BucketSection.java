@@ -1,0 +1,233 @@
+package dev.anvil.cli.manifest;
+
+import static dev.anvil.cli.manifest.PlainValues.UNSET;
+import static dev.anvil.cli.manifest.PlainValues.map;
+import static dev.anvil.cli.manifest.PlainValues.text;
+import static dev.anvil.cli.manifest.PlainValues.withoutUnset;
+
+import dev.anvil.cli.manifest.ManifestPlan.Phase;
+import dev.anvil.client.BucketDetail;
+import dev.anvil.client.ManifestClient.Settings;
+import dev.anvil.client.history.BucketHistory;
+import dev.anvil.client.history.HumanDurationFormat;
+import dev.anvil.client.history.SnapshotSchedule;
+import dev.anvil.model.HistoryLimits;
+import dev.anvil.model.PointInTime;
+import dev.anvil.model.Quota;
+import dev.anvil.model.RetentionLimits;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.Period;
+import java.time.ZoneOffset;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** The buckets of a tenant in a manifest. */
+record BucketSection(ManifestTenant tenant, ManifestPlan plan, ManifestReferences references, RetentionLimits limits) {
+    private static final String HISTORY = "history";
+    private static final String SNAPSHOTS = "snapshots";
+    private static final List<String> FIELDS = Stream.concat(
+                    Stream.of(QuotaField.NAME, HISTORY, SNAPSHOTS),
+                    Stream.of(BucketField.values()).map(each -> each.field))
+            .toList();
+
+    /** These settings protect data, so a forgotten line does not remove them. */
+    private static final Set<String> PROTECTED = Set.of(
+            BucketField.VERSIONING.field,
+            BucketField.OBJECT_LOCK.field,
+            BucketField.ENCRYPTION.field,
+            HISTORY,
+            SNAPSHOTS);
+
+    static Map<String, Object> export(ManifestTenant tenant, UnaryOperator<Object> portable, Consumer<String> omitted) {
+        Map<String, Object> buckets = new LinkedHashMap<>();
+        for (BucketDetail bucket : tenant.server().buckets(tenant.name(), "")) {
+            Settings settings = tenant.server().manifests().preview(tenant.name(), bucket.name(), Map.of());
+            settings.problems().values().forEach(problem -> omitted.accept("bucket " + bucket.name() + ". " + problem));
+            BucketHistory history = settings.history();
+            if (history != null && history.branch() == null) {
+                Map<String, Object> fields = fields(bucket.quota(), history, settings);
+                if (fields.remove(BucketField.ACL.field, "custom")) {
+                    omitted.accept("the access control list of bucket " + bucket.name() + ", which is no canned one");
+                }
+                fields.computeIfPresent(BucketField.POLICY.field, (_, policy) -> portable.apply(policy));
+                buckets.put(bucket.name(), fields);
+            }
+        }
+        return buckets;
+    }
+
+    private static Map<String, Object> fields(Quota quota, BucketHistory history, Settings settings) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put(QuotaField.NAME, QuotaField.of(quota));
+        fields.put(HISTORY, history.defaultRetention() ? UNSET : format(history.retention()));
+        fields.put(SNAPSHOTS, formatSchedules(history.schedules()));
+        return withDocuments(fields, settings);
+    }
+
+    private static Map<String, Object> withDocuments(Map<String, Object> others, Settings settings) {
+        Map<String, Object> fields = map(others);
+        for (BucketField each : BucketField.values()) {
+            String document = settings.documents().get(each.setting);
+            fields.put(each.field, document == null ? UNSET : each.value(document));
+        }
+        return withoutUnset(fields);
+    }
+
+    /** Returns for each bucket of the file whether it will have versioning. */
+    Map<String, Boolean> plan(YamlValue section) {
+        Map<String, Boolean> versioned = new HashMap<>();
+        plan.checkEach(
+                section,
+                (name, bucket) -> versioned.put(
+                        name,
+                        text(plan(name, bucket, section), BucketField.VERSIONING.field)
+                                .equals("enabled")));
+        if (tenant.exists()) {
+            for (BucketDetail bucket : tenant.server().buckets(tenant.name(), "")) {
+                if (section.find(bucket.name()).isEmpty()) {
+                    var _ = plan.prunes(tenant.subject("bucket", bucket.name()), "never pruned");
+                }
+            }
+        }
+        return versioned;
+    }
+
+    private Map<String, Object> plan(String name, YamlValue source, YamlValue section) {
+        if (name.contains(PointInTime.SEPARATOR)) {
+            throw source.problem("the name of a bucket cannot contain '" + PointInTime.SEPARATOR + "'");
+        }
+        String subject = tenant.subject("bucket", name);
+        Map<String, Object> declared = plan.read(source, FIELDS, this::read);
+        if (!text(declared, BucketField.OBJECT_LOCK.field).isEmpty()) {
+            declared.putIfAbsent(BucketField.VERSIONING.field, "Enabled");
+        }
+        Settings stored = preview(name, Map.of(), source);
+        BucketHistory history = stored.history();
+        Map<String, Object> before =
+                history == null ? null : fields(tenant.server().bucket(name).quota(), history, stored);
+        Map<String, Object> merged = plan.merge(subject, before, declared, PROTECTED::contains);
+        Map<String, String> documents = new HashMap<>();
+        for (BucketField each : BucketField.values()) {
+            if (declared.containsKey(each.field) || !merged.containsKey(each.field)) {
+                documents.put(each.setting, text(declared, each.field));
+            }
+        }
+        Map<String, Object> after = withDocuments(merged, preview(name, documents, source));
+        if (plan.compare(subject, before, after)) {
+            Set<String> changed = ManifestPlan.changedFields(map(before), after);
+            changed.stream()
+                    .filter(after::containsKey)
+                    .forEach(field -> check(field, after, source.at(field), section));
+            Stream.of(BucketField.values())
+                    .filter(each -> !changed.contains(each.field))
+                    .forEach(each -> documents.remove(each.setting));
+            if (before == null) {
+                plan.add(Phase.BUCKETS, source, () -> tenant.server().createBucket(name, tenant.name(), ""));
+            }
+            plan.add(Phase.SETTINGS, source, () -> store(name, documents, after, changed));
+        }
+        return after;
+    }
+
+    private Settings preview(String name, Map<String, String> documents, YamlValue source) {
+        Settings settings = tenant.server().manifests().preview(tenant.name(), name, documents);
+        settings.problems().forEach((setting, problem) -> {
+            String field = Stream.of(BucketField.values())
+                    .filter(each -> each.setting.equals(setting))
+                    .findFirst()
+                    .orElseThrow(() -> source.problem("bucket " + name + ": " + problem))
+                    .field;
+            plan.refuse(source.at(field), field + " of bucket " + name + ": " + problem);
+        });
+        return settings;
+    }
+
+    private Object read(String field, YamlValue value) {
+        return switch (field) {
+            case QuotaField.NAME -> QuotaField.read(value, plan);
+            case HISTORY -> value.is("default") ? UNSET : format(value.parse(BucketSection::retention));
+            case SNAPSHOTS ->
+                formatSchedules(value.parse(text -> HistoryLimits.requireValidSchedules(schedules(text))));
+            default ->
+                BucketField.named(field)
+                        .orElseThrow()
+                        .document(value, policy -> references.policy(policy, tenant.name()));
+        };
+    }
+
+    /** Checks what depends on other parts of the file, which the gateway does not know yet. */
+    private void check(String field, Map<String, Object> bucket, YamlValue source, YamlValue section) {
+        Map<String, Object> value = map(bucket.get(field));
+        Instant now = Instant.now();
+        boolean allowed = true;
+        if (field.equals(HISTORY)) {
+            allowed = limits.allowsHistory(retention(text(bucket, field)));
+        } else if (field.equals(SNAPSHOTS)) {
+            allowed = schedules(text(bucket, field)).stream()
+                    .allMatch(schedule -> !schedule.locked() || limits.allowsLock(now.plus(schedule.keep()), now));
+        } else if (field.equals(BucketField.OBJECT_LOCK.field)) {
+            Period lock = Period.parse("P0" + text(value, "Years") + "Y0" + text(value, "Days") + "D");
+            allowed = limits.allowsLock(now.atOffset(ZoneOffset.UTC).plus(lock).toInstant(), now);
+        } else if (field.equals(BucketField.LOGGING.field)) {
+            String target = text(value, "TargetBucket");
+            if (section.find(target).isEmpty()
+                    && tenant.server().buckets("", target).stream()
+                            .noneMatch(each -> each.name().equals(target))) {
+                plan.refuse(source, "the bucket '" + target + "' does not exist");
+            }
+        }
+        if (!allowed) {
+            plan.refuse(source, "'" + field + "' exceeds the limits of the tenant (" + limits + ")");
+        }
+    }
+
+    private void store(String name, Map<String, String> documents, Map<String, Object> after, Set<String> changed) {
+        if (changed.contains(QuotaField.NAME)) {
+            var _ = tenant.server().updateBucket(name, QuotaField.update(after));
+        }
+        Optional<Duration> retention = Optional.ofNullable(after.get(HISTORY)).map(text -> retention(text.toString()));
+        tenant.server()
+                .manifests()
+                .configure(
+                        tenant.name(),
+                        name,
+                        documents,
+                        changed.contains(HISTORY) ? retention : null,
+                        changed.contains(SNAPSHOTS) ? schedules(text(after, SNAPSHOTS)) : null);
+    }
+
+    /** Helm turns {@code off} into {@code false}. */
+    private static Duration retention(String text) {
+        return text.equals("off") || text.equals("false")
+                ? Duration.ZERO
+                : HumanDurationFormat.parse(text)
+                        .filter(time -> time.compareTo(HistoryLimits.MAX_RETENTION) <= 0)
+                        .orElseThrow(() -> new IllegalArgumentException("'" + text
+                                + "' is not a duration of at most 10 years: write for example 7d, off or default"));
+    }
+
+    private static List<SnapshotSchedule> schedules(String text) {
+        return text.isEmpty() || text.equals("false") ? List.of() : SnapshotSchedule.parseAll(text);
+    }
+
+    private static String format(Duration retention) {
+        return retention.isZero() ? "off" : HumanDurationFormat.format(retention);
+    }
+
+    private static String formatSchedules(List<SnapshotSchedule> schedules) {
+        return schedules.isEmpty()
+                ? UNSET
+                : SnapshotSchedule.format(schedules.stream()
+                        .sorted(Comparator.comparing(SnapshotSchedule::every))
+                        .toList());
+    }
+}

@@ -1,0 +1,300 @@
+package dev.anvil.standalone;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.anvil.cli.manifest.ManifestFile;
+import dev.anvil.client.AdminServiceClient;
+import dev.anvil.client.AppInfo;
+import dev.anvil.client.GatewayConnection;
+import dev.anvil.client.ManifestClient.Action;
+import dev.anvil.client.TenantInfo;
+import dev.anvil.testkit.Checkout;
+import dev.anvil.testkit.Instance;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.SharedInstance;
+import dev.anvil.testkit.Tool;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Follows docs/operations/apply.md. The tests that prune have tenants of their own. */
+@ExtendWith(SharedInstance.class)
+@RunsIn(Level.CI)
+class ApplyIT {
+    private static final String UNCHANGED = "Nothing to change.";
+    private static final String SECRET = "the-first-secret";
+
+    private final Instance up;
+    private final GatewayConnection gateway;
+    private final AdminServiceClient server;
+    private final Map<String, String> variables = new HashMap<>(Map.of("SECRET", SECRET, "BACKUP_SECRET", SECRET));
+
+    @TempDir
+    private Path folder;
+
+    ApplyIT(Instance up) {
+        this.up = up;
+        this.gateway = connect(up);
+        this.server = gateway.administration();
+    }
+
+    @AfterEach
+    void close() {
+        gateway.close();
+    }
+
+    @Test
+    void firstExampleIsAppliedOnce() throws IOException {
+        Files.writeString(folder.resolve("anvil.yml"), block("# Buckets, users", "yaml"));
+        String output = shell(block("# Buckets, users", "bash") + "echo $SHOP_SECRET > secret");
+        String secret = Files.readString(folder.resolve("secret")).strip();
+        assertThat(output)
+                .containsSubsequence("+ bucket invoices", "Dry run: 4 to create", "4 created", "bytes: 500GiB")
+                .doesNotContain(secret);
+        assertThat(gateway.withCredentials("shop-key", secret, "")
+                        .allowed(List.of("s3:PutObject"), "arn:aws:s3:::invoices/1"))
+                .isNotEmpty();
+        variables.put("SHOP_SECRET", secret);
+        assertThat(apply(block("# Buckets, users", "yaml"), false)).endsWith(UNCHANGED);
+    }
+
+    @Test
+    void allFieldsAreRepeatableAndExported() throws IOException {
+        applyAllFields("acme");
+        String exported = up.anvil("export", "--tenant", "acme").succeeded().output();
+        assertThat(exported)
+                .contains("${account}", "QueueArn", "RoutingRules", "acme-archive/carla/")
+                .doesNotContain(SECRET);
+        assertThat(apply(exported, true)).isEqualTo(UNCHANGED);
+
+        String bare =
+                "tenants: {acme: {buckets: {acme-archive: {}, acme-site: {}}, users: {carla: {}}, groups: {}, roles: {}, policies: {}}}";
+        assertThat(apply(bare, false)).contains("Not in the file").endsWith(UNCHANGED);
+        assertThat(apply(bare, true)).contains("- role acme/publisher", "- group acme/auditors", "- policy acme/no-");
+        assertThat(server.bucket("acme-archive").settings())
+                .containsOnlyKeys("versioning", "object-lock", "encryption");
+        assertThat(server.buckets("acme", "")).hasSize(3);
+        assertThat(apply(exported, true)).endsWith("3 created, 3 changed, 0 deleted.");
+        assertThat(apply(exported, true)).isEqualTo(UNCHANGED);
+        server.deleteApp("acme", "carla");
+    }
+
+    private void applyAllFields(String tenant) throws IOException {
+        addWebhook(server);
+        Files.writeString(folder.resolve("carla.secret"), SECRET + "\n");
+        for (String heading : List.of("### Buckets", "### Users")) {
+            String file = block(heading, "yaml").replace("acme", tenant).replace("carla-", tenant + "-key-");
+            assertThat(apply(file, false)).doesNotContain(UNCHANGED, SECRET);
+            assertThat(apply(file, false)).endsWith(UNCHANGED);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            buckets | Wrong_Name: {}                                          | invalid bucket name
+            buckets | refused-2: {versoning: enabled}                         | unknown field 'versoning'
+            buckets | refused-2: {quota: much}                                | 'much'
+            buckets | refused-2: {lifecycle: {Filter: {Prefx: a}, Expiration: {Days: 1}}} | lifecycle of bucket
+            buckets | refused-2: {lifecycle: {Expiration: {Days: 1}}}         | 'Filter'
+            buckets | refused-2: {objectLock: true, versioning: suspended}    | requires that versioning
+            buckets | refused-2: {policy: public-read, publicAccessBlock: true} | public access block
+            buckets | refused-2: {logging: {TargetBucket: missing-logs}}      | 'missing-logs'
+            buckets | refused-2: {snapshots: hourly for a year}               | at most 450
+            buckets | refused-2: {history: 2d}                                | limits of the tenant
+            users   | bob: {keys: {id: bob-key, secret: the-first-secret}}    | must be a reference
+            users   | bob: {keys: {id: bob-key, secret: {env: MISSING}}}      | MISSING is not set
+            users   | bob: {keys: {id: bob-key}}                              | needs a secret
+            users   | bob: {keys: {id: {env: TAKEN}, secret: {env: SECRET}}}  | a different user
+            users   | bob: {policies: readonyl}                               | 'readonyl'
+            users   | bob: {inlinePolicies: {a: {Statement: {Efect: Allow}}}} | Efect
+            users   | bob smith: {}                                           | UserName
+            users   | bob: {read: [photos}                                    | invalid YAML
+            users   | bob: &loop {tags: *loop}                                | deeply nested
+            users   | refused-1: {}                                           | occurs twice
+            """)
+    void mistakeIsReportedWithItsLineAndChangesNothing(String section, String line, String message) {
+        variables.put("TAKEN", up.keys().id());
+        String file = """
+                tenants:
+                  refused:
+                    maxHistory: 1d
+                    %s:
+                      refused-1: {}
+                      %s
+                """.formatted(section, line);
+        assertThatThrownBy(() -> apply(file, false))
+                .hasMessageContainingAll("anvil.yml:6: ", message, "Nothing was changed")
+                .hasMessageNotContaining(SECRET);
+        assertThat(server.tenants()).map(TenantInfo::name).doesNotContain("refused");
+    }
+
+    @Test
+    void changesRevokeAccessButNotThatOfTheCaller() throws IOException {
+        apply("""
+                tenants:
+                  pruned:
+                    groups: {staff: {policies: readwrite}}
+                    users:
+                      chief: {role: super-admin, groups: staff, keys: {id: chief-key, secret: {env: SECRET}}}
+                      app: {write: "*", shortPolicies: "object:*|*", keys: {id: app-key, secret: {env: SECRET}}}
+                """, false);
+        AdminServiceClient chief =
+                gateway.withCredentials("chief-key", SECRET, "").administration();
+        variables.put("SECRET", "the-second-secret");
+        String app = "{read: '*', keys: {id: app-key, secret: {env: SECRET}}}";
+        assertThat(file("users: {app: " + app + "}").apply(chief, false, false).text())
+                .contains("secret: (replaced)");
+        assertThat(gateway.withCredentials("app-key", "the-second-secret", "")
+                        .allowed(List.of("s3:GetObject", "s3:PutObject"), "arn:aws:s3:::any/key"))
+                .containsExactly("s3:GetObject");
+
+        for (String change : List.of("role: none", "groups: []", "keys: {id: chief-key, enabled: false}")) {
+            assertThatThrownBy(() -> file("users: {chief: {" + change + "}}").apply(chief, false, false))
+                    .hasMessageContaining("with which it is applied");
+        }
+        assertThat(file("{groups: {}, users: {renamed: " + app + "}}")
+                        .apply(chief, true, false)
+                        .text())
+                .contains("- user app", "group staff (in use)");
+        assertThat(file("groups: {staff: {}}").apply(chief, true, false).changes())
+                .isEmpty();
+        apply("tenants: {pruned: {users: {}}}", true);
+        assertThat(server.apps("pruned")).map(AppInfo::name).containsExactly("chief");
+        server.deleteApp("pruned", "chief");
+    }
+
+    @Test
+    void policyCanChangeMoreOftenThanIamKeepsVersions() throws IOException {
+        for (int i = 0; i < 7; i++) {
+            assertThat(apply(
+                            "tenants: {edited: {policies: {p: {Statement: {Sid: s" + i
+                                    + ", Effect: Allow, Action: '*', Resource: '*'}}}}}",
+                            false))
+                    .contains("policy edited/p");
+        }
+        assertThat(apply("tenants: {edited: {policies: {}}}", true)).endsWith("1 deleted.");
+    }
+
+    @Test
+    void refusedActionUndoesItsBatch() {
+        List<Action> actions = List.of(
+                new Action("CreateGroup", Map.of("GroupName", "undone")),
+                new Action("CreateGroup", Map.of("GroupName", "UNDONE")));
+        assertThatThrownBy(() -> server.manifests().execute("default", actions, ""))
+                .hasMessageContaining("exists");
+        assertThatThrownBy(() -> server.callIam("default", "GetGroup", Map.of("GroupName", "undone")))
+                .hasMessageContaining("cannot be found");
+    }
+
+    @Test
+    void accessKeyAloneExportsNoSecret() {
+        Action export =
+                new Action("ExportAccessKey", Map.of("AccessKeyId", up.keys().id()));
+        assertThatThrownBy(() -> server.manifests().execute("default", List.of(export), "guess"))
+                .hasMessageContaining("ANVIL_CLUSTER_SECRET");
+        assertThatThrownBy(() -> server.callIam("default", export.name(), export.parameters()))
+                .hasMessageContaining("has no action");
+    }
+
+    @Test
+    @RunsIn(Level.OPERATIONS)
+    void secondSiteGetsTheSameUsersAndIsAReplicationTarget() throws IOException {
+        applyAllFields("twin");
+        Path atStart = Files.writeString(
+                folder.resolve("start.yml"),
+                "users: {copier: {policies: readwrite, keys: {id: copier, secret: {env: SECRET}}}}");
+        try (Instance second = Instance.up(
+                        folder.resolve("site-b"), Map.of("ANVIL_APPLY", atStart.toString(), "SECRET", SECRET));
+                GatewayConnection other = connect(second)) {
+            assertThat(second.output()).contains("2 created");
+            Files.copy(
+                    second.data().resolve("anvil.env"),
+                    Files.createDirectories(folder.resolve("anvil/profiles")).resolve("site-b.env"));
+            shell(block("## A second site", "bash"));
+            assertThat(other.withCredentials("twin-key-laptop", SECRET, "")
+                            .callerName()
+                            .name())
+                    .isEqualTo("carla");
+            assertThat(server.audit(20).map(Object::toString)).anyMatch(entry -> entry.contains("ExportAccessKey"));
+            addWebhook(other.administration());
+            shell("anvil export --tenant twin | anvil apply - --profile site-b");
+            assertThat(second.anvil("export", "--tenant", "twin").output())
+                    .isEqualTo(
+                            up.anvil("export", "--tenant", "twin").succeeded().output());
+
+            variables.putAll(Map.of("SITE_B_KEY", "copier", "SITE_B_SECRET", SECRET));
+            String replications = "buckets: {copied: {versioning: true}}\n"
+                    + block("### Replications", "yaml")
+                            .replace("invoices", "copied")
+                            .replace(
+                                    "https://s3.site-b.example.com",
+                                    second.s3Endpoint().toString());
+            assertThat(apply(replications, false)).contains("3 created");
+            assertThat(apply(replications, false)).endsWith(UNCHANGED);
+            assertThat(apply(up.anvil("export", "replications").output(), true)).endsWith(UNCHANGED);
+            variables.put(
+                    "SITE_B_SECRET",
+                    other.administration().resetSecret("default", "copier").clientSecret());
+            assertThat(apply(replications, false)).contains("2 changed");
+            assertThat(apply("{replications: {}, replicationTargets: {}}", true))
+                    .endsWith("2 deleted.");
+        }
+    }
+
+    private static void addWebhook(AdminServiceClient site) {
+        var _ = site.putSetting("webhook/uploads", Map.of("url", "http://127.0.0.1:1/"));
+    }
+
+    private static GatewayConnection connect(Instance instance) {
+        URI api = URI.create(instance.value("ANVIL_ENDPOINT"));
+        return new GatewayConnection(
+                api.getHost(),
+                api.getPort(),
+                false,
+                instance.keys().id(),
+                instance.keys().secret());
+    }
+
+    private ManifestFile file(String content) throws IOException {
+        return ManifestFile.read(Files.writeString(folder.resolve("anvil.yml"), content), variables);
+    }
+
+    private String apply(String content, boolean prune) throws IOException {
+        return file(content).apply(server, prune, false).text();
+    }
+
+    private String shell(String commands) {
+        return new Tool(
+                        folder,
+                        Map.of(
+                                "PATH",
+                                Checkout.root() + ":" + System.getenv("PATH"),
+                                "ANVIL_DATA",
+                                up.data().toString(),
+                                "XDG_CONFIG_HOME",
+                                folder.toString()))
+                .run("bash", "-ec", commands)
+                .succeeded()
+                .output();
+    }
+
+    /** Returns the first block of code in this language after a heading of the document. */
+    private static String block(String heading, String language) throws IOException {
+        String document = Files.readString(Checkout.root().resolve("docs/operations/apply.md"));
+        String rest = document.substring(document.indexOf(heading));
+        int start = rest.indexOf('\n', rest.indexOf("```" + language)) + 1;
+        return rest.substring(start, rest.indexOf("```", start));
+    }
+}
