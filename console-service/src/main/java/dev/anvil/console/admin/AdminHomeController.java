@@ -1,6 +1,5 @@
 package dev.anvil.console.admin;
 
-import dev.anvil.model.finding.Finding;
 import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.BucketEntry;
 import dev.anvil.client.BucketServiceClient;
@@ -14,6 +13,7 @@ import dev.anvil.console.peer.EmptyIfAccessDenied;
 import dev.anvil.console.peer.GatewaySettings;
 import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.session.ConsoleSession;
+import dev.anvil.model.finding.Finding;
 import dev.anvil.model.redundancy.RedundancyReport;
 import java.time.Duration;
 import java.time.Instant;
@@ -74,7 +74,7 @@ final class AdminHomeController {
     @GetMapping("/admin/home/status")
     String status(ConsoleSession session, Model model) {
         AdminServiceClient server = client.administration(session);
-DriveSpace _ = addStatus(server, server.findings(), model);
+        DriveSpace _ = addStatus(server, server.findings(), model);
         return "admin/home :: status";
     }
 
@@ -89,8 +89,7 @@ DriveSpace _ = addStatus(server, server.findings(), model);
         model.addAttribute(
                 "driveCount",
                 nodes.stream().mapToLong(node -> node.drives().size()).sum());
-        model.addAttribute(
-                "findings", findings.stream().limit(MAX_FINDINGS).toList());
+        model.addAttribute("findings", findings.stream().limit(MAX_FINDINGS).toList());
         model.addAttribute("space", space);
         model.addAttribute("redundancy", redundancy);
         model.addAttribute("traffic", traffic);

@@ -160,7 +160,8 @@ final class FolderListingController {
 
     private void list(
             FolderQuery query, String after, ConsoleSession session, HttpServletRequest request, Model model) {
-        if (query.isSearch() || query.deleted() || query.order() != SortOrder.NAME) {
+        PointInTime at = query.folder().at();
+        if (at != null || query.isSearch() || query.deleted() || query.order() != SortOrder.NAME) {
             reservePage(request);
         }
         model.addAttribute("folder", query.folder());
@@ -173,6 +174,12 @@ final class FolderListingController {
                 fromHistory
                         ? FolderListing.deletedInHistory(query, api.history(session))
                         : listOrOfferUploads(query, after, session, model));
+        model.addAttribute(
+                "laterChanges",
+                at == null
+                        ? LaterChanges.NONE
+                        : EmptyIfAccessDenied.get(() -> LaterChanges.of(query.folder(), at, api.history(session)))
+                                .orElse(LaterChanges.NONE));
     }
 
     /** People who may upload into a folder but not list it get its page without the files. */

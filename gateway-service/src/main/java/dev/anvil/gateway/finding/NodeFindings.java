@@ -106,6 +106,7 @@ final class NodeFindings {
     }
 
     private static String problemOf(NodeInfo.Drive drive) {
-        return "The drive in " + drive.location() + " reports: " + (drive.problem().isEmpty() ? "it takes no data" : drive.problem()) + ".";
+        return "The drive in " + drive.location() + " reports: "
+                + (drive.problem().isEmpty() ? "it takes no data" : drive.problem()) + ".";
     }
 }

@@ -90,7 +90,9 @@ class FindingCollectorTest implements StoreFacts, CatalogueAvailability {
         services = List.of(storage("up", "down", 50));
         assertThat(collector.collect().getFirst().text())
                 .contains(
-                        "Drive drive-1 of node-1 has failed", "/data/drive-1 reports: Input/output error", "One more failure");
+                        "Drive drive-1 of node-1 has failed",
+                        "/data/drive-1 reports: Input/output error",
+                        "One more failure");
     }
 
     @Test

@@ -986,8 +986,10 @@ class ConsoleIT {
         page.navigate("/buckets/earlier?at=" + before);
         assertThat(page.getByText("You are looking at the past")).isVisible();
         assertThat(page.getByText("Upload")).hasCount(0);
+        assertThat(page.locator(".later-change")).hasText("Changed since then");
         link("docs").click();
         assertNames("a.txt", "b.txt");
+        assertThat(page.locator(".later-change")).hasText(new String[] {"Replaced since then", "Deleted since then"});
         link("a.txt").click();
         assertThat(content().locator("pre")).hasText("docs/a.txt");
         assertThat(page.waitForDownload(() -> link("Download").click()).path()).hasContent("docs/a.txt");
