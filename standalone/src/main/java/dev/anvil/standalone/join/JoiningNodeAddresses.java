@@ -26,7 +26,7 @@ record JoiningNodeAddresses(String name, String host, int apiPort, int s3Port, i
 
     static JoiningNodeAddresses of(UpSettings settings, byte[] greeting) {
         return new JoiningNodeAddresses(
-                StandbyOptions.nodeName(System.getenv()),
+                StandbyOptions.nodeName(settings.environment()),
                 settings.network().orElseThrow().host(),
                 settings.api().port(),
                 settings.s3().port(),
