@@ -22,6 +22,7 @@ x-service: &service
 x-common: &common
   REGION: ${REGION:-us-east-1}
   ANVIL_CLUSTER_SECRET: ${ANVIL_CLUSTER_SECRET:?set it in cluster.env}
+  ANVIL_CLUSTER_SECRET_ALSO_ACCEPTED: ${ANVIL_CLUSTER_SECRET_ALSO_ACCEPTED:-}
   ANVIL_LOG_FORMAT: ${ANVIL_LOG_FORMAT:-}
   ANVIL_LOG_LEVEL: ${ANVIL_LOG_LEVEL:-}
   JDK_JAVA_OPTIONS: ${JDK_JAVA_OPTIONS:--Xmx384m -XX:MaxDirectMemorySize=256m}
@@ -36,7 +37,9 @@ x-gateway: &gateway
   METADATA_ADDRS: metadata:50061
   MEMBERSHIP_ADDRS: membership-1:50081,membership-2:50081,membership-3:50081
   JWT_SECRET: ${JWT_SECRET:?set it in cluster.env}
+  JWT_SECRET_ALSO_ACCEPTED: ${JWT_SECRET_ALSO_ACCEPTED:-}
   ANVIL_SECRET_ENCRYPTION_KEY: ${ANVIL_SECRET_ENCRYPTION_KEY:?set it in cluster.env}
+  ANVIL_SECRET_DECRYPTION_KEYS: ${ANVIL_SECRET_DECRYPTION_KEYS:-}
   ANVIL_SHARED_CACHE_URL: redis://:${REDIS_PASSWORD}@redis:6379
 
 x-postgres: &postgres
@@ -130,6 +133,7 @@ services:
       GLOBAL_DATABASE_URL: postgres://anvil:${POSTGRES_PASSWORD}@postgres-global:5432/anvil_global
       REGIONAL_DATABASE_URL: postgres://anvil:${POSTGRES_PASSWORD}@postgres-regional:5432/anvil_regional
       ANVIL_SECRET_ENCRYPTION_KEY: ${ANVIL_SECRET_ENCRYPTION_KEY:?set it in cluster.env}
+      ANVIL_SECRET_DECRYPTION_KEYS: ${ANVIL_SECRET_DECRYPTION_KEYS:-}
       ANVIL_ADMIN_CLIENT_ID: ${ANVIL_ADMIN_CLIENT_ID:?set it in cluster.env}
       ANVIL_ADMIN_CLIENT_SECRET: ${ANVIL_ADMIN_CLIENT_SECRET:?set it in cluster.env}
     deploy:

@@ -53,6 +53,19 @@ capabilities:
   drop: [ALL]
 {{- end -}}
 
+{{/* The second variable of a secret, for rotations. Takes the root, the variable and the key in the Secret. */}}
+{{- define "anvil.acceptedSecret" -}}
+{{- $values := (index . 0).Values }}
+{{- if and $values.secrets.existing (not (contains (index . 1) (toJson $values.extraEnv))) -}}
+- name: {{ index . 1 }}
+  valueFrom:
+    secretKeyRef:
+      name: {{ $values.secrets.existing }}
+      key: {{ index . 2 }}
+      optional: true
+{{- end }}
+{{- end -}}
+
 {{/* The environment variables of all services. */}}
 {{- define "anvil.env" -}}
 - name: REGION
@@ -62,6 +75,7 @@ capabilities:
     secretKeyRef:
       name: {{ include "anvil.secretName" .root }}
       key: cluster-secret
+{{- with include "anvil.acceptedSecret" (list .root "ANVIL_CLUSTER_SECRET_ALSO_ACCEPTED" "cluster-secret-also-accepted") }}{{ . | nindent 0 }}{{ end }}
 - name: ANVIL_LOG_FORMAT
   value: {{ .root.Values.logFormat | quote }}
 - name: ANVIL_LOG_LEVEL

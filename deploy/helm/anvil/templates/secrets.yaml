@@ -5,7 +5,7 @@
 {{- range $key, $given := dict "cluster-secret" $s.clusterSecret "jwt-secret" $s.jwtSecret "encryption-key" $s.encryptionKey "admin-client-id" $s.adminClientId "admin-client-secret" $s.adminClientSecret }}
 {{- $there := $kept | dig $key "" | b64dec }}
 {{- if and $given $there (ne $given $there) }}
-{{- fail (printf "secrets: the Secret %s-secrets already exists with another %s, and the chart does not change it. Create your own Secret with all five keys and set secrets.existing to its name. docs/operations/administration.md explains how to change keys without downtime" $full $key) }}
+{{- fail (printf "secrets: the Secret %s-secrets already exists with another %s, and the chart does not change it. Create your own Secret with all five keys and set secrets.existing to its name. docs/operations/rotation.md explains how to change keys without downtime" $full $key) }}
 {{- end }}
 {{- end }}
 apiVersion: v1

@@ -55,6 +55,7 @@ logging:
 
 anvil:
   cluster-secret: ${ANVIL_CLUSTER_SECRET:${CLUSTER_SECRET:}}
+  cluster-secret-also-accepted: ${ANVIL_CLUSTER_SECRET_ALSO_ACCEPTED:}
   gateway:
     region: ${REGION:}
     s3-address: ${HTTP_BIND_ADDR:0.0.0.0:9000}

@@ -27,6 +27,7 @@ management:
 
 anvil:
   cluster-secret: ${ANVIL_CLUSTER_SECRET:${CLUSTER_SECRET:}}
+  cluster-secret-also-accepted: ${ANVIL_CLUSTER_SECRET_ALSO_ACCEPTED:}
   zone: ${ANVIL_ZONE:}
   membership-link:
     addresses: ${MEMBERSHIP_ADDRS:}

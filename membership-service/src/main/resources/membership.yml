@@ -27,6 +27,7 @@ server:
 
 anvil:
   cluster-secret: ${ANVIL_CLUSTER_SECRET:${CLUSTER_SECRET:}}
+  cluster-secret-also-accepted: ${ANVIL_CLUSTER_SECRET_ALSO_ACCEPTED:}
   membership:
     region: ${REGION:}
     zone: ${ANVIL_ZONE:}

@@ -45,6 +45,7 @@ anvil:
   # Gateway and worker of the same process call the methods directly. Their duration is limited by that of SQL statements.
   calls-on-calling-thread: true
   cluster-secret: ${ANVIL_CLUSTER_SECRET:${CLUSTER_SECRET:}}
+  cluster-secret-also-accepted: ${ANVIL_CLUSTER_SECRET_ALSO_ACCEPTED:}
   secret-encryption-key: ${ANVIL_SECRET_ENCRYPTION_KEY:}
   secret-decryption-keys: ${ANVIL_SECRET_DECRYPTION_KEYS:}
   region: ${REGION:}

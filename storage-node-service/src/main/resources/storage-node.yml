@@ -36,6 +36,7 @@ logging:
 
 anvil:
   cluster-secret: ${ANVIL_CLUSTER_SECRET:${CLUSTER_SECRET:}}
+  cluster-secret-also-accepted: ${ANVIL_CLUSTER_SECRET_ALSO_ACCEPTED:}
   membership-link:
     addresses: ${MEMBERSHIP_ADDRS:}
     process-node-id: ${ANVIL_PROCESS_NODE_ID:}

@@ -43,6 +43,7 @@ spec:
                     secretKeyRef:
                       name: {{ include "anvil.secretName" . }}
                       key: encryption-key
+                {{- with include "anvil.acceptedSecret" (list . "ANVIL_SECRET_DECRYPTION_KEYS" "decryption-keys") }}{{ . | nindent 16 }}{{ end }}
                 {{- if .Values.tls.trustedAuthorities }}
                 - name: ANVIL_BACKUP_CA
                   value: /etc/anvil/trusted-authorities/ca.crt

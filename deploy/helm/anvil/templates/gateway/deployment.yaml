@@ -86,11 +86,13 @@ spec:
                 secretKeyRef:
                   name: {{ include "anvil.secretName" $ }}
                   key: jwt-secret
+            {{- with include "anvil.acceptedSecret" (list $ "JWT_SECRET_ALSO_ACCEPTED" "jwt-secret-also-accepted") }}{{ . | nindent 12 }}{{ end }}
             - name: ANVIL_SECRET_ENCRYPTION_KEY
               valueFrom:
                 secretKeyRef:
                   name: {{ include "anvil.secretName" $ }}
                   key: encryption-key
+            {{- with include "anvil.acceptedSecret" (list $ "ANVIL_SECRET_DECRYPTION_KEYS" "decryption-keys") }}{{ . | nindent 12 }}{{ end }}
           ports:
             - { name: api, containerPort: 50051 }
             - { name: s3, containerPort: 9000 }

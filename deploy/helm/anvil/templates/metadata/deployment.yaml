@@ -45,6 +45,7 @@ spec:
                 secretKeyRef:
                   name: {{ include "anvil.secretName" . }}
                   key: encryption-key
+            {{- with include "anvil.acceptedSecret" (list . "ANVIL_SECRET_DECRYPTION_KEYS" "decryption-keys") }}{{ . | nindent 12 }}{{ end }}
             - name: ANVIL_ADMIN_CLIENT_ID
               valueFrom:
                 secretKeyRef:

@@ -838,6 +838,12 @@ spec:
                 secretKeyRef:
                   name: anvil-given
                   key: cluster-secret
+            - name: ANVIL_CLUSTER_SECRET_ALSO_ACCEPTED
+              valueFrom:
+                secretKeyRef:
+                  name: anvil-given
+                  key: cluster-secret-also-accepted
+                  optional: true
             - name: ANVIL_LOG_FORMAT
               value: "logstash"
             - name: ANVIL_LOG_LEVEL
@@ -984,6 +990,12 @@ spec:
                 secretKeyRef:
                   name: anvil-given
                   key: cluster-secret
+            - name: ANVIL_CLUSTER_SECRET_ALSO_ACCEPTED
+              valueFrom:
+                secretKeyRef:
+                  name: anvil-given
+                  key: cluster-secret-also-accepted
+                  optional: true
             - name: ANVIL_LOG_FORMAT
               value: "logstash"
             - name: ANVIL_LOG_LEVEL
@@ -1046,11 +1058,23 @@ spec:
                 secretKeyRef:
                   name: anvil-given
                   key: jwt-secret
+            - name: JWT_SECRET_ALSO_ACCEPTED
+              valueFrom:
+                secretKeyRef:
+                  name: anvil-given
+                  key: jwt-secret-also-accepted
+                  optional: true
             - name: ANVIL_SECRET_ENCRYPTION_KEY
               valueFrom:
                 secretKeyRef:
                   name: anvil-given
                   key: encryption-key
+            - name: ANVIL_SECRET_DECRYPTION_KEYS
+              valueFrom:
+                secretKeyRef:
+                  name: anvil-given
+                  key: decryption-keys
+                  optional: true
           ports:
             - { name: api, containerPort: 50051 }
             - { name: s3, containerPort: 9000 }
@@ -1166,6 +1190,12 @@ spec:
                 secretKeyRef:
                   name: anvil-given
                   key: cluster-secret
+            - name: ANVIL_CLUSTER_SECRET_ALSO_ACCEPTED
+              valueFrom:
+                secretKeyRef:
+                  name: anvil-given
+                  key: cluster-secret-also-accepted
+                  optional: true
             - name: ANVIL_LOG_FORMAT
               value: "logstash"
             - name: ANVIL_LOG_LEVEL
@@ -1230,11 +1260,23 @@ spec:
                 secretKeyRef:
                   name: anvil-given
                   key: jwt-secret
+            - name: JWT_SECRET_ALSO_ACCEPTED
+              valueFrom:
+                secretKeyRef:
+                  name: anvil-given
+                  key: jwt-secret-also-accepted
+                  optional: true
             - name: ANVIL_SECRET_ENCRYPTION_KEY
               valueFrom:
                 secretKeyRef:
                   name: anvil-given
                   key: encryption-key
+            - name: ANVIL_SECRET_DECRYPTION_KEYS
+              valueFrom:
+                secretKeyRef:
+                  name: anvil-given
+                  key: decryption-keys
+                  optional: true
           ports:
             - { name: api, containerPort: 50051 }
             - { name: s3, containerPort: 9000 }
@@ -1347,6 +1389,12 @@ spec:
                 secretKeyRef:
                   name: anvil-given
                   key: cluster-secret
+            - name: ANVIL_CLUSTER_SECRET_ALSO_ACCEPTED
+              valueFrom:
+                secretKeyRef:
+                  name: anvil-given
+                  key: cluster-secret-also-accepted
+                  optional: true
             - name: ANVIL_LOG_FORMAT
               value: "logstash"
             - name: ANVIL_LOG_LEVEL
@@ -1490,6 +1538,12 @@ spec:
                 secretKeyRef:
                   name: anvil-given
                   key: cluster-secret
+            - name: ANVIL_CLUSTER_SECRET_ALSO_ACCEPTED
+              valueFrom:
+                secretKeyRef:
+                  name: anvil-given
+                  key: cluster-secret-also-accepted
+                  optional: true
             - name: ANVIL_LOG_FORMAT
               value: "logstash"
             - name: ANVIL_LOG_LEVEL
@@ -1537,6 +1591,12 @@ spec:
                 secretKeyRef:
                   name: anvil-given
                   key: encryption-key
+            - name: ANVIL_SECRET_DECRYPTION_KEYS
+              valueFrom:
+                secretKeyRef:
+                  name: anvil-given
+                  key: decryption-keys
+                  optional: true
             - name: ANVIL_ADMIN_CLIENT_ID
               valueFrom:
                 secretKeyRef:
@@ -1806,6 +1866,12 @@ spec:
                 secretKeyRef:
                   name: anvil-given
                   key: cluster-secret
+            - name: ANVIL_CLUSTER_SECRET_ALSO_ACCEPTED
+              valueFrom:
+                secretKeyRef:
+                  name: anvil-given
+                  key: cluster-secret-also-accepted
+                  optional: true
             - name: ANVIL_LOG_FORMAT
               value: "logstash"
             - name: ANVIL_LOG_LEVEL
@@ -1965,6 +2031,12 @@ spec:
                 secretKeyRef:
                   name: anvil-given
                   key: cluster-secret
+            - name: ANVIL_CLUSTER_SECRET_ALSO_ACCEPTED
+              valueFrom:
+                secretKeyRef:
+                  name: anvil-given
+                  key: cluster-secret-also-accepted
+                  optional: true
             - name: ANVIL_LOG_FORMAT
               value: "logstash"
             - name: ANVIL_LOG_LEVEL

@@ -588,6 +588,12 @@ spec:
                 secretKeyRef:
                   name: anvil-given
                   key: cluster-secret
+            - name: ANVIL_CLUSTER_SECRET_ALSO_ACCEPTED
+              valueFrom:
+                secretKeyRef:
+                  name: anvil-given
+                  key: cluster-secret-also-accepted
+                  optional: true
             - name: ANVIL_LOG_FORMAT
               value: "logstash"
             - name: ANVIL_LOG_LEVEL
@@ -631,11 +637,23 @@ spec:
                 secretKeyRef:
                   name: anvil-given
                   key: jwt-secret
+            - name: JWT_SECRET_ALSO_ACCEPTED
+              valueFrom:
+                secretKeyRef:
+                  name: anvil-given
+                  key: jwt-secret-also-accepted
+                  optional: true
             - name: ANVIL_SECRET_ENCRYPTION_KEY
               valueFrom:
                 secretKeyRef:
                   name: anvil-given
                   key: encryption-key
+            - name: ANVIL_SECRET_DECRYPTION_KEYS
+              valueFrom:
+                secretKeyRef:
+                  name: anvil-given
+                  key: decryption-keys
+                  optional: true
           ports:
             - { name: api, containerPort: 50051 }
             - { name: s3, containerPort: 9000 }
@@ -741,6 +759,12 @@ spec:
                 secretKeyRef:
                   name: anvil-given
                   key: cluster-secret
+            - name: ANVIL_CLUSTER_SECRET_ALSO_ACCEPTED
+              valueFrom:
+                secretKeyRef:
+                  name: anvil-given
+                  key: cluster-secret-also-accepted
+                  optional: true
             - name: ANVIL_LOG_FORMAT
               value: "logstash"
             - name: ANVIL_LOG_LEVEL
@@ -872,6 +896,12 @@ spec:
                 secretKeyRef:
                   name: anvil-given
                   key: cluster-secret
+            - name: ANVIL_CLUSTER_SECRET_ALSO_ACCEPTED
+              valueFrom:
+                secretKeyRef:
+                  name: anvil-given
+                  key: cluster-secret-also-accepted
+                  optional: true
             - name: ANVIL_LOG_FORMAT
               value: "logstash"
             - name: ANVIL_LOG_LEVEL
@@ -911,6 +941,12 @@ spec:
                 secretKeyRef:
                   name: anvil-given
                   key: encryption-key
+            - name: ANVIL_SECRET_DECRYPTION_KEYS
+              valueFrom:
+                secretKeyRef:
+                  name: anvil-given
+                  key: decryption-keys
+                  optional: true
             - name: ANVIL_ADMIN_CLIENT_ID
               valueFrom:
                 secretKeyRef:
@@ -1027,6 +1063,12 @@ spec:
                 secretKeyRef:
                   name: anvil-given
                   key: cluster-secret
+            - name: ANVIL_CLUSTER_SECRET_ALSO_ACCEPTED
+              valueFrom:
+                secretKeyRef:
+                  name: anvil-given
+                  key: cluster-secret-also-accepted
+                  optional: true
             - name: ANVIL_LOG_FORMAT
               value: "logstash"
             - name: ANVIL_LOG_LEVEL
@@ -1175,6 +1217,12 @@ spec:
                 secretKeyRef:
                   name: anvil-given
                   key: cluster-secret
+            - name: ANVIL_CLUSTER_SECRET_ALSO_ACCEPTED
+              valueFrom:
+                secretKeyRef:
+                  name: anvil-given
+                  key: cluster-secret-also-accepted
+                  optional: true
             - name: ANVIL_LOG_FORMAT
               value: "logstash"
             - name: ANVIL_LOG_LEVEL

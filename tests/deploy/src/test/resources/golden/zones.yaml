@@ -572,6 +572,12 @@ spec:
                 secretKeyRef:
                   name: anvil-given
                   key: cluster-secret
+            - name: ANVIL_CLUSTER_SECRET_ALSO_ACCEPTED
+              valueFrom:
+                secretKeyRef:
+                  name: anvil-given
+                  key: cluster-secret-also-accepted
+                  optional: true
             - name: ANVIL_LOG_FORMAT
               value: "logstash"
             - name: ANVIL_LOG_LEVEL
@@ -615,11 +621,23 @@ spec:
                 secretKeyRef:
                   name: anvil-given
                   key: jwt-secret
+            - name: JWT_SECRET_ALSO_ACCEPTED
+              valueFrom:
+                secretKeyRef:
+                  name: anvil-given
+                  key: jwt-secret-also-accepted
+                  optional: true
             - name: ANVIL_SECRET_ENCRYPTION_KEY
               valueFrom:
                 secretKeyRef:
                   name: anvil-given
                   key: encryption-key
+            - name: ANVIL_SECRET_DECRYPTION_KEYS
+              valueFrom:
+                secretKeyRef:
+                  name: anvil-given
+                  key: decryption-keys
+                  optional: true
           ports:
             - { name: api, containerPort: 50051 }
             - { name: s3, containerPort: 9000 }
@@ -725,6 +743,12 @@ spec:
                 secretKeyRef:
                   name: anvil-given
                   key: cluster-secret
+            - name: ANVIL_CLUSTER_SECRET_ALSO_ACCEPTED
+              valueFrom:
+                secretKeyRef:
+                  name: anvil-given
+                  key: cluster-secret-also-accepted
+                  optional: true
             - name: ANVIL_LOG_FORMAT
               value: "logstash"
             - name: ANVIL_LOG_LEVEL
@@ -856,6 +880,12 @@ spec:
                 secretKeyRef:
                   name: anvil-given
                   key: cluster-secret
+            - name: ANVIL_CLUSTER_SECRET_ALSO_ACCEPTED
+              valueFrom:
+                secretKeyRef:
+                  name: anvil-given
+                  key: cluster-secret-also-accepted
+                  optional: true
             - name: ANVIL_LOG_FORMAT
               value: "logstash"
             - name: ANVIL_LOG_LEVEL
@@ -895,6 +925,12 @@ spec:
                 secretKeyRef:
                   name: anvil-given
                   key: encryption-key
+            - name: ANVIL_SECRET_DECRYPTION_KEYS
+              valueFrom:
+                secretKeyRef:
+                  name: anvil-given
+                  key: decryption-keys
+                  optional: true
             - name: ANVIL_ADMIN_CLIENT_ID
               valueFrom:
                 secretKeyRef:
@@ -1011,6 +1047,12 @@ spec:
                 secretKeyRef:
                   name: anvil-given
                   key: cluster-secret
+            - name: ANVIL_CLUSTER_SECRET_ALSO_ACCEPTED
+              valueFrom:
+                secretKeyRef:
+                  name: anvil-given
+                  key: cluster-secret-also-accepted
+                  optional: true
             - name: ANVIL_LOG_FORMAT
               value: "logstash"
             - name: ANVIL_LOG_LEVEL
@@ -1168,6 +1210,12 @@ spec:
                 secretKeyRef:
                   name: anvil-given
                   key: cluster-secret
+            - name: ANVIL_CLUSTER_SECRET_ALSO_ACCEPTED
+              valueFrom:
+                secretKeyRef:
+                  name: anvil-given
+                  key: cluster-secret-also-accepted
+                  optional: true
             - name: ANVIL_LOG_FORMAT
               value: "logstash"
             - name: ANVIL_LOG_LEVEL
@@ -1325,6 +1373,12 @@ spec:
                 secretKeyRef:
                   name: anvil-given
                   key: cluster-secret
+            - name: ANVIL_CLUSTER_SECRET_ALSO_ACCEPTED
+              valueFrom:
+                secretKeyRef:
+                  name: anvil-given
+                  key: cluster-secret-also-accepted
+                  optional: true
             - name: ANVIL_LOG_FORMAT
               value: "logstash"
             - name: ANVIL_LOG_LEVEL
@@ -1482,6 +1536,12 @@ spec:
                 secretKeyRef:
                   name: anvil-given
                   key: cluster-secret
+            - name: ANVIL_CLUSTER_SECRET_ALSO_ACCEPTED
+              valueFrom:
+                secretKeyRef:
+                  name: anvil-given
+                  key: cluster-secret-also-accepted
+                  optional: true
             - name: ANVIL_LOG_FORMAT
               value: "logstash"
             - name: ANVIL_LOG_LEVEL

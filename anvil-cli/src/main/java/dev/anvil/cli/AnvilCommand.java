@@ -46,6 +46,7 @@ import picocli.CommandLine.HelpCommand;
             "  config     Show, check and change the settings of this node.",
             "  backup     Create, list and restore backups of the catalogue (anvil backup --help).",
             "  recover    Rebuild a lost data folder from its drives.",
+            "  rotate     Replace a secret on all nodes.",
             "  test       Build everything and run all tests.",
             "",
             "First steps:",

@@ -29,6 +29,7 @@ import dev.anvil.standalone.postgres.EmbeddedPostgres;
 import dev.anvil.standalone.process.ConsoleProcessSupervisor;
 import dev.anvil.standalone.process.HangWatchdogScript;
 import dev.anvil.standalone.process.SelfLauncher;
+import dev.anvil.standalone.rotation.NodeSecrets;
 import dev.anvil.standalone.service.ServiceLauncher;
 import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.setting.ServiceRole;
@@ -92,6 +93,8 @@ final class InstanceLifecycle {
     /** Null unless the instance is ready. Guarded by this. */
     private @Nullable ReadyInstanceEnvFiles readyFiles;
 
+    private volatile Optional<ConsoleProcessSupervisor> consoleProcess = Optional.empty();
+
     InstanceLifecycle(UpSettings settings, PrintStream out) {
         this.requestedSettings = settings;
         this.folder = settings.folder();
@@ -138,6 +141,8 @@ final class InstanceLifecycle {
                 OutputFileRotation.start(
                         folder.console(), folder.postgres().resolve("postgres.log"), folder.standbyLog()));
         Secrets secrets = Secrets.loadOrCreate(folder, settings.secrets(), new SecureRandom());
+        secrets.replacedIn(settings.secrets())
+                .forEach(name -> progress.print("ignoring the variable " + name + ", which a rotation has replaced"));
         if (settings.roles().runs(ServiceRole.STORAGE)) {
             DriveFolders drives = new DriveFolders(folder, settings.drives());
             drives.requireMounted();
@@ -164,12 +169,18 @@ final class InstanceLifecycle {
         StartManifest.apply(settings, accessKey, progress::print);
         services.firstStartCompleted();
         ReadinessWaiter.await(settings, services, progress);
+        SecretCopies copies = new SecretCopies(settings, secrets, services, databases.join());
+        services.rotations().serve(new NodeSecrets(services.hostId(), folder, secrets, copies));
         setReadyFiles(new ReadyInstanceEnvFiles(
                 settings,
                 secrets,
                 databases.join()::urls,
                 accessKey,
                 new ServiceAddresses(services.addresses()).toFile()));
+        accessKey.ifPresent(key -> services.adminKeyWatcher().watch(key.id()));
+        components
+                .add("key in anvil.env", services.adminKeyWatcher().task(copies::updateAdminKey))
+                .start();
         progress.print("ready");
         HostPort management = withLocalHost(settings, settings.management());
         HostPort s3 =
@@ -241,6 +252,8 @@ final class InstanceLifecycle {
                         new SelfLauncher(StandaloneApplication.class),
                         metrics,
                         firstSignIn.map(key -> Credentials.of(key.id(), key.secret()))));
+        consoleProcess = Optional.of(console);
+        console.follow(settings, secrets);
         Optional<String> address = console.awaitFirstStart(CONSOLE_TIMEOUT).map(path -> url.get() + path);
         address.ifPresent(_ -> progress.print("console"));
         return address;
@@ -331,6 +344,56 @@ final class InstanceLifecycle {
                 wait.failed(FailureMessage.of(e));
                 Thread.sleep(RETRY_INTERVAL);
             }
+        }
+    }
+
+    private final class SecretCopies implements NodeSecrets.Copies {
+        private final UpSettings settings;
+        private final Secrets secrets;
+        private final ServiceLauncher services;
+        private final InstanceDatabases databases;
+
+        SecretCopies(UpSettings settings, Secrets secrets, ServiceLauncher services, InstanceDatabases databases) {
+            this.settings = settings;
+            this.secrets = secrets;
+            this.services = services;
+            this.databases = databases;
+        }
+
+        @Override
+        public void updateSecrets() throws IOException, InterruptedException {
+            updateReadyFiles();
+            consoleProcess.ifPresent(console -> console.follow(settings, secrets));
+            databases.recordSecrets();
+        }
+
+        @Override
+        public synchronized void updateAdminKey() {
+            if (services.metadata().isEmpty()) {
+                return;
+            }
+            ManagedChannel channel = services.channels().open(services.metadata());
+            try {
+                Optional<InitialTenantCreator.InitialAccessKey> key = new InitialTenantCreator(channel).findAccessKey();
+                services.adminKeyWatcher()
+                        .watch(key.map(InitialTenantCreator.InitialAccessKey::id)
+                                .orElse(""));
+                setAccessKey(key);
+            } finally {
+                channel.shutdownNow();
+            }
+        }
+    }
+
+    private synchronized void setAccessKey(Optional<InitialTenantCreator.InitialAccessKey> key) {
+        ReadyInstanceEnvFiles before = readyFiles;
+        if (before != null && !before.with(key).env().equals(before.env())) {
+            try {
+                before.with(key).write();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            readyFiles = before.with(key);
         }
     }
 

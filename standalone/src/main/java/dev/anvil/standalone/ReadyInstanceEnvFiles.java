@@ -39,6 +39,10 @@ record ReadyInstanceEnvFiles(
         env.write(folder.env());
     }
 
+    ReadyInstanceEnvFiles with(Optional<InitialTenantCreator.InitialAccessKey> newKey) {
+        return new ReadyInstanceEnvFiles(settings, secrets, databases, newKey, services);
+    }
+
     EnvFile env() {
         Map<String, String> variables = new LinkedHashMap<>();
         if (settings.roles().runs(ServiceRole.GATEWAY)) {

@@ -7,6 +7,7 @@ import dev.anvil.cli.output.ErrorMessageFormatter;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.standalone.backup.BackupCommands;
 import dev.anvil.standalone.process.ConsoleProcessCommand;
+import dev.anvil.standalone.rotation.RotateCommands;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -27,6 +28,7 @@ import picocli.CommandLine.Command;
             InviteCommand.class,
             MoveDatabaseCommand.class,
             BackupCommands.class,
+            RotateCommands.class,
             MinioServerCommand.class,
             BootstrapCommand.class,
             ConsoleProcessCommand.class

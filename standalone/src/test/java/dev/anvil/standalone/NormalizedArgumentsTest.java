@@ -17,7 +17,7 @@ class NormalizedArgumentsTest {
                 "up --help, up --help",
                 "minio server /data, server /data",
                 "--help, --help",
-                "anvil admin regions create north, admin regions create --name north",
+                "anvil admin regions create north, admin regions create north",
                 "admin bootstrap --json, bootstrap --json",
                 "admin node invite --valid-for 1h, admin nodes invite --valid-for 1h",
                 "admin databases move -, admin database move -",

@@ -30,14 +30,8 @@ final class SecretEncryptionKeyCommands {
             mixinStandardHelpOptions = true,
             footer = {
                 "",
-                "To replace the key:",
-                "  1. Start all metadata services and gateways with the new key in",
-                "     ANVIL_SECRET_DECRYPTION_KEYS.",
-                "  2. Start them with the new key as ANVIL_SECRET_ENCRYPTION_KEY and the old one in",
-                "     ANVIL_SECRET_DECRYPTION_KEYS.",
-                "  3. anvil admin keys rotate",
-                "",
-                "Gateways need the old key for as long as objects exist that were encrypted with it."
+                "This is one step of a rotation by hand, which docs/operations/rotation.md describes.",
+                "With `anvil up`, `anvil rotate encryption-key` takes all steps."
             })
     int rotate(@Mixin AdminCommandMixin admin) {
         return admin.run(

@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** Determines the state of an instance: its data folder shows whether it runs, and its gateway reports the cluster. */
@@ -111,6 +112,10 @@ final class InstanceStatusReader {
 
     private static String stateAfter(StatusRuntimeException failure, boolean viewWasRead) {
         Optional<String> reason = RefusalReasonTrailer.whyNoPrimary(failure);
+        if (Set.of(Status.Code.UNAUTHENTICATED, Status.Code.PERMISSION_DENIED)
+                .contains(failure.getStatus().getCode())) {
+            return "running, but it refuses the key in anvil.env: see `anvil rotate admin-key --help`";
+        }
         if (!viewWasRead && reason.isEmpty()) {
             return "not responding";
         }

@@ -78,6 +78,7 @@ public record AuditSentence(String actor, List<Fragment> parts, AuditEntryInfo e
             Map.entry("sweep.resume", "resumed the deletion of shards"),
             Map.entry("rebalance.pause", "paused the rebalancing"),
             Map.entry("rebalance.resume", "resumed the rebalancing"),
+            Map.entry("secret.rotate", "rotated the {subject}"),
             Map.entry("keys.rotate", "encrypted all secrets with the key {subject}"),
             Map.entry("node.invite", "created an invitation for a new node"),
             Map.entry("node.join", "added the node {subject}"),

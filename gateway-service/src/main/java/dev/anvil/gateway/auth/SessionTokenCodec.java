@@ -13,6 +13,7 @@ import java.time.InstantSource;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -33,7 +34,7 @@ public final class SessionTokenCodec {
     private static final String KEY_PURPOSE = "anvil-session-token-v1";
     private static final byte[] NO_CONTEXT = {};
 
-    private final List<byte[]> keys;
+    private final Supplier<List<String>> secrets;
     private final InstantSource clock;
     private final SecureRandom random = new SecureRandom();
     /** Omits empty values, because each request contains the token. */
@@ -42,16 +43,20 @@ public final class SessionTokenCodec {
             .build();
 
     /** The sessions of verified tokens, because clients send the same token with each request. */
-    private final Cache<String, StsSession> verifiedSessions;
+    private final Cache<String, Verified> verifiedSessions;
+
+    private record Verified(StsSession session, List<String> secrets) {}
 
     /**
      * @param secrets the first one encrypts, and tokens of all of them are accepted
      * @param memory for verified sessions
      */
     public SessionTokenCodec(List<String> secrets, InstantSource clock, MemoryAccount memory) {
-        this.keys = secrets.stream()
-                .map(secret -> Hashes.hmacSha256(secret.getBytes(StandardCharsets.UTF_8), KEY_PURPOSE))
-                .toList();
+        this(() -> secrets, clock, memory);
+    }
+
+    public SessionTokenCodec(Supplier<List<String>> secrets, InstantSource clock, MemoryAccount memory) {
+        this.secrets = secrets;
         this.clock = clock;
         this.verifiedSessions =
                 memory.cache((token, _) -> SESSION_BYTES + BYTES_PER_CHARACTER * token.length(), options -> options);
@@ -60,31 +65,38 @@ public final class SessionTokenCodec {
     /** Returns the token, or empty if it would be longer than {@link #MAX_CHARACTERS}. */
     public Optional<String> issue(StsSession session) {
         String token = Base64.getEncoder()
-                .encodeToString(AesGcm.encrypt(keys.getFirst(), NO_CONTEXT, json.writeValueAsBytes(session), random));
+                .encodeToString(AesGcm.encrypt(
+                        keyOf(secrets.get().getFirst()), NO_CONTEXT, json.writeValueAsBytes(session), random));
         return token.length() > MAX_CHARACTERS ? Optional.empty() : Optional.of(token);
     }
 
     /** Returns the session of a valid token. The caller must compare its access key id with that of the request. */
     StsSession verify(String token) {
-        StsSession session = verifiedSessions.getIfPresent(token);
-        if (session == null) {
-            session = decrypt(token);
-            verifiedSessions.put(token, session);
+        List<String> accepted = secrets.get();
+        Verified verified = verifiedSessions.getIfPresent(token);
+        if (verified == null || !verified.secrets().equals(accepted)) {
+            verified = new Verified(decrypt(token, accepted), accepted);
+            verifiedSessions.put(token, verified);
         }
+        StsSession session = verified.session();
         if (!clock.instant().isBefore(session.expires())) {
             throw new S3ErrorException(S3ErrorCode.EXPIRED_TOKEN);
         }
         return session;
     }
 
-    private StsSession decrypt(String token) {
+    private static byte[] keyOf(String secret) {
+        return Hashes.hmacSha256(secret.getBytes(StandardCharsets.UTF_8), KEY_PURPOSE);
+    }
+
+    private StsSession decrypt(String token, List<String> accepted) {
         if (token.length() > MAX_CHARACTERS) {
             throw new S3ErrorException(S3ErrorCode.INVALID_TOKEN);
         }
         try {
             byte[] bytes = Base64.getDecoder().decode(token);
-            return keys.stream()
-                    .flatMap(key -> AesGcm.decrypt(key, NO_CONTEXT, bytes).stream())
+            return accepted.stream()
+                    .flatMap(secret -> AesGcm.decrypt(keyOf(secret), NO_CONTEXT, bytes).stream())
                     .findFirst()
                     .map(plain -> json.readValue(plain, StsSession.class))
                     .orElseThrow(() -> new S3ErrorException(S3ErrorCode.INVALID_TOKEN));

@@ -16,14 +16,20 @@ import java.util.SequencedMap;
 final class InstallationEncryptionKeys {
     private static final int KEY_ID_BYTES = 8;
 
-    private final SequencedMap<String, byte[]> keys = new LinkedHashMap<>();
+    private volatile SequencedMap<String, byte[]> keys = new LinkedHashMap<>();
 
     InstallationEncryptionKeys(List<byte[]> keys) {
-        for (byte[] key : keys) {
+        set(keys);
+    }
+
+    void set(List<byte[]> newKeys) {
+        SequencedMap<String, byte[]> byId = new LinkedHashMap<>();
+        for (byte[] key : newKeys) {
             String id = HexFormat.of()
                     .formatHex(Hashes.hmacSha256(key, "anvil object key id", new byte[0]), 0, KEY_ID_BYTES);
-            this.keys.putIfAbsent(id, key.clone());
+            byId.putIfAbsent(id, key.clone());
         }
+        keys = byId;
     }
 
     /** Returns the key that wraps new data keys. */
@@ -35,6 +41,10 @@ final class InstallationEncryptionKeys {
                     "Server-side encryption requires ANVIL_SECRET_ENCRYPTION_KEY, which is not set on this gateway.");
         }
         return first;
+    }
+
+    List<String> formerIds() {
+        return keys.keySet().stream().skip(1).toList();
     }
 
     byte[] withId(String id) {

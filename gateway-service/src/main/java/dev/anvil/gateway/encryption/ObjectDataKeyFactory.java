@@ -43,10 +43,34 @@ public final class ObjectDataKeyFactory {
 
     /** Creates a data key for SSE-S3. */
     public NewObjectDataKey create() {
-        Map.Entry<String, byte[]> current = installationKeys.current();
         DataKey key = new DataKey(random(DataKey.BYTES));
-        String wrapped = KeyWrap.wrap(wrappingKey(current.getValue()), key.bytes(), NO_DATA, random);
-        return new NewObjectDataKey(key, new Encryption.ServiceKey(current.getKey(), wrapped));
+        return new NewObjectDataKey(key, wrap(key));
+    }
+
+    private Encryption.ServiceKey wrap(DataKey key) {
+        Map.Entry<String, byte[]> current = installationKeys.current();
+        return new Encryption.ServiceKey(
+                current.getKey(), KeyWrap.wrap(wrappingKey(current.getValue()), key.bytes(), NO_DATA, random));
+    }
+
+    /** Returns the ids by which wrapped keys name the former keys of the installation. */
+    public List<String> formerKeyIds() {
+        return installationKeys.formerIds();
+    }
+
+    /** Returns the same data key, wrapped with the current key. */
+    public Encryption rewrap(Encryption encryption) {
+        return switch (encryption) {
+            case Encryption.ServiceKey stored -> wrap(unwrap(stored));
+            case Encryption.NamedKey stored ->
+                new Encryption.NamedKey(
+                        stored.key(),
+                        stored.context(),
+                        stored.bucketKey(),
+                        keyProvider.wrap(
+                                stored.key(), stored.context(), unwrap(stored).bytes()));
+            case Encryption.CustomerKeyCheck _ -> encryption;
+        };
     }
 
     /** Unwraps the data key of SSE-S3. */

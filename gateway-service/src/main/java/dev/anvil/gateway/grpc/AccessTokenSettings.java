@@ -1,6 +1,6 @@
 package dev.anvil.gateway.grpc;
 
-import java.util.Optional;
+import java.util.List;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
@@ -15,10 +15,11 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 record AccessTokenSettings(
         @DefaultValue("") String jwtSecret,
         @DefaultValue("") String jwtSecretAlsoAccepted) {
-    Optional<AccessTokenSigningKey> alsoAcceptedKey() {
+    List<AccessTokenSigningKey> keys() {
+        AccessTokenSigningKey signing = AccessTokenSigningKey.of(jwtSecret);
         return jwtSecretAlsoAccepted.isBlank()
-                ? Optional.empty()
-                : Optional.of(AccessTokenSigningKey.of("JWT_SECRET_ALSO_ACCEPTED", jwtSecretAlsoAccepted));
+                ? List.of(signing)
+                : List.of(signing, AccessTokenSigningKey.of("JWT_SECRET_ALSO_ACCEPTED", jwtSecretAlsoAccepted));
     }
 
     @Override

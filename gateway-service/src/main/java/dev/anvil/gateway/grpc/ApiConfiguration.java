@@ -18,6 +18,7 @@ import dev.anvil.gateway.setting.StoredSettingCache;
 import dev.anvil.gateway.setting.StoredSettingSchema;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClientFacingGrpcServices;
+import dev.anvil.runtime.credential.LiveSecrets;
 import dev.anvil.runtime.membership.MembershipLink;
 import io.grpc.BindableService;
 import io.grpc.ManagedChannel;
@@ -46,11 +47,10 @@ class ApiConfiguration {
     }
 
     @Bean
-    JwtAccessTokenCodec accessTokens(AccessTokenSettings settings, InstantSource clock) {
+    JwtAccessTokenCodec accessTokens(
+            AccessTokenSettings settings, ObjectProvider<LiveSecrets> secrets, InstantSource clock) {
         return new JwtAccessTokenCodec(
-                AccessTokenSigningKey.of(settings.jwtSecret()),
-                settings.alsoAcceptedKey().stream().toList(),
-                clock);
+                LiveSecrets.keys(secrets, LiveSecrets::tokens, AccessTokenSigningKey::of, settings.keys()), clock);
     }
 
     @Bean

@@ -11,7 +11,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -51,20 +51,13 @@ final class JwtAccessTokenCodec {
 
     private record Header(String alg, String typ) {}
 
-    private final AccessTokenSigningKey signingKey;
-    private final List<AccessTokenSigningKey> acceptedKeys;
+    private final Supplier<List<AccessTokenSigningKey>> keys;
     private final InstantSource clock;
     private final JsonMapper json = JsonMapper.builder().build();
 
-    /**
-     * @param signingKey signs new tokens
-     * @param alsoAccepted other keys whose tokens are accepted, for the rotation of the key
-     */
-    JwtAccessTokenCodec(
-            AccessTokenSigningKey signingKey, List<AccessTokenSigningKey> alsoAccepted, InstantSource clock) {
-        this.signingKey = signingKey;
-        this.acceptedKeys =
-                Stream.concat(Stream.of(signingKey), alsoAccepted.stream()).toList();
+    /** @param keys the first one signs, and tokens of all of them are accepted */
+    JwtAccessTokenCodec(Supplier<List<AccessTokenSigningKey>> keys, InstantSource clock) {
+        this.keys = keys;
         this.clock = clock;
     }
 
@@ -74,6 +67,7 @@ final class JwtAccessTokenCodec {
      */
     String issue(String clientId, String app, String secret, List<String> scopes, String session) {
         Instant now = clock.instant();
+        AccessTokenSigningKey signingKey = keys.get().getFirst();
         Claims claims = new Claims(
                 ISSUER,
                 clientId,
@@ -96,7 +90,7 @@ final class JwtAccessTokenCodec {
         }
         String signingInput = token.substring(0, dot);
         byte[] signature = token.substring(dot + 1).getBytes(StandardCharsets.UTF_8);
-        if (acceptedKeys.stream()
+        if (keys.get().stream()
                 .map(key -> encode(key.sign(signingInput)).getBytes(StandardCharsets.US_ASCII))
                 .noneMatch(expected -> MessageDigest.isEqual(expected, signature))) {
             throw invalidToken("the access token was not signed by this cluster");
@@ -111,7 +105,7 @@ final class JwtAccessTokenCodec {
     /** Returns whether the token was requested with this secret. Tokens of an earlier version name none. */
     boolean matchesSecret(Claims claims, String secret) {
         return claims.secretHash().isEmpty()
-                || acceptedKeys.stream().anyMatch(key -> hash(key, secret).equals(claims.secretHash()));
+                || keys.get().stream().anyMatch(key -> hash(key, secret).equals(claims.secretHash()));
     }
 
     /** Users choose their secrets. A fingerprint has no dot, so its signature is never that of a token. */

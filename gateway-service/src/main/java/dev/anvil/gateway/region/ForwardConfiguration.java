@@ -4,6 +4,7 @@ import dev.anvil.gateway.catalogue.RegionDirectory;
 import dev.anvil.gateway.outbound.LocalAddressFilter;
 import dev.anvil.gateway.s3.RequestForwarder;
 import dev.anvil.model.RegionName;
+import dev.anvil.runtime.credential.LiveSecrets;
 import java.time.InstantSource;
 import java.util.Locale;
 import java.util.Optional;
@@ -18,8 +19,10 @@ import org.springframework.context.annotation.Lazy;
 class ForwardConfiguration {
     /** Needed even if this gateway forwards no requests, because other regions may forward requests to it. */
     @Bean
-    ForwardedRequestSigner forwardSignature(ForwardSettings settings, InstantSource clock) {
-        return new ForwardedRequestSigner(settings.keys(), clock);
+    ForwardedRequestSigner forwardSignature(
+            ForwardSettings settings, ObjectProvider<LiveSecrets> secrets, InstantSource clock) {
+        return new ForwardedRequestSigner(
+                LiveSecrets.keys(secrets, LiveSecrets::tokens, ForwardSigningKey::new, settings.keys()), clock);
     }
 
     @Lazy

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,11 +36,11 @@ public final class ForwardedRequestSigner {
     private static final String SCHEME = PREFIX + "scheme";
     private static final String SIGNATURE = PREFIX + "signature";
 
-    private final List<ForwardSigningKey> keys;
+    private final Supplier<List<ForwardSigningKey>> keys;
     private final InstantSource clock;
 
-    ForwardedRequestSigner(List<ForwardSigningKey> keys, InstantSource clock) {
-        this.keys = List.copyOf(keys);
+    ForwardedRequestSigner(Supplier<List<ForwardSigningKey>> keys, InstantSource clock) {
+        this.keys = keys;
         this.clock = clock;
     }
 
@@ -64,7 +65,7 @@ public final class ForwardedRequestSigner {
         headers.put(CLIENT, origin.client());
         headers.put(SCHEME, origin.scheme());
         long timestamp = clock.instant().getEpochSecond();
-        headers.put(SIGNATURE, timestamp + "." + keys.getFirst().sign(text(timestamp, request, origin, target)));
+        headers.put(SIGNATURE, timestamp + "." + keys.get().getFirst().sign(text(timestamp, request, origin, target)));
         return headers;
     }
 
@@ -93,7 +94,7 @@ public final class ForwardedRequestSigner {
             throw rejected(request, "a signature with an age of " + age);
         }
         String text = text(timestamp, request, origin, target);
-        if (keys.stream().noneMatch(key -> key.isSignatureOf(text, signature[1]))) {
+        if (keys.get().stream().noneMatch(key -> key.isSignatureOf(text, signature[1]))) {
             throw rejected(request, "a signature that does not match this JWT_SECRET or this request");
         }
         return Optional.of(origin);

@@ -16,11 +16,20 @@ import java.util.Optional;
 final class SharedCacheCipher {
     private static final int SALT_BYTES = 16;
 
-    private final byte[] key;
+    private volatile byte[] key;
     private final SecureRandom random = new SecureRandom();
 
     SharedCacheCipher(byte[] installationKey) {
-        this.key = Hashes.hmacSha256(installationKey, "anvil shared cache".getBytes(StandardCharsets.UTF_8));
+        this.key = derive(installationKey);
+    }
+
+    /** The entries of the former key are no longer found. */
+    void use(byte[] installationKey) {
+        key = derive(installationKey);
+    }
+
+    private static byte[] derive(byte[] installationKey) {
+        return Hashes.hmacSha256(installationKey, "anvil shared cache".getBytes(StandardCharsets.UTF_8));
     }
 
     byte[] nameOf(SharedCache.Kind kind, String entryKey) {

@@ -1,6 +1,8 @@
 package dev.anvil.gateway.sharedcache;
 
 import com.github.benmanes.caffeine.cache.Ticker;
+import dev.anvil.runtime.credential.LiveSecrets;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
@@ -22,8 +24,11 @@ class SharedCacheConfiguration {
         /** Must be notified of changes before the local cache, which reads from this one. */
         @Bean
         @Order(Ordered.HIGHEST_PRECEDENCE)
-        RedisCache redisCache(RedisCacheConnection link, SharedCacheSettings settings) {
-            return new RedisCache(link, settings.cipher(), settings.fresh(), Ticker.systemTicker());
+        RedisCache redisCache(
+                RedisCacheConnection link, SharedCacheSettings settings, ObjectProvider<LiveSecrets> secrets) {
+            SharedCacheCipher cipher = settings.cipher();
+            secrets.ifAvailable(live -> live.watchEncryptionKeys(keys -> cipher.use(keys.getFirst())));
+            return new RedisCache(link, cipher, settings.fresh(), Ticker.systemTicker());
         }
     }
 }

@@ -4,9 +4,11 @@ import dev.anvil.gateway.auth.AccessKeyResolver;
 import dev.anvil.gateway.auth.SessionTokenCodec;
 import dev.anvil.gateway.cache.CredentialLookup;
 import dev.anvil.gateway.cache.RoleLookup;
+import dev.anvil.runtime.credential.LiveSecrets;
 import dev.anvil.runtime.memory.MemoryArea;
 import dev.anvil.runtime.memory.MemoryBudget;
 import java.time.InstantSource;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -15,8 +17,15 @@ import org.springframework.context.annotation.Configuration;
 @EnableConfigurationProperties(SessionTokenSecretSettings.class)
 class StsConfiguration {
     @Bean
-    SessionTokenCodec sessionTokens(SessionTokenSecretSettings settings, InstantSource clock, MemoryBudget memory) {
-        return new SessionTokenCodec(settings.secrets(), clock, memory.openShare("sessions", MemoryArea.HEAP, 3));
+    SessionTokenCodec sessionTokens(
+            SessionTokenSecretSettings settings,
+            ObjectProvider<LiveSecrets> secrets,
+            InstantSource clock,
+            MemoryBudget memory) {
+        return new SessionTokenCodec(
+                LiveSecrets.keys(secrets, LiveSecrets::tokens, secret -> secret, settings.secrets()),
+                clock,
+                memory.openShare("sessions", MemoryArea.HEAP, 3));
     }
 
     @Bean

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.gateway.memory.LargeMemory;
 import dev.anvil.model.AdminRole;
+import dev.anvil.runtime.credential.LiveSecret;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import java.time.Instant;
@@ -75,6 +76,17 @@ class SessionTokenCodecTest {
         assertThat(tokens.verify(token)).isEqualTo(session);
         now[0] = session.expires();
         assertRefused(tokens, token, S3ErrorCode.EXPIRED_TOKEN);
+    }
+
+    @Test
+    void tokenOfAReplacedSecretIsRefusedDespiteTheCache() {
+        LiveSecret secret = new LiveSecret(List.of(SECRET));
+        SessionTokenCodec tokens = new SessionTokenCodec(secret.keys(value -> value), () -> NOW, LargeMemory.account());
+        StsSession session = session("AROA", List.of());
+        String token = tokens.issue(session).orElseThrow();
+        assertThat(tokens.verify(token)).isEqualTo(session);
+        secret.set(List.of("another secret.."));
+        assertRefused(tokens, token, S3ErrorCode.INVALID_TOKEN);
     }
 
     @Test

@@ -18,7 +18,7 @@ final class JwtAccessTokenCodecTest {
     private Instant now = NOW;
     private final InstantSource clock = () -> now;
     private final JwtAccessTokenCodec tokens =
-            new JwtAccessTokenCodec(AccessTokenSigningKey.of("a secret of some length"), List.of(), clock);
+            new JwtAccessTokenCodec(() -> List.of(AccessTokenSigningKey.of("a secret of some length")), clock);
 
     @Test
     void tokenContainsItsClaims() {
@@ -53,7 +53,7 @@ final class JwtAccessTokenCodecTest {
             "x",
             "",
             "..",
-            new JwtAccessTokenCodec(AccessTokenSigningKey.of("another secret of length"), List.of(), clock)
+            new JwtAccessTokenCodec(() -> List.of(AccessTokenSigningKey.of("another secret of length")), clock)
                     .issue("CLIENT", "", "", List.of(), "")
         }) {
             assertThatThrownBy(() -> tokens.verify(forged)).as(forged).isInstanceOf(ServiceFailure.class);
@@ -68,9 +68,9 @@ final class JwtAccessTokenCodecTest {
     void acceptsTokensDuringASecretRotation() {
         AccessTokenSigningKey old = AccessTokenSigningKey.of("a secret of some length");
         AccessTokenSigningKey fresh = AccessTokenSigningKey.of("the secret that comes next");
-        JwtAccessTokenCodec before = new JwtAccessTokenCodec(old, List.of(fresh), clock);
-        JwtAccessTokenCodec after = new JwtAccessTokenCodec(fresh, List.of(old), clock);
-        JwtAccessTokenCodec done = new JwtAccessTokenCodec(fresh, List.of(), clock);
+        JwtAccessTokenCodec before = new JwtAccessTokenCodec(() -> List.of(old, fresh), clock);
+        JwtAccessTokenCodec after = new JwtAccessTokenCodec(() -> List.of(fresh, old), clock);
+        JwtAccessTokenCodec done = new JwtAccessTokenCodec(() -> List.of(fresh), clock);
         assertThat(before.verify(after.issue("CLIENT", "", "", List.of(), "")).sub())
                 .isEqualTo("CLIENT");
         assertThat(after.verify(before.issue("CLIENT", "", "", List.of(), "")).sub())

@@ -77,7 +77,7 @@ final class MemoryApi implements AutoCloseable {
     final MemoryGateway gateway = new MemoryGateway();
     final Map<String, Credential> credentials = new HashMap<>();
     final JwtAccessTokenCodec tokens =
-            new JwtAccessTokenCodec(AccessTokenSigningKey.of("0123456789abcdef"), List.of(), gateway.clock);
+            new JwtAccessTokenCodec(() -> List.of(AccessTokenSigningKey.of("0123456789abcdef")), gateway.clock);
     final FairRequestMemoryLimiter admission = new FairRequestMemoryLimiter(3, Duration.ofMillis(50), MinRate.NONE);
     final RecordedActions identities = new RecordedActions();
     final KeptRequests recent = new KeptRequests();

@@ -87,7 +87,7 @@ class ForwardedRequestSignerTest {
 
     private static ForwardedRequestSigner at(Instant now, String... secrets) {
         return new ForwardedRequestSigner(
-                List.of(secrets).stream().map(ForwardSigningKey::new).toList(), InstantSource.fixed(now));
+                () -> List.of(secrets).stream().map(ForwardSigningKey::new).toList(), InstantSource.fixed(now));
     }
 
     private static ForwardedRequestSigner.SignedParts request(

@@ -1,7 +1,14 @@
 package dev.anvil.client;
 
 import io.grpc.CallCredentials;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
+import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
 import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.concurrent.Executor;
@@ -9,13 +16,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Adds an access token to every call. It is fetched for the first call and renewed after half of its lifetime. */
-final class BearerTokenCallCredentials extends CallCredentials {
+/**
+ * Adds an access token to every call. It is fetched for the first call, and renewed after half of its lifetime or after
+ * a refusal, which a rotation of the signing secret causes.
+ */
+final class BearerTokenCallCredentials extends CallCredentials implements ClientInterceptor {
     private static final Metadata.Key<String> AUTHORIZATION =
             Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
 
     private final Supplier<GatewayConnection.Token> tokenSource;
-    private GatewayConnection.@Nullable Token token;
+    private volatile GatewayConnection.@Nullable Token token;
     private long fetchedNanos;
 
     BearerTokenCallCredentials(Supplier<GatewayConnection.Token> tokenSource) {
@@ -37,6 +47,26 @@ final class BearerTokenCallCredentials extends CallCredentials {
                         .withCause(e));
             }
         });
+    }
+
+    @Override
+    public <Q, R> ClientCall<Q, R> interceptCall(MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
+        return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
+            @Override
+            public void start(ClientCall.Listener<R> listener, Metadata headers) {
+                super.start(
+                        new SimpleForwardingClientCallListener<>(listener) {
+                            @Override
+                            public void onClose(Status status, Metadata trailers) {
+                                if (status.getCode() == Status.Code.UNAUTHENTICATED) {
+                                    token = null;
+                                }
+                                super.onClose(status, trailers);
+                            }
+                        },
+                        headers);
+            }
+        };
     }
 
     private synchronized String token() {

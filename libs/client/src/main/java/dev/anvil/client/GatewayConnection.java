@@ -13,9 +13,9 @@ import dev.anvil.api.v1.ObjectServiceGrpc;
 import dev.anvil.api.v1.RequestServiceGrpc;
 import dev.anvil.client.history.HistoryServiceClient;
 import dev.anvil.model.ConsoleUserAgent;
-import io.grpc.CallCredentials;
 import io.grpc.Channel;
 import io.grpc.ChannelCredentials;
+import io.grpc.ClientInterceptors;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.TlsChannelCredentials;
 import java.util.Collection;
@@ -32,7 +32,7 @@ public final class GatewayConnection implements AutoCloseable {
     private final String clientId;
     private final String clientSecret;
     private final String sessionToken;
-    private final CallCredentials credentials = new BearerTokenCallCredentials(() -> token(List.of()));
+    private final BearerTokenCallCredentials credentials = new BearerTokenCallCredentials(() -> token(List.of()));
 
     public GatewayConnection(String host, int port, boolean tls, String clientId, String clientSecret) {
         this(host, port, transport(tls), clientId, clientSecret);
@@ -60,7 +60,7 @@ public final class GatewayConnection implements AutoCloseable {
 
     private GatewayConnection(GatewayChannel opened, String clientId, String clientSecret, String sessionToken) {
         this.opened = opened;
-        this.channel = opened.channel();
+        this.channel = ClientInterceptors.intercept(opened.channel(), credentials);
         this.clientId = clientId;
         this.clientSecret = clientSecret;
         this.sessionToken = sessionToken;

@@ -9,6 +9,7 @@ import dev.anvil.runtime.credential.ClientFacingGrpcServices;
 import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.credential.ClusterSecretProof;
 import dev.anvil.runtime.credential.CredentialServerInterceptor;
+import dev.anvil.runtime.credential.LiveSecrets;
 import dev.anvil.runtime.failure.GrpcServerExceptionHandler;
 import dev.anvil.runtime.http.MalformedQueryExceptionResolver;
 import dev.anvil.runtime.memory.MemoryAccountMeters;
@@ -65,8 +66,11 @@ public class ServiceRuntimeAutoConfiguration {
     }
 
     @Bean
-    ClusterSecret clusterSecret(ClusterSecretSettings settings) {
-        return ClusterSecret.of(settings.clusterSecret());
+    ClusterSecret clusterSecret(ClusterSecretSettings settings, ObjectProvider<LiveSecrets> secrets) {
+        LiveSecrets live = secrets.getIfAvailable();
+        return live == null
+                ? ClusterSecret.of(settings.clusterSecret(), settings.clusterSecretAlsoAccepted())
+                : ClusterSecret.following(live.cluster());
     }
 
     @Bean

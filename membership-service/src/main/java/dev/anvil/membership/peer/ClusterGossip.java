@@ -289,6 +289,7 @@ public final class ClusterGossip implements AutoCloseable {
     }
 
     private void step() throws InterruptedException {
+        admission.challengeAgainAfterRotation();
         List<NodeEntry> localNodes = roster.localNodes();
         if (!NodeEntry.differOnlyInUse(localNodes, lastPublished)) {
             withLock(failureDetector::publishSoon);

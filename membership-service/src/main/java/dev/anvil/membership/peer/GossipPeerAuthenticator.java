@@ -14,7 +14,6 @@ import dev.anvil.runtime.memory.MemoryAccount;
 import dev.anvil.runtime.port.BoundedConnectionSet;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Set;
@@ -55,6 +54,7 @@ final class GossipPeerAuthenticator implements PeerListener {
     private final SecureRandom random = new SecureRandom();
     private final Set<PeerId> members = ConcurrentHashMap.newKeySet();
     private volatile boolean onlyRejected;
+    private volatile Object secretVersion;
 
     /**
      * @param hasJoinAddresses whether join addresses are configured; if not, a rejected peer only happens to be on the
@@ -72,6 +72,7 @@ final class GossipPeerAuthenticator implements PeerListener {
         this.host = host;
         this.gossip = gossip;
         this.secret = secret.stretched();
+        this.secretVersion = secret.version();
         this.region = region;
         this.logLimiter = logLimiter;
         this.hasJoinAddresses = hasJoinAddresses;
@@ -81,6 +82,16 @@ final class GossipPeerAuthenticator implements PeerListener {
         memory.countOutside(() -> (long) unverified.size() * window);
         this.endpoint = new RequestReplyEndpoint(host, PROTOCOL, MAX_BYTES);
         endpoint.serve(this::respond);
+    }
+
+    /** Disconnects the members that know only a secret which is no longer accepted. */
+    void challengeAgainAfterRotation() {
+        Object version = secret.version();
+        if (!version.equals(secretVersion)) {
+            secretVersion = version;
+            members.forEach(
+                    peer -> Thread.ofVirtual().name("membership-admission").start(() -> authenticate(peer, () -> {})));
+        }
     }
 
     boolean isMember(PeerId peer) {
@@ -104,7 +115,7 @@ final class GossipPeerAuthenticator implements PeerListener {
                     .ifPresent(displaced -> host.disconnect(displaced.peer(), "too many unverified peers"));
             Thread.ofVirtual().name("membership-admission").start(() -> {
                 try {
-                    authenticate(peer);
+                    authenticate(peer, () -> admit(peer));
                 } finally {
                     unverified.remove(connection);
                 }
@@ -125,22 +136,22 @@ final class GossipPeerAuthenticator implements PeerListener {
         if (nonce.length != NONCE_BYTES) {
             throw new IllegalArgumentException("the peer requests the signature of " + nonce.length + " bytes");
         }
-        return proof(nonce, peer, host.peerId());
+        return secret.sign(PURPOSE, signedBytes(nonce, peer, host.peerId()));
     }
 
-    private byte[] proof(byte[] nonce, PeerId requester, PeerId responder) {
+    private byte[] signedBytes(byte[] nonce, PeerId requester, PeerId responder) {
         ByteArrayOutputStream signedBytes = new ByteArrayOutputStream();
         signedBytes.writeBytes(nonce);
         signedBytes.writeBytes((requester + ">" + responder + "@" + region).getBytes(StandardCharsets.US_ASCII));
-        return secret.sign(PURPOSE, signedBytes.toByteArray());
+        return signedBytes.toByteArray();
     }
 
-    private void authenticate(PeerId peer) {
+    private void authenticate(PeerId peer, Runnable onProof) {
         byte[] nonce = new byte[NONCE_BYTES];
         random.nextBytes(nonce);
         try {
             for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
-                if (host.connectionTo(peer).isEmpty() || challenge(peer, nonce)) {
+                if (host.connectionTo(peer).isEmpty() || challenge(peer, nonce, onProof)) {
                     return;
                 }
             }
@@ -151,11 +162,11 @@ final class GossipPeerAuthenticator implements PeerListener {
     }
 
     /** Sends the challenge and handles the response. Returns false if there is no response. */
-    private boolean challenge(PeerId peer, byte[] nonce) throws InterruptedException {
+    private boolean challenge(PeerId peer, byte[] nonce, Runnable onProof) throws InterruptedException {
         try {
             byte[] reply = endpoint.request(peer, nonce, TIMEOUT);
-            if (MessageDigest.isEqual(proof(nonce, host.peerId(), peer), reply)) {
-                admit(peer);
+            if (secret.accepts(PURPOSE, signedBytes(nonce, host.peerId(), peer), reply)) {
+                onProof.run();
             } else {
                 reject(peer);
             }

@@ -6,7 +6,7 @@ import java.util.UUID;
 
 /** The node id of this member, which is derived from its key. */
 public record KeyDerivedNodeId(NodeId node) {
-    static KeyDerivedNodeId of(PeerId peer) {
+    public static KeyDerivedNodeId of(PeerId peer) {
         return new KeyDerivedNodeId(new NodeId(UUID.nameUUIDFromBytes(peer.bytes())));
     }
 }

@@ -11,7 +11,6 @@ import dev.anvil.membership.v1.ClusterStatement;
 import dev.anvil.membership.v1.NodeState;
 import dev.anvil.membership.v1.Standing;
 import dev.anvil.runtime.credential.ClusterSecret;
-import java.security.MessageDigest;
 import java.time.Instant;
 
 /** Encodes heartbeats and signs them with the cluster secret. */
@@ -40,8 +39,7 @@ public final class MemberHeartbeatCodec {
         try {
             ClusterMessage message = ClusterMessage.parseFrom(bytes);
             byte[] signed = message.getStatement().toByteArray();
-            if (!MessageDigest.isEqual(
-                    secret.sign(PURPOSE, signed), message.getSignature().toByteArray())) {
+            if (!secret.accepts(PURPOSE, signed, message.getSignature().toByteArray())) {
                 throw new RejectedMessageException(MessageDropReason.SIGNATURE);
             }
             ClusterStatement statement = ClusterStatement.parseFrom(signed);

@@ -29,6 +29,7 @@ import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.credential.ClusterSecret;
+import dev.anvil.runtime.credential.LiveSecret;
 import dev.anvil.runtime.log.LogRateLimiter;
 import dev.anvil.runtime.membership.DriveView;
 import dev.anvil.runtime.membership.NodeRole;
@@ -381,6 +382,22 @@ class ClusterGossipIT {
                 .satisfies(account -> assertThat(account.usedBytes()).isBetween(1L, account.maxBytes()));
         Participant third = new Participant(OURS, first.gossip.address());
         await().until(() -> first.upNodes() == 3 && third.upNodes() == 3);
+    }
+
+    @Test
+    void memberThatProvesTheOldSecretIsDisconnectedAfterARotation() throws InterruptedException {
+        String old = "a1".repeat(32);
+        String fresh = "c3".repeat(32);
+        LiveSecret secret = new LiveSecret(List.of(old));
+        Participant first = new Participant(ClusterSecret.following(secret), "");
+        Participant removed = new Participant(ClusterSecret.of(old, fresh), first.gossip.address());
+        secret.set(List.of(old, fresh));
+        Participant ahead = new Participant(ClusterSecret.of(fresh, old), first.gossip.address());
+        await().until(() -> first.upNodes() == 3 && ahead.upNodes() == 3);
+
+        secret.set(List.of(fresh));
+
+        await().until(() -> first.host.connectionTo(removed.host.peerId()).isEmpty());
     }
 
     @Test

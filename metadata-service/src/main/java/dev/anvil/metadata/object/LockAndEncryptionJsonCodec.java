@@ -17,6 +17,7 @@ import dev.anvil.model.TenantId;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.HexFormat;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -143,6 +144,11 @@ public final class LockAndEncryptionJsonCodec {
 
     private static @Nullable Instant instantOrNull(JsonNode node, String name) {
         return node.has(name) ? instant(node.path(name).asString()) : null;
+    }
+
+    /** Changes a value of the column {@code encryption}. */
+    public static String changeEncryption(String json, UnaryOperator<Encryption> change) {
+        return json(change.apply(encryption(JSON.readTree(json)))).toString();
     }
 
     /** Returns the number that the table contains. */

@@ -53,7 +53,8 @@ public final class EncryptionKeyCheck {
                 SecretSettings.ENCRYPTION_VARIABLE,
                 "a different key (" + encryptor.keyId() + ") from the one that encrypts the secrets in this database ("
                         + stored.keyId() + ")",
-                "set the key with which this installation was first started, or use the database that belongs to this key");
+                "set the key of the last rotation, which is in secrets.env of the other nodes, or else the one with"
+                        + " which this installation was first started; or use the database that belongs to this key");
         if (cause != null) {
             exception.initCause(cause);
         }

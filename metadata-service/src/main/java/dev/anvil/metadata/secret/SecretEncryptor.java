@@ -7,7 +7,8 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.SequencedMap;
+import java.util.stream.Stream;
 
 /**
  * Encrypts and decrypts secrets. An encrypted secret can only be decrypted for the owner that it was encrypted for, so
@@ -17,14 +18,17 @@ public final class SecretEncryptor {
     private static final int KEY_ID_BYTES = 8;
 
     private final SecureRandom random = new SecureRandom();
-    private final Map<String, byte[]> keys = new LinkedHashMap<>();
-    private final String keyId;
+    private volatile SequencedMap<String, byte[]> keys = new LinkedHashMap<>();
 
     /** Encrypts with the first key, and decrypts with any of them. */
     SecretEncryptor(byte[] first, List<byte[]> others) {
-        this.keyId = idOf(first);
-        keys.put(keyId, first.clone());
-        others.forEach(key -> keys.putIfAbsent(idOf(key), key.clone()));
+        set(Stream.concat(Stream.of(first), others.stream()).toList());
+    }
+
+    void set(List<byte[]> newKeys) {
+        SequencedMap<String, byte[]> byId = new LinkedHashMap<>();
+        newKeys.forEach(key -> byId.putIfAbsent(idOf(key), key.clone()));
+        keys = byId;
     }
 
     /** Returns the ids of all configured keys, beginning with the one that encrypts new secrets. */
@@ -33,10 +37,11 @@ public final class SecretEncryptor {
     }
 
     public String keyId() {
-        return keyId;
+        return keys.sequencedKeySet().getFirst();
     }
 
     public EncryptedSecret encrypt(String owner, String secret) {
+        String keyId = keyId();
         return new EncryptedSecret(
                 keyId,
                 AesGcm.encrypt(

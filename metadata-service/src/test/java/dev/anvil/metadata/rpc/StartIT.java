@@ -8,10 +8,13 @@ import static org.awaitility.Awaitility.await;
 import com.google.protobuf.ByteString;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.metadata.database.TestPostgres;
+import dev.anvil.metadata.v1.KeyRingGrpc;
+import dev.anvil.metadata.v1.ListKeysRequest;
 import dev.anvil.metadata.v1.ListRegionsRequest;
 import dev.anvil.metadata.v1.LookUpObjectRequest;
 import dev.anvil.metadata.v1.ObjectCatalogueGrpc;
 import dev.anvil.metadata.v1.RegionCatalogueGrpc;
+import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.testkit.Level;
@@ -36,6 +39,21 @@ class StartIT {
                 .hasMessageContaining("was first started")
                 .hasMessageNotContaining("fedcba98");
         RunningService.start(global, regional).close();
+    }
+
+    @Test
+    void acceptsASecondClusterSecret() {
+        Map<String, String> settings = Map.of(
+                "anvil.cluster-secret",
+                "the next secret of the cluster",
+                ClusterSecret.ALSO_ACCEPTED,
+                "the secret of a test cluster");
+        try (RunningService service = RunningService.start(global.url(), regional.url(), settings)) {
+            assertThat(KeyRingGrpc.newBlockingStub(service.channel())
+                            .listKeys(ListKeysRequest.getDefaultInstance())
+                            .getKeysList())
+                    .hasSize(1);
+        }
     }
 
     @Test

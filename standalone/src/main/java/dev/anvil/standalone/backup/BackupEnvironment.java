@@ -37,6 +37,7 @@ record BackupEnvironment(DataFolder folder, Map<String, String> variables) {
         given.values().removeIf(String::isBlank);
         // In compose files, this is the password of another server.
         given.remove(Secrets.POSTGRES_PASSWORD);
+        given.putAll(Secrets.inEffect(variables, given));
         variables.putAll(given);
         return new BackupEnvironment(folder, variables);
     }

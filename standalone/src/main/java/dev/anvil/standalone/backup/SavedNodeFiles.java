@@ -4,6 +4,7 @@ import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.cli.instance.InstanceVariableNames;
 import dev.anvil.standalone.setting.PersistedStartOptions;
+import dev.anvil.standalone.setting.SecretKind;
 import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.standby.InstanceFiles;
 import java.io.DataInputStream;
@@ -20,11 +21,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** What a new machine needs beside the databases and the drives. */
 record SavedNodeFiles(EnvFile secrets, InstanceFiles others) {
-    private static final List<String> SECRETS = List.of(
-            BackupEncryption.KEY,
-            BackupEncryption.FORMER_KEYS,
-            InstanceVariableNames.JWT_SECRET,
-            InstanceVariableNames.CLUSTER_SECRET);
+    private static final Set<String> SECRETS = SecretKind.allVariables();
 
     /** External databases belong to no node, so their backup has only the secrets and the region. */
     static SavedNodeFiles of(DataFolder folder, Map<String, String> variables, boolean hasDatabases)

@@ -63,7 +63,7 @@ public final class InstanceDatabases implements MovedDatabaseUrls, PrimaryWait, 
     private static final Duration STOP_DELAY = Duration.ofSeconds(3);
 
     private final DataFolder folder;
-    private volatile StandbyOptions standbys;
+    private final StandbyOptions standbys;
     private final FailoverGrpcService service = new FailoverGrpcService();
     private final Runnable afterMove;
     private final BackgroundTask nodeRecords = new BackgroundTask("node-records", this::recordNode);
@@ -177,7 +177,7 @@ public final class InstanceDatabases implements MovedDatabaseUrls, PrimaryWait, 
                     }
                 }));
         // At its first start, a node that joins has only now received the password of the cluster.
-        standbys = standbys.withPostgresPassword(node.orElseThrow().password());
+        standbys.secrets().usePostgresPassword(node.orElseThrow().password());
     }
 
     /** Runs during the start of the instance, or later if this node is the last member of the catalogue. */
@@ -258,6 +258,16 @@ public final class InstanceDatabases implements MovedDatabaseUrls, PrimaryWait, 
                 }
             }
             return server != null && server.completeStart(progress);
+        }
+    }
+
+    /** Returns when the recovery data on the drives has the present secrets. */
+    public void recordSecrets() throws IOException, InterruptedException {
+        ReplicatedPostgres server = included;
+        if (server != null) {
+            server.awaitRecord();
+        } else if (nodeRecords.isRunning()) {
+            Duration _ = recordNode();
         }
     }
 

@@ -5,6 +5,7 @@ import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.client.ClientFailure;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.DateTimeException;
@@ -130,6 +131,13 @@ public final class Invitations {
     /** Ends the invitation. Returns false if another caller has used it already. */
     boolean use(String id) throws IOException {
         return Files.deleteIfExists(file(id));
+    }
+
+    /** An invitation from before a rotation would give away the new secret. */
+    public void revokeAll() throws IOException {
+        if (Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)) {
+            List<Path> _ = valid(Instant.MAX);
+        }
     }
 
     private Path file(String id) {

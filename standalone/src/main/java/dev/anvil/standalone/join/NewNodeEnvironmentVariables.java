@@ -8,6 +8,7 @@ import dev.anvil.standalone.setting.DatabaseUrls;
 import dev.anvil.standalone.setting.HttpsSettings;
 import dev.anvil.standalone.setting.PersistedStartOptions;
 import dev.anvil.standalone.setting.QuicMultiaddr;
+import dev.anvil.standalone.setting.SecretKind;
 import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.setting.ServiceRole;
 import dev.anvil.standalone.setting.SettingsFile;
@@ -23,10 +24,7 @@ import java.util.stream.Stream;
 /** The variables with which another machine becomes a node of this cluster. */
 public final class NewNodeEnvironmentVariables {
     /** These are stored with the other secrets of a node. */
-    static final Set<String> SECRETS = Set.of(
-            InstanceVariableNames.JWT_SECRET,
-            InstanceVariableNames.SECRET_ENCRYPTION_KEY,
-            InstanceVariableNames.CLUSTER_SECRET);
+    static final Set<String> SECRETS = SecretKind.allVariables();
 
     static final String METADATA_ADDRESSES = "METADATA_ADDRS";
 
@@ -47,9 +45,8 @@ public final class NewNodeEnvironmentVariables {
                 .keySet()
                 .removeIf(name ->
                         KnownSetting.named(name).filter(KnownSetting::isShared).isEmpty());
-        variables.put(InstanceVariableNames.JWT_SECRET, secrets.jwt());
-        variables.put(InstanceVariableNames.SECRET_ENCRYPTION_KEY, secrets.encryptionKey());
-        variables.put(InstanceVariableNames.CLUSTER_SECRET, secrets.cluster());
+        variables.putAll(secrets.toFile().values());
+        variables.remove(Secrets.POSTGRES_PASSWORD);
         variables.put(InstanceVariableNames.NODE_REGION, settings.region().value());
         variables.put(
                 "BOOTSTRAP_ADDRS",

@@ -1,6 +1,7 @@
 package dev.anvil.standalone.node;
 
 import dev.anvil.runtime.credential.ClusterSecret;
+import dev.anvil.runtime.credential.LiveSecret;
 import dev.anvil.runtime.tls.ClusterTls;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -23,6 +24,9 @@ import java.security.spec.ECPublicKeySpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import javax.security.auth.x500.X500Principal;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.Extension;
@@ -34,6 +38,7 @@ import org.bouncycastle.jce.ECNamedCurveTable;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslStoreBundle;
 
 /**
@@ -54,10 +59,25 @@ public final class ClusterCertificates {
 
     private ClusterCertificates() {}
 
-    /** Issues a certificate for this process. */
-    public static ClusterTls issue(ClusterSecret secret, Instant now) {
+    /** Issues a certificate now and after each change, and trusts the authorities of all accepted secrets. */
+    public static ClusterTls following(LiveSecret secret) {
+        AtomicReference<@Nullable ClusterTls> tls = new AtomicReference<>();
+        secret.watch(values -> {
+            SslStoreBundle stores =
+                    stores(values.stream().map(ClusterSecret::of).toList(), Instant.now());
+            ClusterTls existing = tls.get();
+            if (existing == null) {
+                tls.set(ClusterTls.of(stores));
+            } else {
+                existing.renew(SslBundle.of(stores));
+            }
+        });
+        return Objects.requireNonNull(tls.get());
+    }
+
+    private static SslStoreBundle stores(List<ClusterSecret> secrets, Instant now) {
         try {
-            KeyPair authority = authorityKey(secret.stretched());
+            KeyPair authority = authorityKey(secrets.getFirst().stretched());
             KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
             generator.initialize(new ECGenParameterSpec(CURVE));
             KeyPair own = generator.generateKeyPair();
@@ -66,9 +86,14 @@ public final class ClusterCertificates {
                 certificate(new X500Principal("CN=anvil node"), own.getPublic(), authority.getPrivate(), false, now)
             });
             KeyStore trusted = emptyStore();
-            trusted.setCertificateEntry(
-                    "authority", certificate(AUTHORITY, authority.getPublic(), authority.getPrivate(), true, now));
-            return ClusterTls.of(SslStoreBundle.of(keys, null, trusted));
+            for (int i = 0; i < secrets.size(); i++) {
+                KeyPair accepted =
+                        i == 0 ? authority : authorityKey(secrets.get(i).stretched());
+                trusted.setCertificateEntry(
+                        "authority-" + i,
+                        certificate(AUTHORITY, accepted.getPublic(), accepted.getPrivate(), true, now));
+            }
+            return SslStoreBundle.of(keys, null, trusted);
         } catch (GeneralSecurityException | IOException | OperatorCreationException e) {
             throw new IllegalStateException("cannot create the certificate of this node", e);
         }

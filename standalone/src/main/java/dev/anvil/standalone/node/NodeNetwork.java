@@ -5,13 +5,15 @@ import dev.anvil.runtime.channel.InProcessServerRegistry;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.credential.ClusterSecretProof;
+import dev.anvil.runtime.credential.LiveSecret;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.runtime.tls.ClusterTls;
+import dev.anvil.standalone.setting.SecretKind;
+import dev.anvil.standalone.setting.SecretState;
 import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.setting.UpSettings;
 import java.io.IOException;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
@@ -29,10 +31,10 @@ public record NodeNetwork(
         InterNodeGrpcServer server) {
     /** Does not open a port yet. */
     public static NodeNetwork of(UpSettings settings, Secrets secrets) {
-        ClusterSecret secret = ClusterSecret.of(secrets.cluster());
+        LiveSecret secret = secrets.live().cluster();
         Optional<ClusterTls> tls = ClusterTls.of(settings.environment())
-                .or(() -> settings.network().map(_ -> ClusterCertificates.issue(secret, Instant.now())));
-        ClusterSecretProof credential = new ClusterSecretProof(secret, InstantSource.system());
+                .or(() -> settings.network().map(_ -> ClusterCertificates.following(secret)));
+        ClusterSecretProof credential = new ClusterSecretProof(ClusterSecret.following(secret), InstantSource.system());
         InProcessServerRegistry local = new InProcessServerRegistry();
         return new NodeNetwork(
                 local, tls, new ServiceChannelFactory(credential, local, tls), new InterNodeGrpcServer(credential));
@@ -43,11 +45,17 @@ public record NodeNetwork(
         String name = InstanceVariableNames.CLUSTER_SECRET;
         String value = variables.getOrDefault(name, "");
         InvalidSettingException.throwIf(value.isBlank(), name, "(not set)", "set it, so that the other nodes answer");
-        ClusterSecret secret = ClusterSecret.of(value);
+        return clientOf(
+                variables,
+                new LiveSecret(
+                        SecretState.in(variables, SecretKind.CLUSTER_SECRET).values()));
+    }
+
+    public static ServiceChannelFactory clientOf(Map<String, String> variables, LiveSecret secret) {
         return new ServiceChannelFactory(
-                new ClusterSecretProof(secret, InstantSource.system()),
+                new ClusterSecretProof(ClusterSecret.following(secret), InstantSource.system()),
                 new InProcessServerRegistry(),
-                ClusterTls.of(variables).or(() -> Optional.of(ClusterCertificates.issue(secret, Instant.now()))));
+                ClusterTls.of(variables).or(() -> Optional.of(ClusterCertificates.following(secret))));
     }
 
     /** In a network, other nodes call the services of this one through a single port. */

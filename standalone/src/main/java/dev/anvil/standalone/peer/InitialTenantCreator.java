@@ -1,12 +1,15 @@
 package dev.anvil.standalone.peer;
 
+import dev.anvil.client.RefusalReasonTrailer;
 import dev.anvil.metadata.v1.AdminRole;
 import dev.anvil.metadata.v1.App;
 import dev.anvil.metadata.v1.AppCatalogueGrpc;
 import dev.anvil.metadata.v1.AppCatalogueGrpc.AppCatalogueBlockingStub;
+import dev.anvil.metadata.v1.AppWithSecret;
 import dev.anvil.metadata.v1.CreateAppRequest;
 import dev.anvil.metadata.v1.CreateRegionRequest;
 import dev.anvil.metadata.v1.CreateTenantRequest;
+import dev.anvil.metadata.v1.DeleteAppRequest;
 import dev.anvil.metadata.v1.GetAppRequest;
 import dev.anvil.metadata.v1.GetTenantRequest;
 import dev.anvil.metadata.v1.ListAdministratorsRequest;
@@ -15,12 +18,18 @@ import dev.anvil.metadata.v1.LookUpCredentialRequest;
 import dev.anvil.metadata.v1.Policy;
 import dev.anvil.metadata.v1.RegionCatalogueGrpc;
 import dev.anvil.metadata.v1.RegionCatalogueGrpc.RegionCatalogueBlockingStub;
+import dev.anvil.metadata.v1.ResetSecretRequest;
+import dev.anvil.metadata.v1.RotateSecretRequest;
 import dev.anvil.metadata.v1.TenantCatalogueGrpc;
 import dev.anvil.metadata.v1.TenantCatalogueGrpc.TenantCatalogueBlockingStub;
+import dev.anvil.metadata.v1.UpdateAppRequest;
 import dev.anvil.model.RegionName;
+import dev.anvil.runtime.failure.RefusalReason;
 import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -71,11 +80,61 @@ public final class InitialTenantCreator {
         return findAccessKey().or(() -> superAdminExists() ? findAccessKey() : Optional.of(findOrCreateAccessKey()));
     }
 
+    /** Returns whether the app exists and can administer everything. */
+    public boolean isAdministrator(Instant now) {
+        return findApp()
+                .filter(app -> app.getEnabled() && app.getAdminRole() == AdminRole.ADMIN_ROLE_SUPER_ADMIN)
+                .filter(app -> app.getExpiresMillis() == 0 || app.getExpiresMillis() > now.toEpochMilli())
+                .isPresent();
+    }
+
+    /** @param overlap how long the former secret stays valid */
+    public InitialAccessKey replaceSecret(Duration overlap) {
+        AppWithSecret changed = overlap.isZero()
+                ? apps.resetSecret(ResetSecretRequest.newBuilder()
+                        .setTenant(TENANT)
+                        .setName(APP)
+                        .build())
+                : apps.rotateSecret(RotateSecretRequest.newBuilder()
+                        .setTenant(TENANT)
+                        .setName(APP)
+                        .setOverlapSeconds(Math.clamp(overlap.toSeconds(), 1, Integer.MAX_VALUE))
+                        .build());
+        return new InitialAccessKey(changed.getApp().getClientId(), changed.getClientSecret(), true);
+    }
+
+    /** Creates the app anew, so that none of its former keys and policies returns.  */
+    public InitialAccessKey createAgain() {
+        createTenant();
+        try {
+            var _ = find(() -> apps.deleteApp(
+                    DeleteAppRequest.newBuilder().setTenant(TENANT).setName(APP).build()));
+        } catch (StatusRuntimeException e) {
+            if (!RefusalReasonTrailer.reasonOf(e).equals(RefusalReason.LAST_ADMIN.name())) {
+                throw e;
+            }
+            // It cannot be deleted while no other administrator can sign in.
+            InitialAccessKey key = replaceSecret(Duration.ZERO);
+            var _ = apps.updateApp(UpdateAppRequest.newBuilder()
+                    .setTenant(TENANT)
+                    .setName(APP)
+                    .setEnabled(true)
+                    .setExpiresMillis(0)
+                    .build());
+            return key;
+        }
+        return findOrCreateAccessKey();
+    }
+
     private void createRegionAndTenant(RegionName region) {
         if (!regionExists(region)) {
             createIfMissing(() -> regions.createRegion(
                     CreateRegionRequest.newBuilder().setName(region.value()).build()));
         }
+        createTenant();
+    }
+
+    private void createTenant() {
         if (!tenantExists()) {
             createIfMissing(() -> tenants.createTenant(CreateTenantRequest.newBuilder()
                     .setName(TENANT)
@@ -114,16 +173,20 @@ public final class InitialTenantCreator {
                 .isPresent();
     }
 
-    private Optional<InitialAccessKey> findAccessKey() {
-        Optional<App> app = find(() -> apps.getApp(
+    public Optional<InitialAccessKey> findAccessKey() {
+        return findApp()
+                .map(found -> new InitialAccessKey(
+                        found.getClientId(),
+                        apps.lookUpCredential(LookUpCredentialRequest.newBuilder()
+                                        .setClientId(found.getClientId())
+                                        .build())
+                                .getClientSecret(),
+                        false));
+    }
+
+    private Optional<App> findApp() {
+        return find(() -> apps.getApp(
                 GetAppRequest.newBuilder().setTenant(TENANT).setName(APP).build()));
-        return app.map(found -> new InitialAccessKey(
-                found.getClientId(),
-                apps.lookUpCredential(LookUpCredentialRequest.newBuilder()
-                                .setClientId(found.getClientId())
-                                .build())
-                        .getClientSecret(),
-                false));
     }
 
     private Optional<InitialAccessKey> createAccessKey() {

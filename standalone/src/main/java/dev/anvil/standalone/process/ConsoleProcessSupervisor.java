@@ -81,7 +81,7 @@ public final class ConsoleProcessSupervisor implements AutoCloseable {
 
     private final List<String> command;
     private final Map<String, String> environment;
-    private final ConsoleProcessInput input;
+    private volatile ConsoleProcessInput input;
     private final ConsoleMetrics metrics;
     private final CompletableFuture<Optional<String>> firstStart = new CompletableFuture<>();
     private final Thread thread;
@@ -158,10 +158,23 @@ public final class ConsoleProcessSupervisor implements AutoCloseable {
                 .join();
     }
 
+    /** Starts the console again if the key of its sessions has changed. */
+    public synchronized void follow(UpSettings settings, Secrets secrets) {
+        Map<String, String> variables = new HashMap<>(input.variables());
+        variables.putAll(RunningConsole.variables(settings, secrets, environment));
+        if (!variables.equals(input.variables())) {
+            input = new ConsoleProcessInput(variables, Optional.empty());
+            if (process != null) {
+                process.toHandle().destroyForcibly();
+            }
+        }
+    }
+
     private void run() {
         Duration pause = Duration.ofSeconds(1);
         try {
             while (true) {
+                ConsoleProcessInput used = input;
                 String end = runOnce();
                 firstStart.complete(Optional.empty());
                 if (isStopping()) {
@@ -171,6 +184,10 @@ public final class ConsoleProcessSupervisor implements AutoCloseable {
                 if (ready) {
                     ready = false;
                     pause = Duration.ofSeconds(1);
+                }
+                if (!used.equals(input)) {
+                    LOG.info("The console starts again with a new key for its sessions");
+                    continue;
                 }
                 LOG.error(
                         "The process of the console ended ({}). It starts again in {} s; all other services run",

@@ -17,6 +17,7 @@ import dev.anvil.model.redundancy.RedundancyReport;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.channel.InProcessServerRegistry;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
+import dev.anvil.runtime.credential.LiveSecrets;
 import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.membership.MembershipLink;
 import dev.anvil.runtime.memory.MemoryBudget;
@@ -38,6 +39,8 @@ import dev.anvil.standalone.node.InterNodeGrpcServer;
 import dev.anvil.standalone.node.NodeNetwork;
 import dev.anvil.standalone.output.StartupProgress;
 import dev.anvil.standalone.peer.AuditLogClient;
+import dev.anvil.standalone.rotation.AdminKeyWatcher;
+import dev.anvil.standalone.rotation.rpc.RotationGrpcService;
 import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.setting.ServiceRole;
 import dev.anvil.standalone.setting.SettingsFile;
@@ -91,6 +94,8 @@ public final class ServiceLauncher implements AutoCloseable {
     private final MemoryBudget memory = MemoryBudget.ofThisProcess();
     private final ClassMetadataCache classes = new ClassMetadataCache();
     private final ConcurrentMap<String, RunningService> running = new ConcurrentHashMap<>();
+    private final RotationGrpcService rotations = new RotationGrpcService();
+    private final AdminKeyWatcher adminKeyWatcher = new AdminKeyWatcher();
     private final ConsoleMetrics consoleMetrics = new ConsoleMetrics();
     private final ServiceEnvironmentVariables variables;
     private final UpSettings settings;
@@ -228,7 +233,12 @@ public final class ServiceLauncher implements AutoCloseable {
         RunningService.register(context, "memoryBudget", MemoryBudget.class, memory::forAnotherService);
         RunningService.register(
                 context, "serviceLabel", ServiceLabelMeterFilter.class, () -> new ServiceLabelMeterFilter(name));
+        RunningService.register(context, "liveSecrets", LiveSecrets.class, variables.secrets()::live);
+        if (name.equals(MEMBERSHIP)) {
+            RunningService.register(context, "rotationService", BindableService.class, () -> rotations);
+        }
         if (name.equals(GATEWAY)) {
+            RunningService.register(context, "adminKeyWatcher", AdminKeyWatcher.class, () -> adminKeyWatcher);
             RunningService.register(context, "firstStart", ReadinessCondition.class, () -> this::firstStartProblem);
             RunningService.register(context, "certificateRenewal", CertificateRenewal.class, () -> renewal);
         }
@@ -299,6 +309,14 @@ public final class ServiceLauncher implements AutoCloseable {
                 new AuditLogClient(() -> channels.open(metadata()))::nodeJoined,
                 InstantSource.system());
         return new JoinGrpcService(admission::admit);
+    }
+
+    public RotationGrpcService rotations() {
+        return rotations;
+    }
+
+    public AdminKeyWatcher adminKeyWatcher() {
+        return adminKeyWatcher;
     }
 
     /** Opens channels to the services of this node and others. */

@@ -50,7 +50,8 @@ public final class EncryptionKeyPrompt {
             throw new InvalidSettingException(
                     VARIABLE,
                     key.isBlank() ? "(not set)" : "(" + key.length() + " characters)",
-                    "set it to the 64 hexadecimal digits that the first start has shown, and that were in secrets.env");
+                    "set it to the 64 hexadecimal digits that the first start has shown, or the last rotation. They"
+                            + " were in secrets.env");
         }
         return key;
     }

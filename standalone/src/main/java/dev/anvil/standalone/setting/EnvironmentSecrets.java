@@ -2,8 +2,10 @@ package dev.anvil.standalone.setting;
 
 import dev.anvil.cli.instance.InstanceVariableNames;
 import dev.anvil.runtime.credential.ClusterSecret;
+import dev.anvil.runtime.credential.LiveSecret;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** The secrets that are set in the environment, by variable. Missing ones are generated. */
@@ -14,7 +16,7 @@ public record EnvironmentSecrets(Map<String, String> values) {
         values = Map.copyOf(values);
     }
 
-    static EnvironmentSecrets of(Map<String, String> environment) {
+    public static EnvironmentSecrets of(Map<String, String> environment) {
         Map<String, String> values = new LinkedHashMap<>();
         SettingValueWithOrigin.of(environment, InstanceVariableNames.JWT_SECRET).ifPresent(setting -> {
             if (setting.value().length() < MIN_JWT_CHARACTERS) {
@@ -43,9 +45,26 @@ public record EnvironmentSecrets(Map<String, String> values) {
                     values.put(InstanceVariableNames.CLUSTER_SECRET, setting.value());
                 });
         SettingValueWithOrigin.of(environment, InstanceVariableNames.SECRET_DECRYPTION_KEYS)
-                .ifPresent(setting -> values.put(
-                        InstanceVariableNames.SECRET_DECRYPTION_KEYS,
-                        setting.value().replaceAll("\\s", "")));
+                .ifPresent(setting -> {
+                    if (!LiveSecret.split(setting.value()).stream().allMatch(key -> key.matches("[0-9a-fA-F]{64}"))) {
+                        throw invalid(setting, "give keys of 64 hexadecimal digits, separated by commas");
+                    }
+                    values.put(
+                            InstanceVariableNames.SECRET_DECRYPTION_KEYS,
+                            setting.value().replaceAll("\\s", ""));
+                });
+        for (SecretKind kind : List.of(SecretKind.TOKEN_SECRET, SecretKind.CLUSTER_SECRET)) {
+            SettingValueWithOrigin.of(environment, kind.othersVariable()).ifPresent(setting -> {
+                if (LiveSecret.split(setting.value()).stream()
+                        .anyMatch(other -> other.length() < ClusterSecret.MIN_CHARACTERS)) {
+                    throw invalid(
+                            setting,
+                            "give secrets of at least " + ClusterSecret.MIN_CHARACTERS
+                                    + " characters, separated by commas");
+                }
+                values.put(kind.othersVariable(), setting.value());
+            });
+        }
         return new EnvironmentSecrets(values);
     }
 

@@ -187,7 +187,8 @@ public final class CatalogueRecovery implements AutoCloseable {
         return InstanceFiles.decrypt(record.files(), encryptionKey)
                 .orElseThrow(
                         () -> new ClientFailure("this is not the encryption key of these drives: give the value that "
-                                + InstanceVariableNames.SECRET_ENCRYPTION_KEY + " had at the last start"));
+                                + InstanceVariableNames.SECRET_ENCRYPTION_KEY
+                                + " had at the last start, or after the last rotation"));
     }
 
     /** @param dryRun whether the result is discarded */

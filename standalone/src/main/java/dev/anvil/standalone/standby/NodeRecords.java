@@ -33,7 +33,7 @@ public final class NodeRecords {
     private NodeRecords() {}
 
     /** @param deleteCopies whether the members have everything that the former standbys on the drives had */
-    public static void update(StandbyOptions options, boolean deleteCopies) throws IOException {
+    public static synchronized void update(StandbyOptions options, boolean deleteCopies) throws IOException {
         List<Place> places = places(options);
         if (places.isEmpty()) {
             return;

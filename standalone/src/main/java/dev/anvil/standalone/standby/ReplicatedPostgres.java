@@ -285,6 +285,26 @@ public final class ReplicatedPostgres implements AutoCloseable {
         }
     }
 
+    /** Returns when all drives that work have the present secrets. */
+    public void awaitRecord() throws IOException, InterruptedException {
+        Duration deadline = now().plus(STEP_TIMEOUT);
+        while (!recordFiles()) {
+            if (now().compareTo(deadline) > 0) {
+                throw new IOException("the drives have not stored the secrets in time: see `anvil status`");
+            }
+            Thread.sleep(INTERVAL_IN_CHANGE);
+        }
+    }
+
+    private synchronized boolean recordFiles() throws IOException, InterruptedException {
+        round();
+        Optional<RecoveryRecord> record = records.newest();
+        return record.isEmpty()
+                || (record.get().files().equals(files())
+                        && records.proposed().isEmpty()
+                        && drives.allHave(record.get()));
+    }
+
     private boolean isReady(Duration waited) {
         Optional<RecoveryRecord> record = records.newest();
         if (record.isEmpty()) {

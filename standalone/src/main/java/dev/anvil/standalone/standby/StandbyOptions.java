@@ -28,11 +28,6 @@ public record StandbyOptions(
         Disk of(Path folder) throws IOException;
     }
 
-    public StandbyOptions withPostgresPassword(String password) {
-        return new StandbyOptions(
-                folder, drives, secrets.withPostgresPassword(password), inNetwork, environment, disks);
-    }
-
     public static StandbyOptions of(UpSettings settings, Secrets secrets) {
         return new StandbyOptions(
                 settings.folder(),

@@ -11,6 +11,7 @@ import dev.anvil.runtime.channel.InProcessServerRegistry;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.credential.ClusterSecretProof;
+import dev.anvil.runtime.credential.LiveSecret;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.tls.ClusterTls;
 import dev.anvil.standalone.member.rpc.FailoverGrpcService;
@@ -26,7 +27,6 @@ import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,10 +38,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class InterNodeGrpcServerTest {
-    private static final ClusterSecret SECRET = ClusterSecret.of("the secret of this cluster");
+    private static final String SECRET = "a1".repeat(32);
 
+    private final LiveSecret ofServer = new LiveSecret(List.of(SECRET));
     private final InterNodeGrpcServer server =
-            new InterNodeGrpcServer(new ClusterSecretProof(SECRET, InstantSource.system()));
+            new InterNodeGrpcServer(new ClusterSecretProof(ClusterSecret.of(SECRET), InstantSource.system()));
 
     private static final class View extends MembershipServiceGrpc.MembershipServiceImplBase {
         @Override
@@ -54,7 +55,7 @@ class InterNodeGrpcServerTest {
     @BeforeEach
     void start() throws IOException {
         server.add(List.of(new View().bindService(), new FailoverGrpcService().bindService()));
-        server.start(new HostPort("127.0.0.1", 0), Optional.of(certificate(SECRET)));
+        server.start(new HostPort("127.0.0.1", 0), Optional.of(ClusterCertificates.following(ofServer)));
     }
 
     @AfterEach
@@ -62,15 +63,17 @@ class InterNodeGrpcServerTest {
         server.close();
     }
 
-    private static ClusterTls certificate(ClusterSecret secret) {
-        return ClusterCertificates.issue(secret, Instant.now());
+    private static ClusterTls certificate(String... secrets) {
+        return ClusterCertificates.following(new LiveSecret(List.of(secrets)));
     }
 
     private String regionWith(Optional<ClusterTls> tls) {
         HostPort address =
                 new HostPort("127.0.0.1", server.localAddress().orElseThrow().getPort());
         ManagedChannel channel = new ServiceChannelFactory(
-                        new ClusterSecretProof(SECRET, InstantSource.system()), new InProcessServerRegistry(), tls)
+                        new ClusterSecretProof(ClusterSecret.of(SECRET), InstantSource.system()),
+                        new InProcessServerRegistry(),
+                        tls)
                 .open(address);
         try {
             return MembershipServiceGrpc.newBlockingStub(channel)
@@ -147,8 +150,22 @@ class InterNodeGrpcServerTest {
     }
 
     @Test
+    void certificatesFollowEachStepOfARotation() {
+        String fresh = "b2".repeat(32);
+        ofServer.set(List.of(SECRET, fresh));
+        assertThat(regionWith(Optional.of(certificate(SECRET)))).isEqualTo("here");
+        assertThat(regionWith(Optional.of(certificate(fresh, SECRET)))).isEqualTo("here");
+        ofServer.set(List.of(fresh, SECRET));
+        assertThat(regionWith(Optional.of(certificate(SECRET, fresh)))).isEqualTo("here");
+        assertThat(regionWith(Optional.of(certificate(fresh)))).isEqualTo("here");
+        ofServer.set(List.of(fresh));
+        assertThatThrownBy(() -> regionWith(Optional.of(certificate(SECRET, fresh))))
+                .isInstanceOf(StatusRuntimeException.class);
+    }
+
+    @Test
     void clientsWithoutTheSecretAreRefused() {
-        ClusterTls other = certificate(ClusterSecret.of("the secret of another cluster"));
+        ClusterTls other = certificate("the secret of another cluster");
         assertThatThrownBy(() -> regionWith(Optional.of(other))).isInstanceOf(StatusRuntimeException.class);
         assertThatThrownBy(() -> regionWith(Optional.empty())).isInstanceOf(StatusRuntimeException.class);
     }

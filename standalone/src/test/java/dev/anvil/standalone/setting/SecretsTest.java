@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,12 +26,25 @@ class SecretsTest {
         Secrets first = Secrets.loadOrCreate(data, NONE, new SecureRandom());
         Secrets second = Secrets.loadOrCreate(data, NONE, new SecureRandom());
 
-        assertThat(second).isEqualTo(first);
+        assertThat(second.toFile()).isEqualTo(first.toFile());
         assertThat(first.encryptionKey()).matches("[0-9a-f]{64}").isNotEqualTo(first.jwt());
         assertThat(first.cluster()).isNotEqualTo(first.jwt()).hasSize(64);
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(data.secrets())))
                 .isEqualTo("rw-------");
         assertThat(first).hasToString("Secrets[hidden]");
+    }
+
+    @Test
+    void keyThatVariablesPutInPlaceOfTheStoredOneIsStored() throws IOException {
+        DataFolder data = new DataFolder(folder);
+        String old = Secrets.loadOrCreate(data, NONE, new SecureRandom()).encryptionKey();
+        String fresh = "ab".repeat(32);
+        String name = "ANVIL_SECRET_ENCRYPTION_KEY";
+        for (Map<String, String> variables : List.<Map<String, String>>of(
+                Map.of(name, fresh, "ANVIL_SECRET_DECRYPTION_KEYS", old), Map.of(), Map.of(name, old))) {
+            Secrets secrets = Secrets.loadOrCreate(data, new EnvironmentSecrets(variables), new SecureRandom());
+            assertThat(secrets.state(SecretKind.ENCRYPTION_KEY).values()).containsExactly(fresh, old);
+        }
     }
 
     @Test

@@ -156,6 +156,11 @@ final class ClusterNode implements Suite {
         return env;
     }
 
+    /** Returns the present content of a file in the data folder. */
+    Map<String, String> variablesIn(String file) {
+        return instance().variablesIn(file);
+    }
+
     @Override
     public URI s3Endpoint() {
         return fromOutside(Suite.super.s3Endpoint());

@@ -29,6 +29,7 @@ final class OpenCalls implements Attack {
             "/anvil.v1.AuthService/GetAccessToken",
             "/grpc.reflection.v1.ServerReflection/ServerReflectionInfo",
             "/anvil.storage.v1.ShardService/WriteShards",
+            "/anvil.rotation.v1.RotationService/AddSecret",
             "/anvil.membership.v1.MembershipService/Register");
 
     private final List<URI> ports;

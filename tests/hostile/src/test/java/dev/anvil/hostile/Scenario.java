@@ -87,6 +87,7 @@ enum Scenario {
             (target, _) -> new OpenCalls(target.services()),
             "grpc anvil.metadata.v1.*",
             "grpc anvil.storage.v1.*",
+            "grpc anvil.rotation.v1.*",
             "grpc anvil.membership.v1.*"),
 
     // Bodies of requests.

@@ -1,7 +1,6 @@
 package dev.anvil.runtime.credential;
 
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Base64;
@@ -25,14 +24,17 @@ public final class ClusterSecretProof {
         this.clock = clock;
     }
 
-    private record Proof(long second, String text) {}
+    private record Proof(long second, String text, Object secretVersion) {}
 
     /** Returns a proof, which is reused for a while to save signatures. */
     public String currentProof() {
         long now = clock.instant().getEpochSecond();
+        Object version = secret.version();
         Proof proof = current;
-        if (proof == null || Math.abs(now - proof.second()) > RENEWAL.toSeconds()) {
-            proof = new Proof(now, now + "." + signatureOf(now));
+        if (proof == null
+                || !proof.secretVersion().equals(version)
+                || Math.abs(now - proof.second()) > RENEWAL.toSeconds()) {
+            proof = new Proof(now, now + "." + signatureOf(now), version);
             current = proof;
         }
         return proof.text();
@@ -54,20 +56,30 @@ public final class ClusterSecretProof {
         }
         // All calls of a caller within half a minute carry the same proof, so the last accepted one is remembered.
         Proof lastAccepted = accepted;
-        if (lastAccepted != null && lastAccepted.text().equals(presented)) {
+        Object version = secret.version();
+        if (lastAccepted != null
+                && lastAccepted.text().equals(presented)
+                && lastAccepted.secretVersion().equals(version)) {
             return true;
         }
-        byte[] expected = signatureOf(second).getBytes(StandardCharsets.US_ASCII);
-        boolean isValid =
-                MessageDigest.isEqual(expected, presented.substring(dot + 1).getBytes(StandardCharsets.UTF_8));
+        boolean isValid;
+        try {
+            isValid = secret.accepts(
+                    PURPOSE, messageOf(second), Base64.getUrlDecoder().decode(presented.substring(dot + 1)));
+        } catch (IllegalArgumentException _) {
+            return false;
+        }
         if (isValid) {
-            accepted = new Proof(second, presented);
+            accepted = new Proof(second, presented, version);
         }
         return isValid;
     }
 
     private String signatureOf(long second) {
-        byte[] message = Long.toString(second).getBytes(StandardCharsets.US_ASCII);
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(secret.sign(PURPOSE, message));
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(secret.sign(PURPOSE, messageOf(second)));
+    }
+
+    private static byte[] messageOf(long second) {
+        return Long.toString(second).getBytes(StandardCharsets.US_ASCII);
     }
 }

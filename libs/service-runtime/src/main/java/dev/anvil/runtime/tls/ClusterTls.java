@@ -82,8 +82,8 @@ public final class ClusterTls {
         return new ClusterTls(SslBundle.of(stores));
     }
 
-    /** Uses renewed files for new connections. Open connections keep their certificates. */
-    private void renew(SslBundle files) {
+    /** Uses renewed certificates for new connections. Open connections keep theirs. */
+    public void renew(SslBundle files) {
         try {
             KeyStore keyStore = Objects.requireNonNull(files.getStores().getKeyStore());
             String alias = keyStore.aliases().nextElement();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ClusterSecretProofTest {
@@ -17,6 +18,21 @@ class ClusterSecretProofTest {
     void acceptsTheClusterSecret() {
         assertThat(at(NOW.plusSeconds(200), "a-secret-of-the-cluster").accepts(ours.currentProof()))
                 .isTrue();
+    }
+
+    @Test
+    void followsARotationAlthoughProofsAreRemembered() {
+        LiveSecret secret = new LiveSecret(List.of("a-secret-of-the-cluster"));
+        ClusterSecretProof rotating = new ClusterSecretProof(ClusterSecret.following(secret), InstantSource.fixed(NOW));
+        String old = rotating.currentProof();
+
+        secret.set(List.of("the-next-secret-of-it", "a-secret-of-the-cluster"));
+        assertThat(rotating.currentProof())
+                .isEqualTo(at(NOW, "the-next-secret-of-it").currentProof());
+        assertThat(rotating.accepts(old)).isTrue();
+
+        secret.set(List.of("the-next-secret-of-it"));
+        assertThat(rotating.accepts(old)).isFalse();
     }
 
     @Test

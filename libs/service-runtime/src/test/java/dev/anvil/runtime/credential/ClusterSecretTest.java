@@ -22,6 +22,6 @@ class ClusterSecretTest {
     void generatedSecretCostsNoTime() {
         ClusterSecret generated = ClusterSecret.of("5f".repeat(32));
 
-        assertThat(generated.stretched()).isSameAs(generated);
+        assertThat(generated.stretched().sign("test", MESSAGE)).isEqualTo(generated.sign("test", MESSAGE));
     }
 }

@@ -1,0 +1,200 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.anvil.standalone.rotation;
+
+import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.cli.instance.DataFolderOwner;
+import dev.anvil.cli.instance.EnvFile;
+import dev.anvil.cli.instance.InstanceLock;
+import dev.anvil.cli.instance.ServiceAddresses;
+import dev.anvil.client.ClientFailure;
+import dev.anvil.client.ClusterInfo;
+import dev.anvil.client.NodeInfo;
+import dev.anvil.client.RegisteredService;
+import dev.anvil.libp2p.address.Multiaddr;
+import dev.anvil.membership.peer.KeyDerivedNodeId;
+import dev.anvil.runtime.channel.InProcessServerRegistry;
+import dev.anvil.runtime.channel.ServiceChannelFactory;
+import dev.anvil.runtime.credential.ClusterSecret;
+import dev.anvil.runtime.credential.ClusterSecretProof;
+import dev.anvil.runtime.credential.LiveSecret;
+import dev.anvil.runtime.setting.HostPort;
+import dev.anvil.runtime.setting.InvalidSettingException;
+import dev.anvil.runtime.tls.ClusterTls;
+import dev.anvil.standalone.member.MemberFolder;
+import dev.anvil.standalone.node.NodeNetwork;
+import dev.anvil.standalone.peer.MembershipClient;
+import dev.anvil.standalone.rotation.rpc.RotationClient;
+import dev.anvil.standalone.rotation.rpc.SecretHolder;
+import dev.anvil.standalone.setting.DatabaseUrls;
+import dev.anvil.standalone.setting.PersistedStartOptions;
+import dev.anvil.standalone.setting.SecretKind;
+import dev.anvil.standalone.setting.SecretState;
+import dev.anvil.standalone.setting.Secrets;
+import io.grpc.Channel;
+import io.grpc.ManagedChannel;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.springframework.util.function.SingletonSupplier;
+
+/** The nodes that a command reaches with the secrets in the data folder of one of them. */
+final class RunningCluster implements AutoCloseable {
+    private static final Set<String> STOPPED = Set.of("down", "lost");
+
+    private final DataFolder folder;
+    private final Map<String, String> environment;
+    private final Map<String, String> services;
+    private final LiveSecret secret;
+    private final Map<String, ManagedChannel> channels = new HashMap<>();
+    private final ServiceChannelFactory toOwnNode;
+    private final SingletonSupplier<ServiceChannelFactory> toOtherNodes;
+
+    RunningCluster(DataFolder folder, Map<String, String> process) throws IOException {
+        DataFolderOwner.require(folder);
+        if (!Files.exists(folder.env()) || InstanceLock.holder(folder).isEmpty()) {
+            throw new ClientFailure("no running instance in " + folder + ": give the data folder of a node with --data"
+                    + " DIR. For separate services and Kubernetes, see docs/operations/rotation.md");
+        }
+        this.folder = folder;
+        this.environment = EnvFile.read(folder.env()).values();
+        this.services = ServiceAddresses.of(EnvFile.read(folder.services())).addresses();
+        this.secret = new LiveSecret(state(SecretKind.CLUSTER_SECRET).values());
+        Map<String, String> settings = PersistedStartOptions.read(folder).addTo(process);
+        this.toOwnNode = new ServiceChannelFactory(
+                new ClusterSecretProof(ClusterSecret.following(secret), InstantSource.system()),
+                new InProcessServerRegistry(),
+                ClusterTls.of(settings));
+        this.toOtherNodes = SingletonSupplier.of(() -> NodeNetwork.clientOf(settings, secret));
+    }
+
+    /** Returns the present state on the own node. */
+    SecretState state(SecretKind kind) throws IOException {
+        return SecretState.in(Secrets.inEffect(Secrets.readFile(folder), environment), kind);
+    }
+
+    /** From now on, calls prove the cluster secret that the own node uses at present. */
+    void followSecret() throws IOException {
+        secret.set(state(SecretKind.CLUSTER_SECRET).values());
+    }
+
+    Channel metadata() {
+        return ownService("metadata");
+    }
+
+    String regionalDatabase() {
+        return DatabaseUrls.of(environment).orElseThrow().regional();
+    }
+
+    /** Returns the nodes that run. */
+    List<Rotation.Node> running() throws IOException {
+        return running(view());
+    }
+
+    /** Returns all nodes, and fails unless exactly the named ones are stopped. */
+    List<Rotation.Node> allExcept(List<String> without) throws IOException {
+        ClusterInfo view = view();
+        List<List<String>> stopped = stopped(view);
+        for (String name : without) {
+            if (stopped.stream().noneMatch(names -> names.contains(name))) {
+                throw new InvalidSettingException(
+                        "--without",
+                        "'" + name + "'",
+                        "name a node that `anvil admin nodes list` shows as down or lost");
+            }
+        }
+        for (List<String> names : stopped) {
+            if (Collections.disjoint(names, without)) {
+                throw new ClientFailure(names.getFirst() + " is down, and could not return without the new secret:"
+                        + " start it first. If the rotation cannot wait, add --without " + names.getFirst());
+            }
+        }
+        return running(view);
+    }
+
+    /** Returns the names of each stopped node. After a restart, the view lacks those that were down before it. */
+    private List<List<String>> stopped(ClusterInfo view) throws IOException {
+        List<List<String>> stopped = new ArrayList<>();
+        view.nodes().stream()
+                .filter(node -> STOPPED.contains(node.state()))
+                .forEach(node -> stopped.add(List.of(node.label(), node.nodeId(), addressOf(node, view))));
+        if (Files.notExists(folder.databases())) {
+            new MemberFolder(folder)
+                    .read().stream()
+                            .flatMap(saved -> saved.roster().listed().stream())
+                            .filter(member -> isInNetwork()
+                                    && view.services().stream()
+                                            .noneMatch(
+                                                    service -> service.address().equals(member.address())))
+                            .forEach(member -> stopped.add(List.of(member.name(), member.address())));
+        }
+        Path lastSeen = folder.membership().resolve("members");
+        if (stopped.isEmpty() && view.nodes().size() == 1 && Files.exists(lastSeen)) {
+            Files.readAllLines(lastSeen).stream()
+                    .flatMap(address -> Multiaddr.parse(address).expectedPeer().stream())
+                    .forEach(peer ->
+                            stopped.add(List.of(KeyDerivedNodeId.of(peer).node().toString())));
+        }
+        return stopped;
+    }
+
+    private List<Rotation.Node> running(ClusterInfo view) throws IOException {
+        SecretHolder own = new RotationClient(() -> ownService("membership"));
+        String ownId = own.describe(SecretKind.CLUSTER_SECRET).nodeId();
+        if (view.activeNodes().stream().noneMatch(node -> node.nodeId().equals(ownId))) {
+            throw new ClientFailure("this node is not part of the cluster: run the command on another one");
+        }
+        return view.activeNodes().stream()
+                .filter(node -> node.nodeId().equals(ownId) || !STOPPED.contains(node.state()))
+                .map(node -> new Rotation.Node(
+                        node.nodeId(),
+                        node.label(),
+                        node.nodeId().equals(ownId) ? own : new RotationClient(() -> otherNode(addressOf(node, view)))))
+                .toList();
+    }
+
+    /** The address of a gateway is that for clients, which may belong to a proxy. */
+    private static String addressOf(NodeInfo node, ClusterInfo view) {
+        return view.services().stream()
+                .filter(service -> service.host().equals(node.nodeId()))
+                .filter(service -> Set.of("storage", "metadata").contains(service.role()))
+                .map(RegisteredService::address)
+                .findFirst()
+                .orElse(node.address());
+    }
+
+    private ClusterInfo view() {
+        return new MembershipClient(ownService("membership")).get();
+    }
+
+    private boolean isInNetwork() {
+        return environment.containsKey(PersistedStartOptions.NETWORK);
+    }
+
+    private ManagedChannel ownService(String role) {
+        String address = services.get(role);
+        if (address == null) {
+            throw new ClientFailure("run this command on a node with the role " + role);
+        }
+        return channels.computeIfAbsent(address, _ -> toOwnNode.open(HostPort.parse(role, address)));
+    }
+
+    private Channel otherNode(String address) {
+        if (!isInNetwork()) {
+            throw new ClientFailure("nodes without --network have no encrypted connection for a new secret: see"
+                    + " \"Secrets in variables\" in docs/operations/rotation.md");
+        }
+        return channels.computeIfAbsent(address, _ -> toOtherNodes.obtain().open(HostPort.parse("node", address)));
+    }
+
+    @Override
+    public void close() {
+        channels.values().forEach(ManagedChannel::shutdownNow);
+    }
+}
