@@ -70,6 +70,6 @@ record ReadyInstanceEnvFiles(
             variables.put(InstanceVariableNames.SECRET_DECRYPTION_KEYS, secrets.decryptionKeys());
         }
         variables.put(InstanceVariableNames.CLUSTER_SECRET, secrets.cluster());
-        return new EnvFile(variables);
+        return new EnvFile(secrets.vault().wrap(variables));
     }
 }

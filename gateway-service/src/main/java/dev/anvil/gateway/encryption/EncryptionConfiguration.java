@@ -1,10 +1,13 @@
 package dev.anvil.gateway.encryption;
 
+import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.credential.LiveSecrets;
+import dev.anvil.runtime.vault.VaultSettings;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
 
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(EncryptionSettings.class)
@@ -16,10 +19,17 @@ class EncryptionConfiguration {
         return keys;
     }
 
-    /** Replace this bean to use an external key management service. */
     @Bean
-    KeyProvider keyProvider(EncryptionSettings settings, InstallationEncryptionKeys keys) {
-        return new LocalKeyProvider(keys, settings.allowedKeyNames());
+    VaultKeyProvider keyProvider(
+            EncryptionSettings settings, InstallationEncryptionKeys keys, Environment environment) {
+        return new VaultKeyProvider(
+                new LocalKeyProvider(keys, settings.allowedKeyNames()),
+                VaultSettings.read(name -> environment.getProperty(name, "")));
+    }
+
+    @Bean
+    BackgroundTask vaultChecks(VaultKeyProvider provider) {
+        return new BackgroundTask("vault", provider::check);
     }
 
     @Bean

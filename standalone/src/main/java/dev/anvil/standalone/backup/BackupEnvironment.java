@@ -5,10 +5,12 @@ import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.cli.instance.InstanceLock;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.runtime.setting.PostgresUrl;
+import dev.anvil.runtime.vault.WrappedKeys;
 import dev.anvil.standalone.member.MemberFolder;
 import dev.anvil.standalone.postgres.EmbeddedPostgres;
 import dev.anvil.standalone.setting.DatabaseUrls;
 import dev.anvil.standalone.setting.EncryptionKeyPrompt;
+import dev.anvil.standalone.setting.PersistedStartOptions;
 import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.setting.SettingsFile;
 import java.io.IOException;
@@ -29,11 +31,12 @@ record BackupEnvironment(DataFolder folder, Map<String, String> variables) {
 
     /** As for {@code anvil up}, the variables of the process override the files of the folder. */
     static BackupEnvironment read(DataFolder folder, Map<String, String> process) throws IOException {
+        WrappedKeys vault = WrappedKeys.of(PersistedStartOptions.read(folder).addTo(process));
         Map<String, String> variables = new HashMap<>(SettingsFile.read(folder).values());
         for (Path file : List.of(folder.secrets(), folder.databases())) {
-            variables.putAll(variablesIn(file));
+            variables.putAll(vault.unwrap(variablesIn(file)));
         }
-        Map<String, String> given = new HashMap<>(process);
+        Map<String, String> given = new HashMap<>(vault.unwrap(process));
         given.values().removeIf(String::isBlank);
         // In compose files, this is the password of another server.
         given.remove(Secrets.POSTGRES_PASSWORD);
@@ -49,7 +52,7 @@ record BackupEnvironment(DataFolder folder, Map<String, String> variables) {
     /** The databases and secrets of the running instance are the right ones, whatever a shell has set. */
     BackupEnvironment ofRunningInstance() throws IOException {
         Map<String, String> all = new HashMap<>(variables);
-        all.putAll(variablesIn(folder.env()));
+        all.putAll(vault().unwrap(variablesIn(folder.env())));
         return new BackupEnvironment(folder, all);
     }
 
@@ -58,6 +61,10 @@ record BackupEnvironment(DataFolder folder, Map<String, String> variables) {
         Map<String, String> all = new HashMap<>(variables);
         all.put(BackupEncryption.KEY, EncryptionKeyPrompt.read(folder, variables));
         return new BackupEnvironment(folder, all);
+    }
+
+    WrappedKeys vault() {
+        return WrappedKeys.of(variables);
     }
 
     BackupEncryption encryption() {

@@ -44,8 +44,10 @@ record BackupRestorer(BackupEnvironment environment, BackupFile file, Consumer<S
         DataFolder folder = environment.folder();
         BackupFile.Manifest manifest = file.manifest();
         requireOwnDrives(manifest.catalogue());
-        Map<String, String> secrets =
-                manifest.node().mergeSecrets(BackupEnvironment.variablesIn(folder.secrets()), environment.variables());
+        Map<String, String> secrets = manifest.node()
+                .mergeSecrets(
+                        environment.vault().unwrap(BackupEnvironment.variablesIn(folder.secrets())),
+                        environment.variables());
         String password = secrets.computeIfAbsent(Secrets.POSTGRES_PASSWORD, _ -> Secrets.generate(new SecureRandom()));
         Optional<DatabaseUrls> external = environment.externalDatabases();
         if (external.isPresent()) {
@@ -71,7 +73,7 @@ record BackupRestorer(BackupEnvironment environment, BackupFile file, Consumer<S
 
     private void writeNodeFiles(SavedNodeFiles node, Map<String, String> secrets) throws IOException {
         DataFolder folder = environment.folder();
-        new EnvFile(secrets).write(folder.secrets());
+        new EnvFile(environment.vault().wrap(secrets)).write(folder.secrets());
         node.addMissingFiles(folder);
     }
 

@@ -26,7 +26,8 @@ public record NodeSecrets(String nodeId, DataFolder folder, Secrets secrets, Cop
                 nodeId,
                 SecretState.fingerprint(state.current()),
                 state.rotating(),
-                state.current().equals(Secrets.readFile(folder).get(kind.variable())));
+                state.current()
+                        .equals(secrets.vault().unwrap(Secrets.readFile(folder)).get(kind.variable())));
     }
 
     @Override

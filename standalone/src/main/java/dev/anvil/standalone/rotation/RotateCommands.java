@@ -6,6 +6,7 @@ import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.metadata.secret.SecretEncryptor;
 import dev.anvil.runtime.credential.AuditActorContext;
+import dev.anvil.runtime.vault.WrappedKeys;
 import dev.anvil.standalone.database.PostgresSession;
 import dev.anvil.standalone.output.StartupProgress;
 import dev.anvil.standalone.peer.InitialTenantCreator;
@@ -236,8 +237,10 @@ public final class RotateCommands {
         public Integer call() throws SQLException, InterruptedException {
             quietenLog();
             SecretKind kind = SecretKind.ENCRYPTION_KEY;
-            SecretState keys =
-                    SecretState.in(EnvironmentSecrets.of(System.getenv()).values(), kind);
+            SecretState keys = SecretState.in(
+                    WrappedKeys.of(System.getenv())
+                            .unwrap(EnvironmentSecrets.of(System.getenv()).values()),
+                    kind);
             Optional<DatabaseUrls> databases = DatabaseUrls.of(System.getenv());
             if (databases.isEmpty() || keys.current().isEmpty() || keys.others().isEmpty()) {
                 throw new ClientFailure("set the four variables that --help names");

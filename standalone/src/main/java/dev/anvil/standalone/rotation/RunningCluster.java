@@ -20,6 +20,7 @@ import dev.anvil.runtime.credential.LiveSecret;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.runtime.tls.ClusterTls;
+import dev.anvil.runtime.vault.WrappedKeys;
 import dev.anvil.standalone.member.MemberFolder;
 import dev.anvil.standalone.node.NodeNetwork;
 import dev.anvil.standalone.peer.MembershipClient;
@@ -42,6 +43,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.springframework.util.function.SingletonSupplier;
 
 /** The nodes that a command reaches with the secrets in the data folder of one of them. */
@@ -52,6 +54,7 @@ final class RunningCluster implements AutoCloseable {
     private final Map<String, String> environment;
     private final Map<String, String> services;
     private final LiveSecret secret;
+    private final WrappedKeys vault;
     private final Map<String, ManagedChannel> channels = new HashMap<>();
     private final ServiceChannelFactory toOwnNode;
     private final SingletonSupplier<ServiceChannelFactory> toOtherNodes;
@@ -63,6 +66,7 @@ final class RunningCluster implements AutoCloseable {
                     + " DIR. For separate services and Kubernetes, see docs/operations/rotation.md");
         }
         this.folder = folder;
+        this.vault = WrappedKeys.of(PersistedStartOptions.read(folder).addTo(process));
         this.environment = EnvFile.read(folder.env()).values();
         this.services = ServiceAddresses.of(EnvFile.read(folder.services())).addresses();
         this.secret = new LiveSecret(state(SecretKind.CLUSTER_SECRET).values());
@@ -76,7 +80,10 @@ final class RunningCluster implements AutoCloseable {
 
     /** Returns the present state on the own node. */
     SecretState state(SecretKind kind) throws IOException {
-        return SecretState.in(Secrets.inEffect(Secrets.readFile(folder), environment), kind);
+        // The other secrets can be rotated without the vault.
+        UnaryOperator<Map<String, String>> clear =
+                kind == SecretKind.ENCRYPTION_KEY ? vault::unwrap : UnaryOperator.identity();
+        return SecretState.in(Secrets.inEffect(clear.apply(Secrets.readFile(folder)), clear.apply(environment)), kind);
     }
 
     /** From now on, calls prove the cluster secret that the own node uses at present. */

@@ -4,6 +4,8 @@ import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.cli.instance.InstanceVariableNames;
 import dev.anvil.runtime.setting.InvalidSettingException;
+import dev.anvil.runtime.vault.VaultClient;
+import dev.anvil.runtime.vault.WrappedKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Map;
@@ -34,18 +36,15 @@ public final class EncryptionKeyPrompt {
             throws IOException {
         String key = environment.getOrDefault(VARIABLE, "");
         if (key.isBlank() && Files.exists(folder.secrets())) {
-            key = EnvFile.read(folder.secrets())
-                    .get(VARIABLE)
-                    .map(String::strip)
-                    .filter(VALID.and(fits))
-                    .orElse("");
+            key = unwrap(EnvFile.read(folder.secrets()).get(VARIABLE).orElse(""), folder, environment);
+            key = VALID.and(fits).test(key) ? key : "";
         }
         if (key.isBlank() && System.console() != null && System.console().isTerminal()) {
             key = new String(
                     Objects.requireNonNullElse(System.console().readPassword("Encryption key: "), new char[0]));
         }
         // The first start shows the key with its name, and so it is kept and pasted.
-        key = key.replace(VARIABLE + "=", "").strip();
+        key = unwrap(key.replace(VARIABLE + "=", ""), folder, environment);
         if (!VALID.test(key)) {
             throw new InvalidSettingException(
                     VARIABLE,
@@ -54,5 +53,14 @@ public final class EncryptionKeyPrompt {
                             + " were in secrets.env");
         }
         return key;
+    }
+
+    private static String unwrap(String text, DataFolder folder, Map<String, String> environment) throws IOException {
+        String key = text.strip();
+        return VaultClient.isCiphertext(key)
+                ? WrappedKeys.of(PersistedStartOptions.read(folder).addTo(environment))
+                        .unwrap(Map.of(VARIABLE, key))
+                        .getOrDefault(VARIABLE, "")
+                : key;
     }
 }

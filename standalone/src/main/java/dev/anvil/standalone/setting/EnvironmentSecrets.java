@@ -4,16 +4,22 @@ import dev.anvil.cli.instance.InstanceVariableNames;
 import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.credential.LiveSecret;
 import dev.anvil.runtime.setting.InvalidSettingException;
+import dev.anvil.runtime.vault.VaultClient;
+import dev.anvil.runtime.vault.VaultSettings;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /** The secrets that are set in the environment, by variable. Missing ones are generated. */
-public record EnvironmentSecrets(Map<String, String> values) {
+public record EnvironmentSecrets(Map<String, String> values, VaultSettings vault) {
     private static final int MIN_JWT_CHARACTERS = 32;
 
     public EnvironmentSecrets {
         values = Map.copyOf(values);
+    }
+
+    public EnvironmentSecrets(Map<String, String> values) {
+        this(values, VaultSettings.of(Map.of()));
     }
 
     public static EnvironmentSecrets of(Map<String, String> environment) {
@@ -28,7 +34,7 @@ public record EnvironmentSecrets(Map<String, String> values) {
         });
         SettingValueWithOrigin.of(environment, InstanceVariableNames.SECRET_ENCRYPTION_KEY)
                 .ifPresent(setting -> {
-                    if (!setting.value().matches("[0-9a-fA-F]{64}")) {
+                    if (!isKey(setting.value())) {
                         throw invalid(
                                 setting, "give exactly 64 hexadecimal digits, for example from: openssl rand -hex 32");
                     }
@@ -46,7 +52,7 @@ public record EnvironmentSecrets(Map<String, String> values) {
                 });
         SettingValueWithOrigin.of(environment, InstanceVariableNames.SECRET_DECRYPTION_KEYS)
                 .ifPresent(setting -> {
-                    if (!LiveSecret.split(setting.value()).stream().allMatch(key -> key.matches("[0-9a-fA-F]{64}"))) {
+                    if (!LiveSecret.split(setting.value()).stream().allMatch(EnvironmentSecrets::isKey)) {
                         throw invalid(setting, "give keys of 64 hexadecimal digits, separated by commas");
                     }
                     values.put(
@@ -65,7 +71,11 @@ public record EnvironmentSecrets(Map<String, String> values) {
                 values.put(kind.othersVariable(), setting.value());
             });
         }
-        return new EnvironmentSecrets(values);
+        return new EnvironmentSecrets(values, VaultSettings.of(environment));
+    }
+
+    private static boolean isKey(String text) {
+        return text.matches("[0-9a-fA-F]{64}") || VaultClient.isCiphertext(text);
     }
 
     private static InvalidSettingException invalid(SettingValueWithOrigin setting, String fix) {

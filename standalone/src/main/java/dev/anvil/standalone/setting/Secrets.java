@@ -5,6 +5,7 @@ import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.cli.instance.InstanceVariableNames;
 import dev.anvil.runtime.credential.LiveSecret;
 import dev.anvil.runtime.credential.LiveSecrets;
+import dev.anvil.runtime.vault.WrappedKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.HashMap;
@@ -28,24 +29,28 @@ public final class Secrets {
     private static final int SECRET_BYTES = 32;
 
     private final LiveSecrets live;
+    private final WrappedKeys vault;
     private volatile Map<String, String> variables;
 
     /** @param decryptionKeys former encryption keys, separated by commas */
     public Secrets(String jwt, String encryptionKey, String cluster, String postgresPassword, String decryptionKeys) {
-        this(Map.of(
-                InstanceVariableNames.JWT_SECRET,
-                jwt,
-                InstanceVariableNames.SECRET_ENCRYPTION_KEY,
-                encryptionKey,
-                InstanceVariableNames.SECRET_DECRYPTION_KEYS,
-                decryptionKeys,
-                InstanceVariableNames.CLUSTER_SECRET,
-                cluster,
-                POSTGRES_PASSWORD,
-                postgresPassword));
+        this(
+                WrappedKeys.of(Map.of()),
+                Map.of(
+                        InstanceVariableNames.JWT_SECRET,
+                        jwt,
+                        InstanceVariableNames.SECRET_ENCRYPTION_KEY,
+                        encryptionKey,
+                        InstanceVariableNames.SECRET_DECRYPTION_KEYS,
+                        decryptionKeys,
+                        InstanceVariableNames.CLUSTER_SECRET,
+                        cluster,
+                        POSTGRES_PASSWORD,
+                        postgresPassword));
     }
 
-    private Secrets(Map<String, String> variables) {
+    private Secrets(WrappedKeys vault, Map<String, String> variables) {
+        this.vault = vault;
         this.variables = Map.copyOf(variables);
         this.live = new LiveSecrets(
                 new LiveSecret(state(SecretKind.CLUSTER_SECRET).values()),
@@ -56,9 +61,10 @@ public final class Secrets {
     /** @param random must be cryptographically secure */
     public static Secrets loadOrCreate(DataFolder folder, EnvironmentSecrets fromEnvironment, RandomGenerator random)
             throws IOException {
-        Map<String, String> given = fromEnvironment.values();
+        WrappedKeys vault = new WrappedKeys(fromEnvironment.vault());
+        Map<String, String> given = vault.awaitUnwrapped(fromEnvironment.values());
         Map<String, String> before = readFile(folder);
-        Map<String, String> stored = new LinkedHashMap<>(before);
+        Map<String, String> stored = new LinkedHashMap<>(vault.awaitUnwrapped(before));
         for (SecretKind kind : SecretKind.values()) {
             if (!given.containsKey(kind.variable())) {
                 stored.computeIfAbsent(kind.variable(), _ -> generate(random));
@@ -66,12 +72,13 @@ public final class Secrets {
         }
         String password = stored.computeIfAbsent(POSTGRES_PASSWORD, _ -> generate(random));
         storeKeyRotatedByHand(stored, given);
-        if (!stored.equals(before)) {
-            writeFile(folder, stored);
+        Map<String, String> wrapped = vault.wrap(stored);
+        if (!wrapped.equals(before)) {
+            writeFile(folder, wrapped);
         }
         Map<String, String> variables = inEffect(stored, given);
         variables.put(POSTGRES_PASSWORD, password);
-        return new Secrets(variables);
+        return new Secrets(vault, variables);
     }
 
     /** If variables make the stored key a former one, the file must not lack the key that encrypts from now on. */
@@ -99,7 +106,8 @@ public final class Secrets {
     /** Returns the names of the variables that have no effect, because a rotation has replaced their values. */
     public List<String> replacedIn(EnvironmentSecrets environment) {
         return Stream.of(SecretKind.values())
-                .filter(kind -> state(kind).hasReplaced(environment.values().getOrDefault(kind.variable(), "")))
+                .filter(kind -> state(kind)
+                        .hasReplaced(vault.unwrap(environment.values()).getOrDefault(kind.variable(), "")))
                 .map(SecretKind::variable)
                 .toList();
     }
@@ -111,6 +119,7 @@ public final class Secrets {
         writeFile(folder, stored);
     }
 
+    /** The encryption keys in the result may be wrapped by a vault. */
     public static Map<String, String> readFile(DataFolder folder) throws IOException {
         return new LinkedHashMap<>(
                 Files.notExists(folder.secrets())
@@ -127,13 +136,14 @@ public final class Secrets {
             throws IOException {
         SecretState state = step.apply(state(kind));
         // A file that has disappeared must not return with only one of the secrets.
-        Map<String, String> stored = Files.notExists(folder.secrets()) ? new TreeMap<>(variables) : readFile(folder);
+        Map<String, String> stored =
+                Files.notExists(folder.secrets()) ? new TreeMap<>(variables) : vault.unwrap(readFile(folder));
         if (kind == SecretKind.ENCRYPTION_KEY) {
             // A variable may have hidden a key of the file, which an old backup needs.
             state = state.accepting(SecretState.in(stored, kind).values());
         }
         state.putInto(stored);
-        writeFile(folder, stored);
+        writeFile(folder, vault.wrap(stored));
         Map<String, String> changed = new HashMap<>(variables);
         state.putInto(changed);
         variables = Map.copyOf(changed);
@@ -149,6 +159,10 @@ public final class Secrets {
         Map<String, String> changed = new HashMap<>(variables);
         changed.put(POSTGRES_PASSWORD, password);
         variables = Map.copyOf(changed);
+    }
+
+    public WrappedKeys vault() {
+        return vault;
     }
 
     public LiveSecrets live() {

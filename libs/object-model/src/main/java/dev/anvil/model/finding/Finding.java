@@ -37,6 +37,7 @@ public record Finding(Kind kind, String subject, Severity severity, String title
         NO_BACKUP,
         MASS_DELETION,
         CERTIFICATE,
+        VAULT,
         REQUESTS_FAIL,
         DELETION_HALTED,
         TASKS_FAILED,

@@ -57,6 +57,8 @@ public enum RefusalReason {
 
     CATALOGUE_AWAY(Kind.UNAVAILABLE, "the metadata service is unavailable"),
     /** Its message names no machine, and is shown to all clients. */
+    VAULT_AWAY(Kind.UNAVAILABLE, "the vault cannot be reached, or is sealed"),
+    VAULT_REFUSED(Kind.UNAVAILABLE, "the vault refuses the request"),
     NO_PRIMARY(Kind.UNAVAILABLE, "the catalogue has no primary"),
     TOO_FEW_SHARDS(Kind.UNAVAILABLE, "too few drives of the object are readable"),
     NO_DRIVES(Kind.UNAVAILABLE, "no drive is available for the object"),
