@@ -321,7 +321,9 @@ final class InstanceLifecycle {
         }
         ManagedChannel channel = services.channels().open(services.metadata());
         try {
-            return runFirstStart(new InitialTenantCreator(channel), settings, services.metadata());
+            List<HostPort> remote = settings.roles().metadata();
+            List<HostPort> shown = remote.isEmpty() ? services.metadata() : remote;
+            return runFirstStart(new InitialTenantCreator(channel), settings, shown);
         } finally {
             channel.shutdownNow();
         }

@@ -34,7 +34,7 @@ public record StandbyOptions(
                 settings.folder().drives(settings.drives()),
                 secrets,
                 settings.network().isPresent() || !settings.cluster().listen().isLoopback(),
-                System.getenv(),
+                settings.environment(),
                 Disk::of);
     }
 

@@ -7,6 +7,8 @@ import ch.qos.logback.core.spi.FilterReply;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
@@ -31,7 +33,7 @@ import org.slf4j.Marker;
  * exception message apart from numbers. A failure that has not occurred for an hour counts as new.
  *
  * <p>An outage of the catalogue is logged with its message instead of a stack trace, because every task meets it in
- * each switch of the primary.
+ * each switch of the primary. So is an unreachable server, which is normal while the nodes of a cluster start.
  *
  * <p>Requests with parameters that cannot be decoded are not logged. Tomcat answers them with status 400, but reports
  * them like failures of the service.
@@ -120,7 +122,7 @@ public final class RepeatedFailureLogFilter extends TurboFilter {
         Instant now = clock.instant();
         String repeats = repeats(Failure.of(logger, pattern, failure), now);
         if (repeats == null) {
-            if (!isOutageOfCatalogue(failure)) {
+            if (!isOutage(failure)) {
                 return FilterReply.NEUTRAL;
             }
             repeats = ": " + FailureMessage.of(failure);
@@ -137,13 +139,13 @@ public final class RepeatedFailureLogFilter extends TurboFilter {
         return FilterReply.DENY;
     }
 
-    private static boolean isOutageOfCatalogue(Throwable failure) {
+    private static boolean isOutage(Throwable failure) {
         return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
                 .limit(MAX_CAUSES)
                 .anyMatch(cause -> switch (cause) {
                     case ServiceFailure refusal ->
                         refusal.is(RefusalReason.NO_PRIMARY) || refusal.is(RefusalReason.CATALOGUE_AWAY);
-                    case SQLTransientConnectionException _ -> true;
+                    case SQLTransientConnectionException _, ConnectException _, NoRouteToHostException _ -> true;
                     case SQLException sql ->
                         LOST_SESSION.matcher(String.valueOf(sql.getSQLState())).matches();
                     default -> false;

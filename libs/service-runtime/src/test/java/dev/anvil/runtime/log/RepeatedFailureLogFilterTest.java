@@ -8,6 +8,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.anvil.runtime.failure.RefusalReason;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -71,5 +72,14 @@ class RepeatedFailureLogFilterTest {
                 .allMatch(line -> line.getThrowableProxy() == null)
                 .extracting(ILoggingEvent::getFormattedMessage)
                 .containsExactly("Task a failed: the catalogue has no primary", "Task b failed: terminated");
+    }
+
+    @Test
+    void anUnreachableNodeIsLoggedWithoutAStackTrace() {
+        logger.warn("Task failed", new IllegalStateException(new ConnectException("Connection refused")));
+        assertThat(log.list)
+                .allMatch(line -> line.getThrowableProxy() == null)
+                .extracting(ILoggingEvent::getFormattedMessage)
+                .containsExactly("Task failed: Connection refused");
     }
 }
