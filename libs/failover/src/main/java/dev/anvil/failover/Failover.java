@@ -340,7 +340,11 @@ public final class Failover {
     /** Otherwise two drained members could pass the catalogue back and forth. */
     private boolean letsOthersWin() {
         MemberMachine own = machines.get(self.address());
-        return own != null && own.drained() && roster.term().afterResignation() && since(termChangedAt) < LEASE_MILLIS;
+        return own != null
+                && own.drained()
+                && roster.term().indispensable().isEmpty()
+                && roster.term().afterResignation()
+                && since(termChangedAt) < LEASE_MILLIS;
     }
 
     private Optional<Roster> proposalOfPrimary() {

@@ -245,6 +245,10 @@ final class SimulatedMembers {
         }
 
         private void tick() {
+            // Raft repeats an entry whose first delivery was lost with a process.
+            if (now % 60_000 == 0 && cut.isEmpty() && register.hasFailover() && register.isMember(self.id())) {
+                failover.learn(register);
+            }
             upstream.ifPresent(this::replicate);
             serveClients();
             if (!busy) {

@@ -58,9 +58,7 @@ class ShrinkingClusterIT {
         assertThat(unconfirmed.status()).isEqualTo(1);
         assertThat(unconfirmed.output()).contains("nothing was changed", "--yes");
 
-        System.out.println(other.run("admin", "nodes", "drain", leaving.name(), "--wait", "--yes")
-                .succeeded()
-                .output());
+        other.run("admin", "nodes", "drain", leaving.name(), "--wait", "--yes").succeeded();
         other.run("admin", "nodes", "decommission", leaving.name()).succeeded();
         leaving.node().close();
         cluster.remove(leaving);
