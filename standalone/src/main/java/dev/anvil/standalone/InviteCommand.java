@@ -116,7 +116,8 @@ final class InviteCommand implements Callable<Integer> {
         if (!SupervisorPidFile.isRunning(folder)) {
             throw new ClientFailure("the instance in " + folder + " listens for this machine only. Stop it, start it"
                     + " with `" + InvokedCommandName.asTyped() + " up --network " + address + " --data " + folder
-                    + "`, and run this command again. For a service of systemd or a container, run `anvil config set ANVIL_NETWORK="
+                    + "`, and run this command again. For a service of systemd or a container, run"
+                    + " `anvil config set ANVIL_NETWORK="
                     + address + " --data " + folder + "` and restart it");
         }
         System.err.println("The instance listens for this machine only. It restarts with the address " + address

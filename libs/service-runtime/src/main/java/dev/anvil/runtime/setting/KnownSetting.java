@@ -108,7 +108,8 @@ public enum KnownSetting {
             S3 only. With [HTTPS](https.md), `anvil up` listens on all interfaces by default, and with a domain
             on port 443""", "--s3"),
     API_LISTEN_ADDR(ADDRESSES, "G U", LOCAL, "`0.0.0.0:50051`; U: `127.0.0.1:50051`", """
-            gRPC and S3 on one port. S3 costs more CPU here, because requests are relayed to the S3 port""", "GRPC_BIND_ADDR", "--api"),
+            gRPC and S3 on one port. S3 costs more CPU here, because requests are relayed
+            to the S3 port""", "GRPC_BIND_ADDR", "--api"),
     ANVIL_DEFAULT_BIND(ADDRESSES, "U", LOCAL, "`127.0.0.1`", """
             The host on which S3, the API and the console listen unless their addresses are set. The image sets
             it to `0.0.0.0`"""),
@@ -178,7 +179,8 @@ public enum KnownSetting {
             A PEM file with the certificate for [HTTPS](https.md) and its chain""", "--tls-certificate"),
     ANVIL_TLS_KEY(TLS, "G C U", LOCAL, "", "A PEM file with the key of `ANVIL_TLS_CERTIFICATE`", "--tls-key"),
     ANVIL_TLS_DOMAIN(TLS, "U", LOCAL, "", """
-            Host names, separated by commas, for which the node obtains and renews a certificate by ACME""", "--domain"),
+            Host names, separated by commas, for which the node obtains and renews
+            a certificate by ACME""", "--domain"),
     ANVIL_ACME_DIRECTORY(TLS, "U", LOCAL, "Let's Encrypt", "The URL of the directory of the certificate authority"),
     ANVIL_ACME_CA(TLS, "U", LOCAL, "", "A PEM file with further authorities to trust for that URL"),
     ANVIL_ACME_BIND_ADDR(TLS, "U", LOCAL, "`0.0.0.0:80`", "Where the node answers the challenges of the authority"),
