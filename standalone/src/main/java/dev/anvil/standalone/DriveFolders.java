@@ -4,6 +4,7 @@ import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.InvokedCommandName;
 import dev.anvil.cli.output.ErrorMessageFormatter;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.storage.drive.DriveCandidate;
 import dev.anvil.storage.engine.StorageFailure.DriveRefused;
 import dev.anvil.storage.engine.Superblock;
 import dev.anvil.storage.engine.SuperblockStore;
@@ -12,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The folders of the drives, at which disks may be mounted. */
@@ -19,9 +21,9 @@ final class DriveFolders {
     private final DataFolder folder;
     private final List<Path> drives;
 
-    DriveFolders(DataFolder folder, int count) {
+    DriveFolders(DataFolder folder, List<Path> drives) {
         this.folder = folder;
-        this.drives = folder.drives(count);
+        this.drives = drives;
     }
 
     /**
@@ -39,8 +41,29 @@ final class DriveFolders {
         }
         // Not an invalid setting, after which systemd would not try again: the disks may be mounted in a moment.
         throw new ClientFailure(
-                "all drives in " + folder.drives() + " are empty, but an earlier start used them: mount the disks, or"
+                "all drives in " + place() + " are empty, but an earlier start used them: mount the disks, or"
                         + " delete " + folder.drivesUsed() + " to start with new drives");
+    }
+
+    private boolean areInDataFolder() {
+        return drives.stream().allMatch(drive -> drive.startsWith(folder.drives()));
+    }
+
+    private String place() {
+        return areInDataFolder()
+                ? folder.drives().toString()
+                : drives.stream().map(Path::toString).collect(Collectors.joining(","));
+    }
+
+    /** A node that joins would otherwise take the identity of the one that has used these disks. */
+    void requireNew() {
+        for (Path drive : drives) {
+            if (new DriveCandidate(drive).drive().isPresent()) {
+                throw new ClientFailure(drive
+                        + " has a drive of another store or node: give empty disks, or bring that node back with `"
+                        + InvokedCommandName.asTyped() + " recover`");
+            }
+        }
     }
 
     private static boolean isEmpty(Path drive) {
@@ -71,7 +94,11 @@ final class DriveFolders {
                       - For a new, empty store, give another folder with --data DIR.
                     Keep the drives: erasing them destroys the content of all objects for good\
                     """.formatted(
-                            folder.postgres(), used.size(), folder.drives(), InvokedCommandName.asTyped(), folder));
+                            folder.postgres(),
+                            used.size(),
+                            place(),
+                            InvokedCommandName.asTyped(),
+                            folder + (areInDataFolder() ? "" : " " + place())));
         }
     }
 
@@ -96,7 +123,7 @@ final class DriveFolders {
     void create() throws IOException {
         for (Path drive : drives) {
             // A link to a disk that is not mounted has no target. The storage node reports it and uses the others.
-            if (!Files.isSymbolicLink(drive)) {
+            if (drive.startsWith(folder.drives()) && !Files.isSymbolicLink(drive)) {
                 Files.createDirectories(drive);
             }
         }

@@ -144,9 +144,10 @@ final class InstanceLifecycle {
         secrets.replacedIn(settings.secrets())
                 .forEach(name -> progress.print("ignoring the variable " + name + ", which a rotation has replaced"));
         if (settings.roles().runs(ServiceRole.STORAGE)) {
-            DriveFolders drives = new DriveFolders(folder, settings.drives());
+            DriveFolders drives = new DriveFolders(folder, settings.drives().folders());
             drives.requireMounted();
             drives.create();
+            folder.remember(settings.drives());
         }
         NodeNetwork network = NodeNetwork.of(settings, secrets);
         CompletableFuture<InstanceDatabases> databases = startDatabases(settings, secrets, network);
@@ -156,7 +157,7 @@ final class InstanceLifecycle {
                 "services", ServiceLauncher.start(settings, secrets, network, databases, renewal, progress));
         components.add("handover of the catalogue", databases.join()::handOver);
         if (settings.roles().runs(ServiceRole.STORAGE)) {
-            new DriveFolders(folder, settings.drives()).markAsUsed();
+            new DriveFolders(folder, settings.drives().folders()).markAsUsed();
         }
         boolean hasCopies = databases.join().completeStart(progress);
         Optional<InitialTenantCreator.InitialAccessKey> accessKey = runFirstStart(settings, services);
@@ -276,7 +277,7 @@ final class InstanceLifecycle {
     }
 
     private void requireUnusedDrives() {
-        new DriveFolders(folder, requestedSettings.drives()).requireUnused();
+        new DriveFolders(folder, requestedSettings.drives().folders()).requireUnused();
     }
 
     private static HostPort withLocalHost(UpSettings settings, HostPort address) {

@@ -22,6 +22,7 @@ import dev.anvil.standalone.setting.UpSettings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -71,6 +72,8 @@ final class JoinCommand implements Callable<Integer> {
         NewNodeDataFolder unused = NewNodeDataFolder.require(folder);
         UpSettings settings =
                 UpCommand.readSettings(options, environment(invitation)).withFreePorts(System.out::println);
+        DriveFolders drives = new DriveFolders(folder, settings.drives().folders());
+        drives.requireNew();
         ClusterJoinProcedure joining = new ClusterJoinProcedure(invitation, settings);
         System.out.println("checking the ports of both machines");
         joining.requireReachableNode();
@@ -78,6 +81,8 @@ final class JoinCommand implements Callable<Integer> {
         boolean written = false;
         String databaseAccess;
         try {
+            Files.createDirectories(folder.root());
+            folder.remember(settings.drives());
             databaseAccess = joining.write(cluster);
             written = true;
         } finally {
@@ -89,7 +94,8 @@ final class JoinCommand implements Callable<Integer> {
             System.out.println("The node is ready to be started with `" + InvokedCommandName.asTyped() + " up --data "
                     + folder + "`.");
         } else {
-            start(folder, settings.drives());
+            drives.create();
+            start(folder);
         }
         System.out.println(databaseAccess);
         if (joining.lacksCertificate(cluster)) {
@@ -112,8 +118,8 @@ final class JoinCommand implements Callable<Integer> {
     }
 
     /** The data folder is kept after a failure, because gateways may have stored shards on the new drives already. */
-    private static void start(DataFolder folder, int drives) throws IOException, InterruptedException {
-        List<String> up = List.of("up", "--data", folder.toString(), "--drives", String.valueOf(drives));
+    private static void start(DataFolder folder) throws IOException, InterruptedException {
+        List<String> up = List.of("up", "--data", folder.toString());
         if (new DetachedProcessLauncher(folder, up, System.out).await() != 0) {
             throw new ClientFailure("the node has the settings of the cluster, but did not start: see " + folder.log()
                     + ". Start it again with `" + InvokedCommandName.asTyped() + " up --data " + folder + "`");

@@ -73,7 +73,7 @@ final class MinioServerCommand implements Callable<Integer> {
                 folder.matches(".*([\\s{]|://).*"),
                 "DIR",
                 folder,
-                "give one folder, and mount a disk at each of DIR/drives/drive-1, drive-2 and so on. A cluster"
+                "give one folder for the catalogue, and the disks in ANVIL_DRIVES, such as /mnt/d{1...6}. A cluster"
                         + " needs `anvil up`");
         return folder.isEmpty() ? DataFolder.defaultPath(environment) : Path.of(folder);
     }

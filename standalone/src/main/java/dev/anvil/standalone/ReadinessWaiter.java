@@ -53,7 +53,9 @@ final class ReadinessWaiter {
 
     private static void await(UpSettings settings, String host, Supplier<ClusterInfo> view, StartupProgress progress)
             throws InterruptedException {
-        int expected = settings.roles().runs(ServiceRole.STORAGE) ? settings.drives() : 0;
+        int expected = settings.roles().runs(ServiceRole.STORAGE)
+                ? settings.drives().folders().size()
+                : 0;
         long end = System.nanoTime() + TIMEOUT.toNanos();
         List<NodeInfo.Drive> drives = drives(view.get(), host);
         // A node announces all of its drives at once.

@@ -12,6 +12,7 @@ import dev.anvil.standalone.member.MemberFolder;
 import dev.anvil.standalone.output.StartupProgress;
 import dev.anvil.standalone.postgres.EmbeddedPostgres;
 import dev.anvil.standalone.postgres.PostgresFolder;
+import dev.anvil.standalone.setting.DriveSelection;
 import dev.anvil.standalone.setting.EncryptionKeyPrompt;
 import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.standby.CatalogueRecovery;
@@ -40,7 +41,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  anvil recover --data /srv/anvil --dry-run",
-            "  anvil recover --data /srv/anvil /mnt/disk1 /mnt/disk2 /mnt/disk3 /mnt/disk4",
+            "  anvil recover --data /srv/anvil /mnt/d{1...6}",
             "",
             "Exit codes: 0 recovered, 1 failed, 2 invalid arguments, 3 recovered, but the last writes may be missing."
         })
@@ -49,8 +50,8 @@ final class RecoverCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "DRIVE",
-            description = "The folders of drives that are not in DIR/drives. They get links there.")
-    private List<Path> drives = new ArrayList<>();
+            description = "The drives that are not in DIR/drives, as paths or a pattern such as /mnt/d{1...6}.")
+    private List<String> drives = new ArrayList<>();
 
     @Option(
             names = "--data",
@@ -160,9 +161,10 @@ final class RecoverCommand implements Callable<Integer> {
             throw new ClientFailure(
                     folder.postgres() + " has a catalogue: if it is damaged or outdated, add --replace");
         }
+        List<Path> named = drives.isEmpty() ? List.of() : DriveSelection.parse("DRIVE", String.join(",", drives));
         CatalogueRecovery.Result result;
         try (CatalogueRecovery recovery =
-                new CatalogueRecovery(folder, drives, System.getenv(), new StartupProgress(System.out))) {
+                new CatalogueRecovery(folder, named, System.getenv(), new StartupProgress(System.out))) {
             String key = EncryptionKeyPrompt.read(folder, System.getenv(), recovery::isKeyOfDrives);
             if (!recovery.hasCatalogue()) {
                 recovery.recoverNode(key, dryRun);
@@ -187,9 +189,8 @@ final class RecoverCommand implements Callable<Integer> {
                 .orElse("No acknowledged write is missing from the catalogue."));
         if (result.missingDrives() > 0) {
             System.out.printf(
-                    "At least %s missing. Mount new disks in %s, so that the objects can be repaired.%n",
-                    result.missingDrives() == 1 ? "1 drive is" : result.missingDrives() + " drives are",
-                    folder.drives());
+                    "At least %s missing. Mount new disks in their place, so that the objects can be repaired.%n",
+                    result.missingDrives() == 1 ? "1 drive is" : result.missingDrives() + " drives are");
         }
         if (dryRun) {
             System.out.println("This was a dry run, so nothing was recovered.");

@@ -48,7 +48,7 @@ import picocli.CommandLine.Spec;
             "",
             "Examples:",
             "  anvil up",
-            "  anvil up --detach --data /srv/anvil --s3 0.0.0.0:9000 --drives 12",
+            "  anvil up --detach --data /srv/anvil --s3 0.0.0.0:9000 --drives /mnt/d{1...6}",
             "  anvil up --domain s3.example.com",
             "  anvil up --roles storage,membership",
             "",

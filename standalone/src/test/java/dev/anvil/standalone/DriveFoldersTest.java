@@ -18,7 +18,7 @@ class DriveFoldersTest {
     @Test
     void usedDrivesThatAreAllEmptyPreventTheStart() throws IOException {
         DataFolder folder = new DataFolder(root);
-        DriveFolders drives = new DriveFolders(folder, 2);
+        DriveFolders drives = new DriveFolders(folder, folder.drives(2));
         drives.requireMounted();
         drives.create();
         drives.requireMounted();
@@ -37,7 +37,7 @@ class DriveFoldersTest {
         Files.createDirectories(folder.drives());
         Files.createSymbolicLink(folder.drives(2).getFirst(), root.resolve("mnt/disk/anvil"));
 
-        new DriveFolders(folder, 2).create();
+        new DriveFolders(folder, folder.drives(2)).create();
 
         assertThat(root.resolve("mnt")).doesNotExist();
         assertThat(folder.drives(2).getLast()).isDirectory();

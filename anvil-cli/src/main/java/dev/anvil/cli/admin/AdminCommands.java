@@ -24,6 +24,7 @@ import picocli.CommandLine.Command;
             AppPolicyCommands.class,
             TaskCommands.class,
             NodeCommands.class,
+            DriveCommands.class,
             RebalanceCommands.class,
             AdminBucketCommands.class,
             ReplicationCommands.class,

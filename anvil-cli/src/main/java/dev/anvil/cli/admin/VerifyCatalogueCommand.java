@@ -1,9 +1,12 @@
 package dev.anvil.cli.admin;
 
 import dev.anvil.cli.output.HumanReadableBytes;
+import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.cli.output.StatusLine;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.CatalogueVerificationResult;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -36,11 +39,19 @@ final class VerifyCatalogueCommand implements Callable<Integer> {
         try (StatusLine status = new StatusLine()) {
             verification = admin.send(server -> server.verify(Math.max(0, limit), status::show));
         }
-        admin.show(verification, VerifyCatalogueCommand::text);
+        admin.show(verification, result -> text(result, driveNames()));
         return verification.blobs().lost() + verification.blobs().uncertain() == 0
                         && verification.silent().isEmpty()
                 ? 0
                 : 1;
+    }
+
+    private Map<String, String> driveNames() {
+        Map<String, String> names = new HashMap<>();
+        DriveCommands.drivesOf(admin.send(server -> server.clusterView().nodes()))
+                .forEach(listed ->
+                        names.put(listed.drive().driveId(), listed.drive().location() + " of " + listed.node()));
+        return names;
     }
 
     private static void row(Table table, String object, String version, CatalogueVerificationResult.Damaged blob) {
@@ -55,7 +66,7 @@ final class VerifyCatalogueCommand implements Callable<Integer> {
                 blob.blobId());
     }
 
-    private static String text(CatalogueVerificationResult verification) {
+    private static String text(CatalogueVerificationResult verification, Map<String, String> names) {
         StringBuilder text = new StringBuilder();
         CatalogueVerificationResult.BlobCounts blobs = verification.blobs();
         text.append("%d blobs: %d fine, %d reduced, %d uncertain, %d lost%n"
@@ -79,7 +90,7 @@ final class VerifyCatalogueCommand implements Callable<Integer> {
         verification
                 .drives()
                 .forEach(drive -> drives.row(
-                        drive.driveId(),
+                        names.getOrDefault(drive.driveId(), drive.driveId()),
                         drive.shards(),
                         drive.orphaned(),
                         new HumanReadableBytes(drive.orphanedBytes()),
@@ -88,8 +99,10 @@ final class VerifyCatalogueCommand implements Callable<Integer> {
         text.append(drives.render());
         verification
                 .silent()
-                .forEach(drive ->
-                        text.append("%nno answer from drive %s: %s".formatted(drive.driveId(), drive.problem())));
+                .forEach(drive -> text.append("%nno answer from drive %s: %s"
+                        .formatted(
+                                HumanReadableText.escaped(names.getOrDefault(drive.driveId(), drive.driveId())),
+                                drive.problem())));
         if (verification.catalogueWentBack()) {
             text.append(
                     "%nThe drives have recorded a later epoch of this catalogue, so it was restored from a backup. Shards that were"

@@ -1,9 +1,13 @@
 package dev.anvil.cli.instance;
 
+import dev.anvil.model.DriveList;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -141,8 +145,30 @@ public record DataFolder(Path root) {
                 .toList();
     }
 
-    /** Returns the folders of drives that exist, ordered by their numbers. */
+    /** The file of the {@link DriveList}. It exists once the drives are not simply the numbered folders. */
+    public Path driveList() {
+        return root.resolve("drives.list");
+    }
+
+    /** Returns the drives of the last start, with the changes since. */
+    public DriveList knownDrives() {
+        return (Files.isDirectory(root) ? DriveList.read(driveList()) : Optional.<DriveList>empty())
+                .orElseGet(() -> DriveList.of(numberedDrives()));
+    }
+
     public List<Path> existingDrives() {
+        return knownDrives().folders();
+    }
+
+    /** Writes the list, unless the numbered folders say the same. */
+    public void remember(DriveList list) throws IOException {
+        if (Files.exists(driveList())
+                || !list.folders().equals(drives(list.folders().size()))) {
+            list.write(driveList());
+        }
+    }
+
+    private List<Path> numberedDrives() {
         String[] names = drives().toFile().list((_, name) -> name.matches("drive-[0-9]+"));
         return Stream.of(names == null ? new String[0] : names)
                 .sorted(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()))

@@ -1,17 +1,22 @@
 package dev.anvil.cli.instance;
 
+import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,6 +61,33 @@ public final class InstanceLock implements AutoCloseable {
             String pid = Files.readString(file).strip();
             return pid.matches("[0-9]{1,10}") ? OptionalLong.of(Long.parseLong(pid)) : OptionalLong.empty();
         }
+    }
+
+    /** Finds the instance by its open files, which Linux lists, if the disk of the lock file fails to read. */
+    public static Optional<ProcessHandle> holderOnDeadDisk(DataFolder folder) {
+        try (InputStream lock = Files.newInputStream(folder.lock())) {
+            int _ = lock.read();
+            return Optional.empty();
+        } catch (NoSuchFileException | AccessDeniedException _) {
+            return Optional.empty();
+        } catch (IOException _) {
+            return ProcessHandle.allProcesses()
+                    .filter(process -> hasOpen(process, folder.lock()))
+                    .findFirst();
+        }
+    }
+
+    private static boolean hasOpen(ProcessHandle process, Path file) {
+        return Stream.ofNullable(new File("/proc/" + process.pid() + "/fd").listFiles())
+                .flatMap(Stream::of)
+                .anyMatch(descriptor -> {
+                    try {
+                        return Files.readSymbolicLink(descriptor.toPath()).equals(file);
+                    } catch (IOException _) {
+                        // The file was closed meanwhile.
+                        return false;
+                    }
+                });
     }
 
     private static @Nullable FileLock tryLock(FileChannel channel) throws IOException {

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -47,6 +48,14 @@ public final class DownCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException, ExecutionException {
         DataFolder folder = data.folder();
+        Optional<ProcessHandle> withoutDisk = InstanceLock.holderOnDeadDisk(folder);
+        if (withoutDisk.isPresent()) {
+            // The supervisor cannot read its file either, so it does not restart the instance.
+            withoutDisk.get().destroy();
+            awaitEnd(withoutDisk.get());
+            System.out.println("stopped; the disk of " + folder + " has failed: see docs/operations/disks.md");
+            return 0;
+        }
         DataFolderOwner.require(folder);
         // Must come first, so that an instance that crashes now is not restarted.
         boolean supervised = SupervisorPidFile.delete(folder);

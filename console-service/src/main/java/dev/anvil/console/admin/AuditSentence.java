@@ -80,6 +80,8 @@ public record AuditSentence(String actor, List<Fragment> parts, AuditEntryInfo e
             Map.entry("rebalance.resume", "resumed the rebalancing"),
             Map.entry("secret.rotate", "rotated the {subject}"),
             Map.entry("keys.rotate", "encrypted all secrets with the key {subject}"),
+            Map.entry("drive.add", "asked to add the drive {subject}"),
+            Map.entry("drive.release", "released the drive {subject}"),
             Map.entry("node.invite", "created an invitation for a new node"),
             Map.entry("node.join", "added the node {subject}"),
             Map.entry("node.state UP", "returned the node {subject} to service"),

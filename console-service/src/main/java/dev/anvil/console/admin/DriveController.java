@@ -3,10 +3,12 @@ package dev.anvil.console.admin;
 import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.DriveShardCount;
 import dev.anvil.client.NodeInfo;
+import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.session.ConsoleSession;
 import dev.anvil.model.RedundancyScheme;
+import jakarta.servlet.http.HttpServletResponse;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +17,7 @@ import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
 /** One drive: where it is, what is wrong with it, what is at risk, and how to replace it. */
@@ -87,6 +90,49 @@ final class DriveController {
                         .map(RedundancyScheme::shards)
                         .orElse(1));
         return "admin/progress :: driveRepair";
+    }
+
+    @PostMapping("/admin/cluster/drives")
+    String add(
+            @RequestParam String node,
+            @RequestParam String path,
+            ConsoleSession session,
+            HttpServletResponse response) {
+        String _ = client.administration(session).addDrive(node, path.strip(), "");
+        FlashMessage.success(response, "The drive is in service, and is listed in a few seconds");
+        return "redirect:/admin/cluster";
+    }
+
+    @PostMapping("/admin/cluster/drives/{id}/release")
+    String release(@PathVariable String id, ConsoleSession session, HttpServletResponse response) {
+        client.administration(session).releaseDrive(id);
+        FlashMessage.success(response, "The drive was released: unmount it, and mount an empty disk");
+        return "redirect:/admin/cluster";
+    }
+
+    /** Returns the content of the dialog that says what a drain costs, or that removes a drive without shards. */
+    @GetMapping("/admin/cluster/drives/{id}/remove")
+    String removeDialog(@PathVariable String id, ConsoleSession session, Model model) {
+        AdminServiceClient server = client.administration(session);
+        model.addAttribute("plan", server.previewDrain(id));
+        model.addAttribute("drained", server.nodeShards(id).stream().allMatch(count -> count.shards() == 0));
+        return "admin/node :: removeDrive";
+    }
+
+    @PostMapping("/admin/cluster/drives/{id}")
+    String change(
+            @PathVariable String id, @RequestParam String state, ConsoleSession session, HttpServletResponse response) {
+        String done = switch (state) {
+            case "draining" -> "The drive is being drained";
+            case "decommissioned" -> "The drive was removed";
+            case "up" -> "The drive is in service again";
+            default ->
+                throw new ProblemException(
+                        HttpStatus.BAD_REQUEST, "Unknown state '" + state + "'", "Use the buttons of the page.");
+        };
+        var _ = client.administration(session).setNodeState(id, state, false, "");
+        FlashMessage.success(response, done);
+        return state.equals("decommissioned") ? "redirect:/admin/cluster" : "redirect:/admin/cluster/drives/{id}";
     }
 
     /** A drive that was moved may be listed for its former node, too. */

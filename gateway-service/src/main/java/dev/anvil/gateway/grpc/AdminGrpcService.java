@@ -79,6 +79,7 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
     private final SettingAdministration settings;
     private final LocalAddressFilter addresses;
     private final BiFunction<ReplicationTarget, Boolean, ReplicationTarget> targetPreparer;
+    private final DriveAdministration drives;
     private final DamagedBlobFinder damagedBlobFinder;
     private final OrphanedShardFinder orphanedShardFinder;
     private final NodeDrainAndRemovalHandler nodes;
@@ -106,6 +107,7 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
             Optional<NodeInviter> inviter,
             Supplier<RedundancyReport> redundancy,
             BiFunction<ReplicationTarget, Boolean, ReplicationTarget> targetPreparer) {
+        this.drives = new DriveAdministration(backends, storageNodes, lockedData, redundancy);
         this.damagedBlobFinder = new DamagedBlobFinder(storageNodes);
         this.orphanedShardFinder = new OrphanedShardFinder(storageNodes);
         this.policyExplainer = policyExplainer;
@@ -252,6 +254,8 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
                 AdminServiceGrpc.getGetClusterViewMethod(),
                 r -> backends.membership().getView(r));
         methods.change(AdminServiceGrpc.getSetNodeStateMethod(), nodes::setState);
+        methods.change(AdminServiceGrpc.getAddDriveMethod(), drives::add);
+        methods.change(AdminServiceGrpc.getReleaseDriveMethod(), drives::release);
         methods.change(AdminServiceGrpc.getInviteNodeMethod(), _ -> inviteNode());
         methods.view(AdminServiceGrpc.getCountNodeShardsMethod(), r -> nodes.countShards(r.getNodeId()));
         methods.view(AdminServiceGrpc.getGetDrainPreviewMethod(), r -> nodes.preview(r.getNodeId()));

@@ -40,6 +40,10 @@ final class StorageNodeClients implements AutoCloseable {
                         ServiceFailure.Kind.UNAVAILABLE,
                         "DRIVE_AWAY",
                         "drive " + drive + " belongs to no reachable node"));
+        return clientAt(address);
+    }
+
+    ShardServiceBlockingStub clientAt(HostPort address) {
         return ShardServiceGrpc.newBlockingStub(channels.computeIfAbsent(address, openChannel))
                 .withDeadlineAfter(DEADLINE.toMillis(), TimeUnit.MILLISECONDS);
     }

@@ -317,8 +317,7 @@ final class RedundancyAssessment {
                             Kind.OBJECTS_DEGRADED,
                             severity,
                             subject + " waiting for a missing drive",
-                            "If its node is down, start it. If the disk has died, mount an empty one in its place"
-                                    + " and restart the node. Otherwise"
+                            "If its node is down, start it. If the disk has died, mount an empty one in its place. Otherwise"
                                     + " they are repaired after 30 minutes by default, but only if there are more"
                                     + " drives than an object has shards."));
                 case NO_TARGET ->

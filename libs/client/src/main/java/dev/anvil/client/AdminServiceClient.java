@@ -1,5 +1,6 @@
 package dev.anvil.client;
 
+import dev.anvil.admin.v1.AddDriveRequest;
 import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.admin.v1.CallIamRequest;
 import dev.anvil.admin.v1.CountNodeShardsRequest;
@@ -15,6 +16,7 @@ import dev.anvil.admin.v1.InviteNodeResponse;
 import dev.anvil.admin.v1.ListFindingsRequest;
 import dev.anvil.admin.v1.ListIdentityProvidersRequest;
 import dev.anvil.admin.v1.ListTenantRequestsRequest;
+import dev.anvil.admin.v1.ReleaseDriveRequest;
 import dev.anvil.admin.v1.SetBucketPublicAccessRequest;
 import dev.anvil.admin.v1.TestAlertsRequest;
 import dev.anvil.admin.v1.TestPolicyResponse;
@@ -481,6 +483,28 @@ public final class AdminServiceClient {
     public NodeInvitation inviteNode() {
         InviteNodeResponse response = withDeadline().inviteNode(InviteNodeRequest.getDefaultInstance());
         return new NodeInvitation(response.getCommand(), Duration.ofSeconds(response.getValidSeconds()));
+    }
+
+    /**
+     * Returns the id of the drive.
+     *
+     * @param confirmation the proof of the cluster secret, which is needed unless a local disk is mounted at the path
+     */
+    public String addDrive(String nodeId, String path, String confirmation) {
+        return withDeadline()
+                .addDrive(AddDriveRequest.newBuilder()
+                        .setNodeId(nodeId)
+                        .setPath(path)
+                        .setConfirmation(confirmation)
+                        .build())
+                .getDriveId();
+    }
+
+    /** Closes a drive, so that its disk can be unmounted. */
+    public void releaseDrive(String driveId) {
+        var _ = withDeadline()
+                .releaseDrive(
+                        ReleaseDriveRequest.newBuilder().setDriveId(driveId).build());
     }
 
     /** Returns the name of the tenant that the caller belongs to. */

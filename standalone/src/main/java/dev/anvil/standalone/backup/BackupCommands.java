@@ -11,6 +11,7 @@ import dev.anvil.client.ClientFailure;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.standalone.setting.BackupSettings;
+import dev.anvil.standalone.setting.DriveSelection;
 import dev.anvil.standalone.setting.PersistedStartOptions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -225,6 +226,13 @@ public final class BackupCommands {
         @Option(names = "--yes", description = "Confirm that all changes since the backup are undone.")
         private boolean confirmed;
 
+        @Option(
+                names = "--drives",
+                paramLabel = "PATHS",
+                parameterConsumer = DriveSelection.PathArguments.class,
+                description = "Where the disks are mounted, if the data folder is a new one.")
+        private @Nullable String drives;
+
         @Override
         int run(BackupEnvironment given) throws IOException, SQLException, InterruptedException {
             BackupEnvironment environment = given.withKey();
@@ -259,7 +267,12 @@ public final class BackupCommands {
             try (InstanceLock _ = InstanceLock.acquire(folder)
                     .orElseThrow(() -> new ClientFailure("anvil is running in " + folder + ": stop it with `"
                             + InvokedCommandName.withFolder("down", folder) + "`, and all other nodes too"))) {
-                new BackupRestorer(environment, file, output::line).restore();
+                new BackupRestorer(
+                                environment,
+                                file,
+                                drives == null ? List.of() : DriveSelection.parse("--drives", drives),
+                                output::line)
+                        .restore();
             }
             if (PersistedStartOptions.read(folder).values().containsKey(PersistedStartOptions.CATALOGUE)) {
                 warn("Start this node before all others, which serve the former catalogue until they hear of it.");

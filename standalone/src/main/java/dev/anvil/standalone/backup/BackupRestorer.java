@@ -13,6 +13,7 @@ import dev.anvil.standalone.member.CatalogueTakeover;
 import dev.anvil.standalone.postgres.EmbeddedPostgres;
 import dev.anvil.standalone.postgres.PostgresFolder;
 import dev.anvil.standalone.setting.DatabaseUrls;
+import dev.anvil.standalone.setting.DriveSelection;
 import dev.anvil.standalone.setting.PersistedStartOptions;
 import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.standby.RestoreMarker;
@@ -38,12 +39,13 @@ import java.util.function.Consumer;
  * Makes a backup the catalogue of a stopped installation. It never deletes a catalogue. After an interruption, the
  * installation either starts as it was or refuses to start, and the restore can be repeated.
  */
-record BackupRestorer(BackupEnvironment environment, BackupFile file, Consumer<String> progress) {
+record BackupRestorer(
+        BackupEnvironment environment, BackupFile file, List<Path> namedDrives, Consumer<String> progress) {
     /** The caller holds the lock of the data folder. */
     void restore() throws IOException, SQLException, InterruptedException {
         DataFolder folder = environment.folder();
         BackupFile.Manifest manifest = file.manifest();
-        requireOwnDrives(manifest.catalogue());
+        findOwnDrives(manifest.catalogue());
         Map<String, String> secrets = manifest.node()
                 .mergeSecrets(
                         environment.vault().unwrap(BackupEnvironment.variablesIn(folder.secrets())),
@@ -133,10 +135,10 @@ record BackupRestorer(BackupEnvironment environment, BackupFile file, Consumer<S
     }
 
     /** Installations may share a key and a place, as the regions of one cluster do. */
-    private void requireOwnDrives(UUID catalogue) throws IOException {
+    private void findOwnDrives(UUID catalogue) throws IOException {
         DataFolder folder = environment.folder();
         Set<UUID> catalogues = new HashSet<>();
-        for (Path drive : folder.existingDrives()) {
+        for (Path drive : namedDrives.isEmpty() ? folder.existingDrives() : namedDrives) {
             try {
                 SuperblockStore.in(drive).read().flatMap(Superblock::catalogue).ifPresent(catalogues::add);
             } catch (IOException | DriveRefused e) {
@@ -144,9 +146,12 @@ record BackupRestorer(BackupEnvironment environment, BackupFile file, Consumer<S
             }
         }
         if (!catalogues.isEmpty() && !catalogues.contains(catalogue)) {
-            throw new ClientFailure(
-                    "the backup is of the catalogue " + catalogue + ", but the drives in " + folder.drives()
-                            + " belong to " + catalogues + ": choose another backup, or mount the drives of this one");
+            throw new ClientFailure("the backup is of the catalogue " + catalogue + ", but the drives belong to "
+                    + catalogues + ": choose another backup, or mount the drives of this one");
         }
+        if (catalogues.isEmpty() && !namedDrives.isEmpty()) {
+            throw new ClientFailure("there are no used drives in " + namedDrives + ": mount them, or correct --drives");
+        }
+        DriveSelection.relocate(folder, namedDrives);
     }
 }

@@ -9,7 +9,9 @@ import dev.anvil.standalone.peer.InitialTenantCreator;
 import dev.anvil.standalone.setting.ServiceRole;
 import dev.anvil.standalone.setting.UpSettings;
 import java.io.PrintStream;
+import java.nio.file.Path;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The message when everything runs: endpoints, credentials, and commands to try. */
 public record ReadyMessage(
@@ -78,8 +80,14 @@ public record ReadyMessage(
                 settings.region(),
                 key.id(),
                 showSecret ? key.secret() : HIDDEN_SECRET,
-                settings.drives(),
-                settings.folder().drives(),
+                settings.drives().folders().size(),
+                settings.drives().folders().stream()
+                        .map(drive -> drive.startsWith(settings.folder().drives())
+                                ? settings.folder().drives()
+                                : drive)
+                        .distinct()
+                        .map(Path::toString)
+                        .collect(Collectors.joining(", ")),
                 redundancy.map(ReadyMessage::redundancyLines).orElse("unknown"),
                 settings.cluster().listen(),
                 settings.managementUrl(),

@@ -83,6 +83,7 @@ record ServiceEnvironmentVariables(UpSettings settings, Secrets secrets) {
         addresses.addTo(variables);
         variables.put("ANVIL_STORAGE_DRIVES", drives());
         variables.put("ANVIL_STORAGE_DRIVES_ROOT", "");
+        variables.put("anvil.storage.drive-list", settings.folder().driveList().toString());
         return variables;
     }
 
@@ -169,9 +170,7 @@ record ServiceEnvironmentVariables(UpSettings settings, Secrets secrets) {
     }
 
     private String drives() {
-        return settings.folder().drives(settings.drives()).stream()
-                .map(Path::toString)
-                .collect(Collectors.joining(","));
+        return settings.drives().folders().stream().map(Path::toString).collect(Collectors.joining(","));
     }
 
     @Override

@@ -97,9 +97,11 @@ public final class UpOptions {
 
     @Option(
             names = "--drives",
-            paramLabel = "N",
+            paramLabel = "PATHS",
+            parameterConsumer = DriveSelection.PathArguments.class,
             description =
-                    "The number of drives, which are folders in DIR/drives (default: 6, or the number that exists).")
+                    "The disks, as a list or a pattern such as /mnt/d{1...6}; or a number of folders in DIR/drives"
+                            + " (default: those of the last start, at first 6). ANVIL_DRIVES")
     @Nullable
     String drives;
 

@@ -1,6 +1,7 @@
 package dev.anvil.standalone.setting;
 
 import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.model.DriveList;
 import dev.anvil.model.RegionName;
 import dev.anvil.runtime.log.LogLevel;
 import dev.anvil.runtime.membership.AdvertisedAddressResolver;
@@ -36,7 +37,7 @@ public record UpSettings(
         boolean consoleExplicit,
         ClusterDiscoverySettings cluster,
         LocalAndRemoteServices roles,
-        int drives,
+        DriveList drives,
         RegionName region,
         Optional<DatabaseUrls> databases,
         EnvironmentSecrets secrets,
@@ -49,9 +50,6 @@ public record UpSettings(
     public static final String OFF = "off";
 
     static final String BUCKETS_VARIABLE = "ANVIL_BUCKETS";
-
-    private static final int DEFAULT_DRIVES = 6;
-    private static final int MAX_DRIVES = 256;
 
     public static UpSettings read(UpOptions options, Map<String, String> variables) {
         SettingsFile file = SettingsFile.read(options.folder());
@@ -100,7 +98,12 @@ public record UpSettings(
                 console.isPresent(),
                 cluster(options, environment, network),
                 LocalAndRemoteServices.read(options.roles, environment),
-                drives(folder, SettingValueWithOrigin.of("--drives", options.drives, environment, "ANVIL_DRIVES")),
+                DriveSelection.read(
+                        folder,
+                        SettingValueWithOrigin.of("--drives", options.drives, environment, "ANVIL_DRIVES"),
+                        SettingValueWithOrigin.of(environment, "ANVIL_STORAGE_ADOPT_DRIVES")
+                                .filter(SettingValueWithOrigin::isTrue)
+                                .isPresent()),
                 region(SettingValueWithOrigin.of("--region", options.region, environment, "REGION")),
                 DatabaseUrls.of(environment),
                 EnvironmentSecrets.of(environment),
@@ -304,29 +307,6 @@ public record UpSettings(
                         .filter(text -> !text.isBlank())
                         .map(text -> QuicMultiaddr.parse(found.name(), text)))
                 .toList();
-    }
-
-    /** With fewer drives than before, objects would lose some of their shards. */
-    private static int drives(DataFolder folder, Optional<SettingValueWithOrigin> setting) {
-        String[] names = folder.drives().toFile().list((_, name) -> name.matches("drive-[0-9]+"));
-        int existing = names == null
-                ? 0
-                : Arrays.stream(names)
-                        .mapToInt(name -> Integer.parseInt(name.substring("drive-".length())))
-                        .max()
-                        .orElse(0);
-        if (setting.isEmpty()) {
-            return existing == 0 ? DEFAULT_DRIVES : Math.min(existing, MAX_DRIVES);
-        }
-        int count = setting.get().number(1, MAX_DRIVES);
-        if (count < existing) {
-            throw new InvalidSettingException(
-                    setting.get().name(),
-                    String.valueOf(count),
-                    folder.drives() + " has " + existing + " drives that contain objects: give " + existing
-                            + " or more");
-        }
-        return count;
     }
 
     private static RegionName region(Optional<SettingValueWithOrigin> setting) {

@@ -13,16 +13,22 @@ import dev.anvil.standalone.postgres.MemberPostgres;
 import dev.anvil.standalone.postgres.PostgresBinaries;
 import dev.anvil.standalone.postgres.PostgresFolder;
 import dev.anvil.standalone.postgres.PostgresTools;
+import dev.anvil.standalone.setting.DriveSelection;
+import dev.anvil.storage.drive.DriveCandidate;
 import dev.anvil.storage.drive.DriveLock;
 import dev.anvil.storage.engine.StorageFailure;
+import dev.anvil.storage.engine.StorageFailure.DriveRefused;
 import dev.anvil.storage.engine.Superblock;
 import dev.anvil.storage.engine.SuperblockStore;
 import dev.anvil.storage.engine.disk.FileSystemDriveDirectory;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.attribute.UserPrincipal;
 import java.sql.Connection;
@@ -83,6 +89,7 @@ public final class CatalogueRecovery implements AutoCloseable {
     public record Result(Path source, Optional<String> doubt, long missingDrives) {}
 
     private final DataFolder folder;
+    private final List<Path> named;
     private final PostgresFolder primary;
     private final Path workspace;
     private final Map<String, String> environment;
@@ -94,6 +101,7 @@ public final class CatalogueRecovery implements AutoCloseable {
     public CatalogueRecovery(
             DataFolder folder, List<Path> named, Map<String, String> environment, StartupProgress progress) {
         this.folder = folder;
+        this.named = named;
         this.primary = new PostgresFolder(folder.postgres());
         this.workspace = folder.postgres().resolve("recovering");
         this.environment = environment;
@@ -102,12 +110,25 @@ public final class CatalogueRecovery implements AutoCloseable {
             boolean _ = find(drive);
         }
         for (Path drive : named) {
-            if (!find(drive.toAbsolutePath().normalize())) {
+            // A pattern also names the places of dead and new disks.
+            if (!find(drive) && isWrongPath(drive)) {
                 throw new ClientFailure(
                         drive + " is not a readable drive: name the folders that contain the files superblock-*");
             }
         }
         this.record = newestRecord();
+    }
+
+    private static boolean isWrongPath(Path drive) {
+        try {
+            new DriveCandidate(drive).requireEmpty();
+            return false;
+        } catch (DriveRefused | NoSuchFileException | NotDirectoryException | AccessDeniedException _) {
+            return true;
+        } catch (IOException _) {
+            // The disk is broken, which has been reported.
+            return false;
+        }
     }
 
     private boolean find(Path drive) {
@@ -135,7 +156,7 @@ public final class CatalogueRecovery implements AutoCloseable {
     private RecoveryRecord newestRecord() {
         if (drives.isEmpty()) {
             throw new ClientFailure("there are no drives in " + folder.drives()
-                    + ": mount them there as drive-1, drive-2 and so on, or name their folders as arguments");
+                    + ": name their folders as arguments, such as /mnt/d{1...6}");
         }
         Map<NodeId, List<Path>> byNode = drives.stream()
                 .collect(Collectors.groupingBy(
@@ -448,24 +469,9 @@ public final class CatalogueRecovery implements AutoCloseable {
 
     private void installFiles(InstanceFiles files, String suffix) throws IOException {
         files.write(folder, suffix);
-        linkNamedDrives();
+        DriveSelection.relocate(folder, named);
         DurableFile.write(folder.drivesUsed(), "");
         DurableFile.write(folder.keyShown(), "");
-    }
-
-    private void linkNamedDrives() throws IOException {
-        Files.createDirectories(folder.drives());
-        for (FoundDrive drive : drives) {
-            List<Path> existing = folder.existingDrives();
-            if (!existing.contains(drive.folder())) {
-                Path link = folder.drives(existing.size() + 1).stream()
-                        .filter(path -> !existing.contains(path))
-                        .findFirst()
-                        .orElseThrow();
-                DurableFile.syncName(Files.createSymbolicLink(link, drive.folder()));
-                progress.print(link + " is now a link to " + drive.folder());
-            }
-        }
     }
 
     private void deleteWorkspace() throws IOException, InterruptedException {

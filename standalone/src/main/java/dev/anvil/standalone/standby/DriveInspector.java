@@ -52,6 +52,7 @@ final class DriveInspector {
     private @Nullable Thread inspection;
     private long startNanos;
     private boolean deleting;
+    private boolean inService = true;
     private @Nullable FileSystem fileSystem;
     private boolean orphanStopped;
     private boolean failureLogged;
@@ -67,7 +68,15 @@ final class DriveInspector {
 
     /** Returns the result of the last inspection. It is empty if that failed, or if the folder has no drive. */
     Optional<Findings> findings() {
-        return findings;
+        return inService ? findings : Optional.empty();
+    }
+
+    /** A folder that is out of service is not touched. */
+    void setInService(boolean used) {
+        inService = used;
+        if (!used) {
+            findings = Optional.empty();
+        }
     }
 
     boolean hangsFor(Duration time) {
@@ -84,7 +93,7 @@ final class DriveInspector {
 
     /** Does nothing while the previous inspection runs. */
     void begin(Optional<RecoveryRecord> wanted, boolean unused, boolean deleteStandby) {
-        if (!isBusy()) {
+        if (inService && !isBusy()) {
             deleting = deleteStandby;
             startNanos = System.nanoTime();
             inspection = Thread.ofPlatform()

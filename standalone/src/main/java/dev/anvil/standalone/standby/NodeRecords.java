@@ -70,7 +70,7 @@ public final class NodeRecords {
         Disk own = options.disks().of(options.folder().root());
         List<Place> places = new ArrayList<>();
         Optional<NodeId> self = Optional.empty();
-        for (Path drive : options.drives()) {
+        for (Path drive : options.currentDrives()) {
             try {
                 Optional<NodeId> node = SuperblockStore.in(drive).read().map(Superblock::node);
                 // Like the storage node, this node is that of its first drive.

@@ -203,7 +203,8 @@ public final class ReplicatedPostgres implements AutoCloseable {
         PostgresFolder folder = new PostgresFolder(options.folder().postgres());
         PrimaryRecords records = new PrimaryRecords(folder);
         if (records.newest().isEmpty()
-                && options.drives().stream().noneMatch(drive -> Files.exists(drive.resolve(RecoveryRecord.FILE)))) {
+                && options.currentDrives().stream()
+                        .noneMatch(drive -> Files.exists(drive.resolve(RecoveryRecord.FILE)))) {
             return;
         }
         Files.createDirectories(folder.root());

@@ -11,7 +11,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -35,7 +37,8 @@ final class StandbyDrives {
     private final StandbyOptions options;
     private final PostgresTools primaryTools;
     private final Disk primaryDisk;
-    private final List<StandbyDrive> drives;
+    private final Map<Path, StandbyDrive> byFolder = new LinkedHashMap<>();
+    private final Collection<StandbyDrive> drives = byFolder.values();
     private List<Usable> usable = List.of();
     private long databaseBytes;
     private Duration nextSizeCheck = Duration.ZERO;
@@ -45,9 +48,16 @@ final class StandbyDrives {
         this.primaryTools = primaryTools;
         PostgresFolder primary = primaryTools.folder();
         this.primaryDisk = options.disks().of(Files.exists(primary.data()) ? primary.data() : primary.root());
-        this.drives = options.drives().stream()
-                .map(folder -> new StandbyDrive(new DriveInspector(folder, options.disks(), this::toolsFor)))
-                .toList();
+    }
+
+    /** A drive that has left the list is treated like one that has failed, so its standby moves to another. */
+    private void followList() {
+        List<Path> folders = options.currentDrives();
+        for (Path folder : folders) {
+            byFolder.computeIfAbsent(
+                    folder, _ -> new StandbyDrive(new DriveInspector(folder, options.disks(), this::toolsFor)));
+        }
+        byFolder.forEach((folder, drive) -> drive.inspector().setInService(folders.contains(folder)));
     }
 
     private PostgresTools toolsFor(Path drive) {
@@ -67,6 +77,7 @@ final class StandbyDrives {
      * @param deleteUnused whether copies without a server are deleted
      */
     void inspect(Optional<RecoveryRecord> record, boolean deleteUnused, Duration limit) throws InterruptedException {
+        followList();
         drives.forEach(drive -> drive.inspector()
                 .begin(record, drive.isFree(), deleteUnused && drive.isFree() && !isRestartable(drive)));
         List<Usable> answering = new ArrayList<>();

@@ -1,6 +1,7 @@
 package dev.anvil.standalone.standby;
 
 import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.model.DriveList;
 import dev.anvil.runtime.membership.NodeName;
 import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.setting.UpSettings;
@@ -13,7 +14,7 @@ import java.util.Map;
 /**
  * What the standbys must know about their instance.
  *
- * @param drives the folders of this node's drives
+ * @param drives the folders of this node's drives at the start
  * @param inNetwork whether other nodes may have drives
  */
 public record StandbyOptions(
@@ -31,11 +32,16 @@ public record StandbyOptions(
     public static StandbyOptions of(UpSettings settings, Secrets secrets) {
         return new StandbyOptions(
                 settings.folder(),
-                settings.folder().drives(settings.drives()),
+                settings.drives().folders(),
                 secrets,
                 settings.network().isPresent() || !settings.cluster().listen().isLoopback(),
                 settings.environment(),
                 Disk::of);
+    }
+
+    /** Returns the folders that may be used now. Operators add, release and remove drives while the node runs. */
+    List<Path> currentDrives() {
+        return DriveList.read(folder.driveList()).map(DriveList::inService).orElse(drives);
     }
 
     public String nodeName() {

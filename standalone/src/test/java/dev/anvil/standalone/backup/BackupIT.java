@@ -265,7 +265,8 @@ class BackupIT {
         Map<String, String> variables = new HashMap<>(VARIABLES);
         variables.putAll(target.variables());
         BackupEnvironment environment = environment(variables);
-        new BackupRestorer(environment, new BackupFile(place, name, environment.encryption()), _ -> {}).restore();
+        new BackupRestorer(environment, new BackupFile(place, name, environment.encryption()), List.of(), _ -> {})
+                .restore();
     }
 
     private static BackupEnvironment environment(Map<String, String> variables) {

@@ -47,7 +47,7 @@ class UpSettingsTest {
         assertThat(settings.s3()).isEqualTo(new HostPort("127.0.0.1", 9_000));
         assertThat(settings.management()).isEqualTo(new HostPort("127.0.0.1", 20_052));
         assertThat(settings.cluster().listen()).hasToString("/ip4/127.0.0.1/udp/7443/quic-v1");
-        assertThat(settings.drives()).isEqualTo(6);
+        assertThat(settings.drives().folders()).hasSize(6);
         assertThat(settings.databases()).isEmpty();
         assertThat(settings.cluster().mdns()).isFalse();
         assertThat(settings.cluster().initialise()).isFalse();
@@ -254,8 +254,8 @@ class UpSettingsTest {
         for (int drive : List.of(1, 2, 10)) {
             Files.createDirectories(data.resolve("drives").resolve("drive-" + drive));
         }
-        assertThat(read(Map.of()).drives()).isEqualTo(10);
-        assertThat(read(Map.of(), "--drives", "12").drives()).isEqualTo(12);
+        assertThat(read(Map.of()).drives().folders()).hasSize(10);
+        assertThat(read(Map.of(), "--drives", "12").drives().folders()).hasSize(12);
         assertThatThrownBy(() -> read(Map.of(), "--drives", "6"))
                 .isInstanceOf(InvalidSettingException.class)
                 .hasMessageContainingAll("--drives", "10");

@@ -5,6 +5,8 @@ import dev.anvil.storage.engine.DriveStatus;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
@@ -20,7 +22,16 @@ final class DriveMeters implements MeterBinder {
 
     @Override
     public void bindTo(MeterRegistry registry) {
+        Set<DriveId> opened = new HashSet<>();
+        Set<DriveId> known = new HashSet<>();
+        drives.observe(() -> bindNewDrives(registry, opened, known));
+    }
+
+    private void bindNewDrives(MeterRegistry registry, Set<DriveId> opened, Set<DriveId> known) {
         for (LocalDrive.Open open : drives.open()) {
+            if (!opened.add(open.id())) {
+                continue;
+            }
             gauge(registry, open, "anvil.storage.drive.shards", "Sealed shards", DriveStatus::shards);
             gauge(registry, open, "anvil.storage.drive.live.bytes", "Bytes of sealed shards", DriveStatus::liveBytes);
             gauge(
@@ -67,6 +78,7 @@ final class DriveMeters implements MeterBinder {
                     status -> status.wipedUntil().getEpochSecond());
         }
         Stream.concat(drives.open().stream().map(LocalDrive.Open::id), drives.unavailable().keySet().stream())
+                .filter(known::add)
                 .forEach(id -> Gauge.builder(
                                 "anvil.storage.drive.failed", drives, localDrives -> failed(localDrives, id))
                         .tag("drive", id.toString())

@@ -60,11 +60,16 @@ final class DriveOpener implements AutoCloseable {
 
     private volatile LastKnownDriveFolders knownDrives = LastKnownDriveFolders.NONE;
 
+    private final Map<Path, FileSystemDriveDirectory> directories = new ConcurrentHashMap<>();
+
+    private volatile List<Path> folders;
+
     private volatile boolean closed;
 
     DriveOpener(StorageSettings settings, MissingMountDetector mounts, MemoryAccount buffers, InstantSource clock) {
         this.writingDirectly = settings.directWrites() ? reserveBuffers(settings.folders(), buffers) : Set.of();
         this.mounts = mounts;
+        this.folders = settings.folders();
         this.settings = settings;
         this.clock = clock;
     }
@@ -125,6 +130,12 @@ final class DriveOpener implements AutoCloseable {
 
     /** After a move to other paths, only the other drives show that this folder is meant to be a mount point. */
     private boolean lacksItsDisk(Path folder, List<Claim> claims) {
+        DriveCandidate candidate = new DriveCandidate(folder);
+        if (candidate.leadsToSystemDisk(settings.dataFolder())) {
+            return claims.stream()
+                    .noneMatch(
+                            claim -> claim.superblock().isPresent() && candidate.sharesFileSystemWith(claim.folder()));
+        }
         return knownDrives.in(folder).isEmpty()
                 && !SharedFileSystemDetector.isMountPoint(folder)
                 && claims.stream()
@@ -159,9 +170,41 @@ final class DriveOpener implements AutoCloseable {
         }
     }
 
-    /** Saves the ids of the drives for the next start, when some of them may be unreadable. */
+    /**
+     * Saves the ids of the drives for the next start, when some of them may be unreadable. Also divides the heap and
+     * the space of shared file systems among the present drives.
+     */
     synchronized void saveKnownDrives(LocalDrives drives) {
+        List<Path> present = drives.folders();
+        for (Path folder : folders) {
+            if (!present.contains(folder)) {
+                knownDrives = knownDrives.without(folder);
+            }
+        }
+        if (!Set.copyOf(present).equals(Set.copyOf(folders))) {
+            folders = present;
+            drives.open().forEach(open -> open.drive().limitIndex(indexBytes()));
+            directories.forEach(
+                    (folder, disk) -> disk.setDriveCount(SharedFileSystemDetector.countDrives(folder, present)));
+        }
         knownDrives = knownDrives.update(drives.open(), clock.instant());
+    }
+
+    /** Returns whether a disk without a drive is mounted for this folder. */
+    boolean hasNewDisk(Path folder) {
+        try {
+            return superblockIn(folder).isEmpty()
+                    && knownDrives.missingMount(folder).isEmpty()
+                    && new DriveCandidate(folder).hasOwnMount(folders, settings.dataFolder());
+        } catch (StorageFailure | IOException _) {
+            return false;
+        }
+    }
+
+    /** Closes all files in the folder. */
+    void release(Path folder) {
+        directories.remove(folder);
+        close(opened.remove(folder));
     }
 
     /**
@@ -182,16 +225,20 @@ final class DriveOpener implements AutoCloseable {
             if (superblockIn(folder).isEmpty()) {
                 return false;
             }
-            DriveProbe.run(diskIn(folder));
+            probe(folder);
             return true;
         } catch (StorageFailure | IOException _) {
             return false;
         }
     }
 
+    void probe(Path folder) throws IOException {
+        DriveProbe.run(diskIn(folder));
+    }
+
     /** Closes the drive of this folder, if it is open, and opens it again. Other folders may be opened meanwhile. */
     LocalDrive reopen(Path folder, NodeId node, Set<DriveId> others) {
-        close(opened.remove(folder));
+        release(folder);
         Set<DriveId> ids = new HashSet<>(others);
         try {
             return withKnownId(open(claim(folder), node, ids, knownDrives.in(folder)), ids);
@@ -310,7 +357,7 @@ final class DriveOpener implements AutoCloseable {
                 writingDirectly.contains(folder)
                         ? DirectIo.READS_AND_WRITES
                         : settings.directWrites() ? DirectIo.READS : DirectIo.NONE,
-                SharedFileSystemDetector.countDrives(folder, settings.folders()),
+                SharedFileSystemDetector.countDrives(folder, folders),
                 space);
     }
 
@@ -335,7 +382,7 @@ final class DriveOpener implements AutoCloseable {
 
     /** The indexes share half of the heap. While one of them grows, it also needs its old table of half the size. */
     private long indexBytes() {
-        return Runtime.getRuntime().maxMemory() / (2L * settings.folders().size() + 1);
+        return Runtime.getRuntime().maxMemory() / (2L * folders.size() + 1);
     }
 
     private LocalDrive open(Claim claim, NodeId node, Set<DriveId> ids, Optional<DriveId> replacedIfEmpty) {
@@ -345,6 +392,9 @@ final class DriveOpener implements AutoCloseable {
                 : Optional.empty();
         try {
             FileSystemDriveDirectory disk = diskIn(folder);
+            if (claim.superblock().isEmpty() && replacedIfEmpty.isPresent()) {
+                new DriveCandidate(folder).requireEmpty();
+            }
             Superblock superblock = superblockFor(claim, disk, node);
             if (!ids.add(superblock.drive())) {
                 throw new DriveRefused("drive " + superblock.drive() + " in " + folder
@@ -360,6 +410,7 @@ final class DriveOpener implements AutoCloseable {
                     clock,
                     random);
             registerForClose(folder, drive);
+            directories.put(folder, disk);
             drive.status()
                     .warnings()
                     .forEach(warning -> LOG.warn("Drive warning: {} in {}: {}", superblock.drive(), folder, warning));
@@ -403,7 +454,8 @@ final class DriveOpener implements AutoCloseable {
         return superblock;
     }
 
-    private static LocalDrive refused(Path folder, Optional<DriveId> id, Exception cause) {
+    private LocalDrive refused(Path folder, Optional<DriveId> id, Exception cause) {
+        release(folder);
         String problem = cause instanceof StorageFailure failure ? failure.message() : FailureMessage.of(cause);
         LOG.error("Drive rejected: {}: {}", folder, problem, cause instanceof StorageFailure ? null : cause);
         return new LocalDrive.Refused(folder, id, problem);

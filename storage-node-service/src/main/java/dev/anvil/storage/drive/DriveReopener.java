@@ -1,8 +1,8 @@
 package dev.anvil.storage.drive;
 
-import dev.anvil.model.DriveId;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.storage.engine.DriveStatus;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,9 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.annotation.Bean;
@@ -22,6 +20,7 @@ import org.springframework.stereotype.Component;
 /**
  * Reopens drives that failed or were refused, as soon as their folder exists and is writable. A disk that was removed
  * and reinserted therefore serves again without a restart. A drive that keeps failing is tried less and less often.
+ * Dead disks are released, and empty ones in their place are taken up: see {@link DriveChanges#maintain}.
  *
  * <p>Each attempt has a thread of its own, because a broken disk may hang.
  */
@@ -44,7 +43,7 @@ final class DriveReopener {
     private record Attempt(Duration pause, Instant next) {}
 
     private final LocalDrives drives;
-    private final DriveOpener opener;
+    private final DriveChanges changes;
     private final InstantSource clock;
     private final Map<Path, Attempt> attempts = new ConcurrentHashMap<>();
     private final Map<Path, Thread> running = new HashMap<>();
@@ -52,9 +51,9 @@ final class DriveReopener {
     private final Map<Path, List<String>> warned = new HashMap<>();
     private final Map<Path, Instant> scrubbed = new HashMap<>();
 
-    DriveReopener(LocalDrives drives, DriveOpener opener, InstantSource clock) {
+    DriveReopener(LocalDrives drives, DriveChanges changes, InstantSource clock) {
         this.drives = drives;
-        this.opener = opener;
+        this.changes = changes;
         this.clock = clock;
     }
 
@@ -69,27 +68,35 @@ final class DriveReopener {
             }
             Attempt last = attempts.get(drive.folder());
             Instant now = clock.instant();
-            if (!isBroken(drive)) {
+            if (!drive.isBroken() && !changes.isRemoved(drive)) {
                 if (last != null && last.next().plus(RESET_AFTER).isBefore(now)) {
                     attempts.remove(drive.folder());
                 }
-            } else if (last == null || !now.isBefore(last.next())) {
+            } else {
+                boolean due = last == null || !now.isBefore(last.next());
                 Duration pause = last == null ? FIRST_PAUSE : last.pause().multipliedBy(2);
                 Attempt attempt = new Attempt(pause.compareTo(MAX_PAUSE) > 0 ? MAX_PAUSE : pause, now.plus(pause));
                 Thread thread = Thread.ofPlatform()
                         .daemon()
                         .name("reopen-" + drive.folder().getFileName())
-                        .start(() -> reopenIfUsable(drive, attempt));
+                        .start(() -> maintain(drive, due, attempt));
                 running.put(drive.folder(), thread);
                 var _ = thread.join(MAX_DELAY);
             }
         }
     }
 
-    private void reopenIfUsable(LocalDrive drive, Attempt attempt) {
-        if (opener.isUsable(drive.folder())) {
-            attempts.put(drive.folder(), attempt);
-            reopen(drive);
+    private void maintain(LocalDrive drive, boolean due, Attempt attempt) {
+        try {
+            if (changes.maintain(drive, due)) {
+                attempts.put(drive.folder(), attempt);
+                reported.remove(drive.folder());
+            }
+        } catch (IOException | RuntimeException e) {
+            if (due) {
+                attempts.put(drive.folder(), attempt);
+                LOG.error("Cannot reopen or release the drive in {}; will be retried", drive.folder(), e);
+            }
         }
     }
 
@@ -117,31 +124,6 @@ final class DriveReopener {
                     status.quarantined(),
                     status.shards());
         }
-    }
-
-    private void reopen(LocalDrive drive) {
-        Set<DriveId> others = drives.open().stream()
-                .filter(other -> !other.folder().equals(drive.folder()))
-                .map(LocalDrive.Open::id)
-                .collect(Collectors.toSet());
-        try {
-            LocalDrive reopened = opener.reopen(drive.folder(), drives.node(), others);
-            if (drive instanceof LocalDrive.Open before && reopened instanceof LocalDrive.Open now) {
-                now.drive().quarantine(before.drive().corrupt(Integer.MAX_VALUE));
-            }
-            drives.replace(reopened);
-            opener.saveKnownDrives(drives);
-            reported.remove(drive.folder());
-        } catch (RuntimeException e) {
-            LOG.error("Cannot reopen the drive in {}; will be retried", drive.folder(), e);
-        }
-    }
-
-    private static boolean isBroken(LocalDrive drive) {
-        return switch (drive) {
-            case LocalDrive.Refused _ -> true;
-            case LocalDrive.Open open -> open.drive().failure().isPresent();
-        };
     }
 
     @Bean

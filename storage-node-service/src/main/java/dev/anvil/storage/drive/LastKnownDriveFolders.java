@@ -35,7 +35,7 @@ record LastKnownDriveFolders(Instant at, Map<Path, DriveId> drives, Set<Path> mo
     static final LastKnownDriveFolders NONE = new LastKnownDriveFolders(Instant.EPOCH, Map.of(), Set.of());
 
     private static final Logger LOG = LoggerFactory.getLogger(LastKnownDriveFolders.class);
-    private static final String NAME = "drives-of-this-node";
+    static final String NAME = "drives-of-this-node";
     private static final String TEMPORARY_NAME = NAME + ".new";
     /** Starts the line of a mount point. The lines of drives start with their ids. */
     private static final String MOUNT_POINT = "mount-point";
@@ -51,6 +51,12 @@ record LastKnownDriveFolders(Instant at, Map<Path, DriveId> drives, Set<Path> mo
                 .flatMap(Optional::stream)
                 .max(Comparator.comparing(LastKnownDriveFolders::at))
                 .orElse(NONE);
+    }
+
+    LastKnownDriveFolders without(Path folder) {
+        Map<Path, DriveId> others = new HashMap<>(drives);
+        others.remove(folder);
+        return new LastKnownDriveFolders(at, others, mountPoints);
     }
 
     Optional<DriveId> in(Path folder) {

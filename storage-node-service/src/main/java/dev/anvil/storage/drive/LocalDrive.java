@@ -9,6 +9,19 @@ import java.util.Optional;
 public sealed interface LocalDrive {
     Path folder();
 
+    /** Returns the id of the drive that is in the folder, or was there last. */
+    default Optional<DriveId> knownId() {
+        return switch (this) {
+            case Open open -> Optional.of(open.id());
+            case Refused refused -> refused.id();
+        };
+    }
+
+    /** Returns whether the drive has to be opened again. One that only hangs does not. */
+    default boolean isBroken() {
+        return !(this instanceof Open open) || open.drive().failure().isPresent();
+    }
+
     /**
      * An open drive, which may have failed since.
      *

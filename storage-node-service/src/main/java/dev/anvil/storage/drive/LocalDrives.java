@@ -3,15 +3,18 @@ package dev.anvil.storage.drive;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
 import dev.anvil.storage.engine.Drive;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 
-/** All drives of this node. The folders are fixed; the drives in them may fail and return. */
+/** All drives of this node. They may fail and return, and operators add and remove them. */
 public final class LocalDrives {
     private final NodeId node;
+    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private volatile List<LocalDrive> all;
     private volatile Map<DriveId, Drive> byId;
 
@@ -50,12 +53,36 @@ public final class LocalDrives {
         return Optional.ofNullable(byId.get(id));
     }
 
-    /** Replaces the entry of the same folder. */
-    synchronized void replace(LocalDrive found) {
-        all = all.stream()
-                .map(drive -> drive.folder().equals(found.folder()) ? found : drive)
-                .toList();
-        byId = byId(all);
+    List<Path> folders() {
+        return all.stream().map(LocalDrive::folder).toList();
+    }
+
+    Optional<LocalDrive> in(Path folder) {
+        return all.stream().filter(drive -> drive.folder().equals(folder)).findFirst();
+    }
+
+    /** Runs the listener now and after each change, one call at a time. */
+    synchronized void observe(Runnable listener) {
+        listeners.add(listener);
+        listener.run();
+    }
+
+    /** Replaces the entry of the same folder, or adds one. */
+    synchronized void put(LocalDrive found) {
+        Map<Path, LocalDrive> changed = new LinkedHashMap<>();
+        all.forEach(drive -> changed.put(drive.folder(), drive));
+        changed.put(found.folder(), found);
+        set(List.copyOf(changed.values()));
+    }
+
+    synchronized void remove(Path folder) {
+        set(all.stream().filter(drive -> !drive.folder().equals(folder)).toList());
+    }
+
+    private void set(List<LocalDrive> drives) {
+        byId = byId(drives);
+        all = drives;
+        listeners.forEach(Runnable::run);
     }
 
     private static List<LocalDrive.Open> open(List<LocalDrive> drives) {

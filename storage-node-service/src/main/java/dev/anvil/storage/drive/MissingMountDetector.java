@@ -7,6 +7,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Compares the file systems that the machine should have with those that are mounted. Unlike
@@ -39,11 +40,25 @@ record MissingMountDetector(Path expected, Path mounted) {
         return Optional.empty();
     }
 
+    /** Returns whether a local disk is mounted exactly there. Does not touch the path. */
+    boolean hasDiskAt(Path folder) throws IOException {
+        return Files.isReadable(mounted)
+                && mountPoints(
+                                mounted,
+                                fields -> fields[0].startsWith("/dev/") || fields[fields.length - 1].startsWith("zfs "))
+                        .contains(folder);
+    }
+
     private static List<Path> mountPoints(Path table) throws IOException {
+        return mountPoints(table, _ -> true);
+    }
+
+    private static List<Path> mountPoints(Path table, Predicate<String[]> wanted) throws IOException {
         return new String(Files.readAllBytes(table), StandardCharsets.UTF_8)
                 .lines()
                 .map(line -> line.strip().split("\\s+", 3))
                 .filter(fields -> fields.length > 1 && !fields[0].startsWith("#") && fields[1].startsWith("/"))
+                .filter(wanted)
                 .flatMap(fields -> path(fields[1].replace("\\040", " ")).stream())
                 .toList();
     }

@@ -88,7 +88,7 @@ final class StorageNodeAnnouncementSource implements AnnouncementSource, Applica
         return drive.folder().toAbsolutePath().normalize().toString();
     }
 
-    private static String problem(DriveStatus status) {
+    static String problem(DriveStatus status) {
         if (status.failure().isPresent()) {
             // The message begins with the id of the drive, which operators do not need here.
             return status.failure().get().replaceFirst("^drive .*? has failed: ", "");

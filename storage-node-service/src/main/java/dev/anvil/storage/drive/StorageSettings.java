@@ -2,14 +2,15 @@ package dev.anvil.storage.drive;
 
 import static dev.anvil.runtime.setting.InvalidSettingException.throwIf;
 
+import dev.anvil.model.DriveList;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.storage.engine.DriveSettings;
 import dev.anvil.storage.engine.ScrubSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -32,6 +33,8 @@ import org.springframework.util.unit.DataSize;
  * without a value the rate grows with the content of the drive
  * @param scrubEvery the pause between two scrubs of a drive
  * @param publicAddress HOST:PORT at which other services reach this node; blank for the address that it listens on
+ * @param driveList the file of the {@link DriveList} in the data folder of {@code anvil up}; blank for a separate
+ * service, whose folders are only those of its settings
  */
 @ConfigurationProperties("anvil.storage")
 public record StorageSettings(
@@ -48,8 +51,9 @@ public record StorageSettings(
         @Nullable DataSize scrubRate,
         @DefaultValue("24h") Duration scrubEvery,
         @DefaultValue("") String zone,
-        @DefaultValue("") String publicAddress) {
-    private static final int MAX_DRIVES = 128;
+        @DefaultValue("") String publicAddress,
+        @DefaultValue("") String driveList) {
+    private static final int MAX_DRIVES = DriveList.MAX_DRIVES;
 
     public StorageSettings {
         throwIf(
@@ -74,17 +78,23 @@ public record StorageSettings(
         return folders;
     }
 
+    Optional<Path> listFile() {
+        return driveList.isBlank() ? Optional.empty() : Optional.of(Path.of(driveList));
+    }
+
+    Optional<Path> dataFolder() {
+        return listFile().map(Path::getParent);
+    }
+
     private List<Path> listed() {
-        List<Path> folders = Stream.of(drives.split(",", -1))
-                .map(String::strip)
-                .filter(folder -> !folder.isEmpty())
-                .map(folder -> Path.of(folder).toAbsolutePath().normalize())
-                .toList();
-        if (folders.isEmpty() || folders.size() > MAX_DRIVES) {
+        try {
+            return DriveList.expand(drives).stream()
+                    .map(folder -> folder.toAbsolutePath().normalize())
+                    .toList();
+        } catch (IllegalArgumentException e) {
             throw new InvalidSettingException(
-                    "ANVIL_STORAGE_DRIVES", "'" + drives + "'", "give 1 to " + MAX_DRIVES + " folders");
+                    "ANVIL_STORAGE_DRIVES", "'" + drives + "'", String.valueOf(e.getMessage()));
         }
-        return folders;
     }
 
     private List<Path> numbered() {

@@ -397,6 +397,16 @@ public final class Drive implements AutoCloseable {
         return health.failure();
     }
 
+    /** Returns whether the disk fails even to read, so that the drive is of no use as a last resort. */
+    public boolean isDiskDead() {
+        return superblocks.areUnreadable();
+    }
+
+    /** Changes how much of the heap the index may use for new shards. */
+    public void limitIndex(long bytes) {
+        index.limitTo(bytes);
+    }
+
     /** Takes no lock and does not use the disk, so that a hanging drive cannot block the node's heartbeat. */
     public DriveStatus status() {
         boolean indexFull = index.size() >= index.maxShards();
@@ -452,9 +462,15 @@ public final class Drive implements AutoCloseable {
         join(scrubber);
         join(syncer);
         threads.close();
-        if (!health.isFailed()) {
-            commits.commit();
+        commits.commit();
+        // Clients may still be writing. They must neither wait for a sync nor begin another segment.
+        lock.lock();
+        try {
+            var _ = health.fail("a request", new IOException("the drive is closed"));
+        } finally {
+            lock.unlock();
         }
+        commits.commit();
         log.close();
     }
 

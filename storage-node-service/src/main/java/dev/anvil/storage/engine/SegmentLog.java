@@ -240,11 +240,20 @@ final class SegmentLog {
     }
 
     void close() throws IOException {
+        IOException failure = null;
         for (Segment segment : segments.values()) {
-            segment.release();
+            try {
+                segment.release();
+            } catch (IOException e) {
+                // A single open file would keep a dead disk from being unmounted.
+                failure = e;
+            }
         }
         segments.clear();
         active = null;
+        if (failure != null) {
+            throw failure;
+        }
     }
 
     private Segment segmentWithSpaceFor(int size) throws IOException {

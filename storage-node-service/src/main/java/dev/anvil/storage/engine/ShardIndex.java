@@ -38,7 +38,7 @@ final class ShardIndex {
                     shard -> shard.id().value().getMostSignificantBits(), Long::compareUnsigned)
             .thenComparing(shard -> shard.id().value().getLeastSignificantBits(), Long::compareUnsigned);
 
-    private final long maxHeapBytes;
+    private volatile long maxHeapBytes;
     private final int slotsPerScanStep;
     private final Runnable scanPause;
 
@@ -92,6 +92,10 @@ final class ShardIndex {
                 ? "a drive can have " + maxCount(MAX_BITS) + " shards; add drives"
                 : "it may use " + Math.ceilDiv(maxHeapBytes, 1 << 20)
                         + " MiB of the heap; double the memory of the node, or its -Xmx";
+    }
+
+    void limitTo(long heapBytes) {
+        maxHeapBytes = heapBytes;
     }
 
     private int maxShardsBeside(long otherBytes) {

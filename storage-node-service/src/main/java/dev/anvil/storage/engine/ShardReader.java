@@ -51,6 +51,8 @@ final class ShardReader {
             }
             // The record was moved or deleted, and then dropped or wiped. The index reflects that already.
         }
+        // A drive that was closed meanwhile has no segments.
+        health.requireWritable();
         throw new IllegalStateException("shard " + shard + " refers to a missing segment");
     }
 

@@ -5,10 +5,12 @@ import dev.anvil.storage.engine.disk.DiskFullException;
 import dev.anvil.storage.engine.disk.DriveDirectory;
 import dev.anvil.storage.engine.disk.DriveFile;
 import dev.anvil.storage.engine.disk.FileSystemDriveDirectory;
+import dev.anvil.storage.engine.disk.ReadableFile;
 import dev.anvil.storage.engine.disk.SharedFileSystemSpace;
 import dev.anvil.storage.engine.segment.Segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -103,6 +105,27 @@ public final class SuperblockStore {
             disk.delete(nameOf(old));
         }
         disk.syncDirectory();
+    }
+
+    /** Returns whether the device answers with errors. That is not known if the files are merely gone. */
+    boolean areUnreadable() {
+        try {
+            List<Integer> versions = versions(disk.list());
+            return !versions.isEmpty() && versions.stream().noneMatch(this::isReadable);
+        } catch (NoSuchFileException _) {
+            return false;
+        } catch (IOException _) {
+            return true;
+        }
+    }
+
+    private boolean isReadable(int version) {
+        try (ReadableFile file = disk.openUncached(nameOf(version))) {
+            file.read(0, ByteBuffer.allocate(MAX_SIZE));
+            return true;
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     private Optional<Superblock> readLastVersion() {

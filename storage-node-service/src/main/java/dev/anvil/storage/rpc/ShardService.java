@@ -4,21 +4,25 @@ import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
 import dev.anvil.runtime.failure.GrpcStatusConverter;
 import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.storage.drive.DriveChanges;
 import dev.anvil.storage.drive.LocalDrives;
 import dev.anvil.storage.engine.Drive;
 import dev.anvil.storage.engine.SealedShard;
 import dev.anvil.storage.engine.StorageFailure;
 import dev.anvil.storage.v1.CheckShardsRequest;
 import dev.anvil.storage.v1.CheckShardsResponse;
+import dev.anvil.storage.v1.CloseDriveRequest;
 import dev.anvil.storage.v1.DeleteShardsRequest;
 import dev.anvil.storage.v1.DeleteShardsResponse;
 import dev.anvil.storage.v1.DeletionReason;
 import dev.anvil.storage.v1.DescribeDrivesRequest;
 import dev.anvil.storage.v1.DescribeDrivesResponse;
+import dev.anvil.storage.v1.DriveStatus;
 import dev.anvil.storage.v1.ListCorruptShardsRequest;
 import dev.anvil.storage.v1.ListCorruptShardsResponse;
 import dev.anvil.storage.v1.ListShardsRequest;
 import dev.anvil.storage.v1.ListShardsResponse;
+import dev.anvil.storage.v1.OpenDriveRequest;
 import dev.anvil.storage.v1.ReadShardRequest;
 import dev.anvil.storage.v1.ShardEntry;
 import dev.anvil.storage.v1.ShardServiceGrpc;
@@ -29,6 +33,7 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -43,12 +48,14 @@ final class ShardService implements BindableService, ShardServiceGrpc.AsyncServi
     private static final int DEFAULT_PAGE = 1_000;
 
     private final LocalDrives drives;
+    private final DriveChanges changes;
     private final WriteStreamShutdownCloser writes;
     private final DeletionLogger deletions = new DeletionLogger();
     private final ReadBufferPool buffers;
 
-    ShardService(LocalDrives drives, WriteStreamShutdownCloser writes, ReadBufferPool buffers) {
+    ShardService(LocalDrives drives, DriveChanges changes, WriteStreamShutdownCloser writes, ReadBufferPool buffers) {
         this.drives = drives;
+        this.changes = changes;
         this.writes = writes;
         this.buffers = buffers;
     }
@@ -188,6 +195,23 @@ final class ShardService implements BindableService, ShardServiceGrpc.AsyncServi
                 .addAllDrives(drives.all().stream().map(DriveProtoConverter::of).toList())
                 .build());
         out.onCompleted();
+    }
+
+    @Override
+    public void openDrive(OpenDriveRequest request, StreamObserver<DriveStatus> out) {
+        handle(out, () -> {
+            out.onNext(DriveProtoConverter.of(
+                    changes.add(Path.of(request.getPath()).toAbsolutePath().normalize(), request.getAnyFolder())));
+            out.onCompleted();
+        });
+    }
+
+    @Override
+    public void closeDrive(CloseDriveRequest request, StreamObserver<DriveStatus> out) {
+        handle(out, () -> {
+            out.onNext(DriveProtoConverter.of(changes.release(IdProtoConverter.drive(request.getDriveId()))));
+            out.onCompleted();
+        });
     }
 
     private Drive drive(String text) {

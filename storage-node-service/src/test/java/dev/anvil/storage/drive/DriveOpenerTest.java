@@ -328,6 +328,7 @@ class DriveOpenerTest {
                 DataSize.ofMegabytes(0),
                 Duration.ofDays(1),
                 "",
+                "",
                 "");
     }
 }

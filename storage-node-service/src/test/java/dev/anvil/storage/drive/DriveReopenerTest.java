@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
@@ -40,7 +41,7 @@ class DriveReopenerTest {
     private DriveReopener reopener;
 
     @BeforeEach
-    void open() {
+    void open() throws IOException {
         StorageSettings settings = new StorageSettings(
                 "",
                 root.toString(),
@@ -55,11 +56,15 @@ class DriveReopenerTest {
                 DataSize.ofMegabytes(1),
                 Duration.ofDays(1),
                 "",
+                "",
                 "");
         MemoryAccount buffers = new MemoryBudget(1 << 30, 1 << 30).openShare("drive-buffers", MemoryArea.DIRECT, 26);
         opener = new DriveOpener(settings, MissingMountDetector.OF_THIS_MACHINE, buffers, this::clock);
         drives = opener.openAll();
-        reopener = new DriveReopener(drives, opener, () -> now);
+        reopener = new DriveReopener(
+                drives,
+                new DriveChanges(drives, opener, settings, MissingMountDetector.OF_THIS_MACHINE, Optional.empty()),
+                () -> now);
     }
 
     /** Can let the scrub thread of a drive hang, like a thread that waits for a broken disk. */

@@ -1,6 +1,7 @@
 package dev.anvil.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.anvil.testkit.Checkout;
 import dev.anvil.testkit.Level;
@@ -14,15 +15,18 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The three commands at the beginning of docs/operations/scaling.md, on two machines with firewalls. Requires root for
@@ -148,11 +152,23 @@ class JoinIT {
                         .succeeded()
                         .output();
                 List<String> tokens = inviteTwiceInTheConsole(started);
-                assertThat(anvil(machines, 1, "join", tokens.getFirst(), "--drives", "2", "--console", "off")
+                for (int disk = 1; disk <= 3; disk++) {
+                    Files.createDirectory(folder.resolve("d" + disk));
+                }
+                assertThat(anvil(
+                                        machines,
+                                        1,
+                                        "join",
+                                        tokens.getFirst(),
+                                        "--drives",
+                                        folder + "/d{1...2}",
+                                        "--console",
+                                        "off")
                                 .succeeded()
                                 .output())
                         .contains("uses the included PostgreSQL");
 
+                addDriveFromAnotherNode(machines);
                 anvil(machines, 0, "bucket", "create", "shared").succeeded();
                 anvil(machines, 0, "admin", "database", "move", url).succeeded();
 
@@ -175,6 +191,26 @@ class JoinIT {
                 IntStream.of(2, 1, 0).forEach(machine -> anvil(machines, machine, "down"));
             }
         }
+    }
+
+    private void addDriveFromAnotherNode(Namespaces machines) {
+        String second = await().atMost(Duration.ofMinutes(2))
+                .until(
+                        () -> JsonMapper.shared()
+                                .readTree(anvil(machines, 0, "admin", "drives", "list", "--json")
+                                        .succeeded()
+                                        .output())
+                                .valueStream()
+                                .filter(listed ->
+                                        listed.at("/drive/folder").asString().equals(folder + "/d2"))
+                                .findFirst(),
+                        Optional::isPresent)
+                .orElseThrow()
+                .get("nodeId")
+                .asString();
+        anvil(machines, 0, "admin", "drives", "add", folder + "/d3", "--node", second)
+                .succeeded();
+        assertThat(Path.of(data(1), "drives.list")).content().contains(folder + "/d3");
     }
 
     private static List<String> inviteTwiceInTheConsole(String outputOfStart) throws IOException, InterruptedException {

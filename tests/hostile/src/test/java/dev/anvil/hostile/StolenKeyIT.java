@@ -12,10 +12,12 @@ import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.SharedInstance;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.awscore.AwsRequestOverrideConfiguration;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -114,6 +116,23 @@ class StolenKeyIT {
 
             up.anvil("admin", "buckets", "delete-policy", "--name", bucket).succeeded();
             s3.deleteBucket(delete -> delete.bucket(bucket));
+        }
+    }
+
+    @Test
+    void accessKeyCannotChooseOrExploreFolders(Instance up, @TempDir Path empty) {
+        try (GatewayConnection server = ConnectionOptions.to(up.data()).open()) {
+            AdminServiceClient admin = server.administration();
+            NodeInfo node = admin.clusterView().nodes().getFirst();
+            for (String path : List.of(
+                    empty.toString(), "/etc/passwd", "/no/such/folder", "/dev/shm", up.data() + "/drives/drive-1/..")) {
+                String guessed = LossConfirmation.withSecret(up.keys().secret()).create(path, Instant.now());
+                assertThatThrownBy(() -> admin.addDrive(node.nodeId(), path, guessed))
+                        .hasMessageContaining("no local disk is mounted");
+            }
+            assertThatThrownBy(() -> admin.addDrive(node.nodeId(), "/a\ndrive /etc", ""))
+                    .hasMessageContaining("absolute path");
+            assertThat(empty).isEmptyDirectory();
         }
     }
 }

@@ -340,7 +340,7 @@ public enum KnownSetting {
     ANVIL_STORAGE_DRIVE_COUNT(DRIVES, "S", LOCAL, "`6`", "The number of drives below `ANVIL_STORAGE_DRIVES_ROOT`"),
     ANVIL_DATA(DRIVES, "U", VARIABLE, "`./anvil-data`", "The [data folder](one-process.md#the-data-folder)", "--data"),
     ANVIL_DRIVES(DRIVES, "U", LOCAL, "`6`", """
-            The folders of the [drives](disks.md), separated by commas or as a pattern such as `/mnt/d{1...6}`;
+            The folders of the [drives](drives.md), separated by commas or as a pattern such as `/mnt/d{1...6}`;
             or a number of folders below `DIR/drives`""", "--drives"),
     ANVIL_STORAGE_ADOPT_DRIVES(DRIVES, "S U", LOCAL, "`false`", """
             `true`: takes over drives that belonged to another node"""),

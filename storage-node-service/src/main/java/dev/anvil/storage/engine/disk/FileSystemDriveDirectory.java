@@ -34,7 +34,7 @@ public final class FileSystemDriveDirectory implements DriveDirectory {
 
     private final Path folder;
     private final DirectIo directIo;
-    private final int driveCount;
+    private volatile int driveCount;
     private final SharedFileSystemSpace space;
     private final DirectWriteBufferPool staging = new DirectWriteBufferPool();
     private volatile @Nullable FileStore fileStore;
@@ -113,7 +113,7 @@ public final class FileSystemDriveDirectory implements DriveDirectory {
     public ReadableFile openUncached(String name) throws IOException {
         ReadableFile direct = directIo != DirectIo.NONE ? DirectReader.open(folder.resolve(name), staging) : null;
         // Without direct I/O, the file is read through the page cache.
-        return direct != null ? direct : open(name);
+        return direct != null ? direct : ChannelFile.complete(FileChannel.open(folder.resolve(name)));
     }
 
     private DriveFile openForWriting(String name, OpenOption... options) throws IOException {
@@ -182,6 +182,10 @@ public final class FileSystemDriveDirectory implements DriveDirectory {
     @Override
     public int driveCount() {
         return driveCount;
+    }
+
+    public void setDriveCount(int count) {
+        driveCount = count;
     }
 
     @Override

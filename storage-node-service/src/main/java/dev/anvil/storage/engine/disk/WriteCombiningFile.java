@@ -116,8 +116,9 @@ final class WriteCombiningFile implements DriveFile {
 
     @Override
     public void close() throws IOException {
-        release();
-        file.close();
+        try (file) {
+            release();
+        }
     }
 
     private synchronized void requireNext(long position) {

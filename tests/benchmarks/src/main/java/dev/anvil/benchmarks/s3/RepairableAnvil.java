@@ -13,8 +13,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Anvil takes a new drive only at its start, and a restart would slow the clients down more than the repair. So the
- * instance has a seventh drive, which is away until it replaces the first one.
+ * Anvil takes up an empty folder by itself only if a disk is mounted there. So the instance has a seventh drive, which
+ * is away until it replaces the first one.
  */
 record RepairableAnvil(StoreProcess process, Path folder) implements RepairableStore {
     private static final int SPARE = 7;

@@ -1373,7 +1373,18 @@ class ConsoleIT {
         assertThat(heading("The drive works")).isVisible();
         assertThat(page.locator(".facts"))
                 .containsText(folder.resolve("data/drives/drive-1").toString());
-        link("Cluster").first().click();
+        click("Remove");
+        assertThat(page.getByRole(AriaRole.DIALOG)).containsText("Its node has no other drive in service");
+        page.keyboard().press("Escape");
+        click("Replace");
+        click("Release");
+        assertThat(page.getByText("objects may depend on")).isVisible();
+        page.navigate("/admin/cluster");
+        click("Add a drive");
+        page.getByLabel("Mount point")
+                .fill(folder.resolve("data/drives/drive-1").toString());
+        click("Add");
+        assertThat(page.getByText("The drive is in service")).isVisible();
         click("Add a node");
         assertThat(page.getByRole(AriaRole.DIALOG)).containsText("Other machines cannot reach this node");
         assertThat(page.getByRole(AriaRole.DIALOG)).containsText("anvil join TOKEN");

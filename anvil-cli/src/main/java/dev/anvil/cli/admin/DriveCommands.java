@@ -1,0 +1,259 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.anvil.cli.admin;
+
+import dev.anvil.cli.output.HumanReadableBytes;
+import dev.anvil.cli.output.HumanReadableText;
+import dev.anvil.cli.output.Table;
+import dev.anvil.client.AdminServiceClient;
+import dev.anvil.client.ClientFailure;
+import dev.anvil.client.NodeInfo;
+import dev.anvil.model.DriveList;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The commands for single drives. Each can be repeated after an interruption. */
+@Command(
+        name = "drives",
+        aliases = "drive",
+        description = "Add, replace and remove disks while the store runs.",
+        mixinStandardHelpOptions = true,
+        footer = {
+            "",
+            "Examples:",
+            "  anvil admin drives add /mnt/d7",
+            "  anvil admin drives replace /mnt/d3 /mnt/d8 --node second",
+            "  anvil admin drives remove /mnt/d3"
+        })
+final class DriveCommands {
+    private static final String DRIVE = "The path, name or id of the drive from `anvil admin drives list`.";
+    private static final String YES = "Do not ask, even if the redundancy changes.";
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+    private static final int MAX_POLLS = 120;
+
+    record ListedDrive(String nodeId, String node, NodeInfo.Drive drive) {
+        String label() {
+            return "drive " + HumanReadableText.escaped(drive.location() + " of " + node);
+        }
+    }
+
+    static final class NodeFilter {
+        @Option(
+                names = "--node",
+                paramLabel = "NODE",
+                description = "The name or id of the node, if there are several.")
+        private String name = "";
+
+        List<NodeInfo> nodes(AdminServiceClient server) {
+            List<NodeInfo> nodes = server.clusterView().activeNodes().stream()
+                    .filter(node -> !node.drives().isEmpty())
+                    .filter(node -> name.isEmpty()
+                            || node.nodeId().equals(name)
+                            || node.label().equals(name))
+                    .toList();
+            if (nodes.isEmpty() && !name.isEmpty()) {
+                throw new ClientFailure("there is no node '" + name + "' with drives: see `anvil admin nodes list`");
+            }
+            return nodes;
+        }
+
+        ListedDrive find(AdminServiceClient server, String drive) {
+            String path = Path.of(drive).normalize().toString();
+            List<ListedDrive> found = drivesOf(nodes(server)).stream()
+                    .filter(listed -> listed.drive().driveId().equals(drive)
+                            || listed.drive().folder().equals(path)
+                            || listed.drive().folder().endsWith("/" + path))
+                    .toList();
+            return switch (found.size()) {
+                case 0 -> throw new ClientFailure("unknown drive '" + drive + "': see `anvil admin drives list`");
+                case 1 -> found.getFirst();
+                default ->
+                    throw new ClientFailure(found.size() + " drives match '" + drive
+                            + "': add --node NODE, or give the id from `anvil admin drives list`");
+            };
+        }
+    }
+
+    static List<ListedDrive> drivesOf(List<NodeInfo> nodes) {
+        return nodes.stream()
+                .flatMap(node ->
+                        node.drives().stream().map(drive -> new ListedDrive(node.nodeId(), node.label(), drive)))
+                .toList();
+    }
+
+    @Command(name = "list", description = "List the drives of all nodes.", mixinStandardHelpOptions = true)
+    int list(@Mixin AdminCommandMixin admin, @Mixin NodeFilter filter) {
+        return admin.run(server -> drivesOf(filter.nodes(server)), drives -> {
+            Table table = new Table("NODE", "PATH", "DEVICE", "STATE", "USED", "FREE", "ID", "PROBLEM");
+            for (ListedDrive listed : drives) {
+                NodeInfo.Drive drive = listed.drive();
+                table.row(
+                        listed.node(),
+                        drive.folder(),
+                        drive.device(),
+                        drive.state(),
+                        new HumanReadableBytes(drive.usedBytes()),
+                        new HumanReadableBytes(drive.freeBytes()),
+                        drive.driveId(),
+                        drive.problem());
+            }
+            return table.render();
+        });
+    }
+
+    @Command(
+            name = "add",
+            description = "Use empty disks as drives, or return a released or draining drive to service.",
+            mixinStandardHelpOptions = true)
+    int add(
+            @Mixin AdminCommandMixin admin,
+            @Mixin NodeFilter filter,
+            @Parameters(
+                            paramLabel = "PATH",
+                            arity = "1..*",
+                            description = "Where the disk is mounted on its node, or a pattern such as /mnt/d{7...12}.")
+                    List<String> paths)
+            throws InterruptedException {
+        List<Path> folders = expand(String.join(",", paths));
+        return admin.run(
+                server -> {
+                    List<NodeInfo> nodes = filter.nodes(server);
+                    if (nodes.size() != 1) {
+                        throw new ClientFailure(nodes.size()
+                                + " nodes could be meant: add --node with a name or id from `anvil admin nodes list`");
+                    }
+                    List<ListedDrive> added = new ArrayList<>();
+                    for (Path folder : folders) {
+                        added.add(takeUp(admin, server, nodes.getFirst().nodeId(), folder.toString()));
+                    }
+                    return added;
+                },
+                _ -> "existing objects spread over the drives in the background; `anvil status` shows the progress");
+    }
+
+    private static List<Path> expand(String paths) {
+        try {
+            return DriveList.expand(paths);
+        } catch (IllegalArgumentException e) {
+            throw new ClientFailure("invalid paths '" + paths + "': " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns when the cluster knows the drive, so that a following drain can count on it. */
+    private static ListedDrive takeUp(AdminCommandMixin admin, AdminServiceClient server, String node, String path)
+            throws InterruptedException {
+        String id = server.addDrive(node, path, admin.confirmLoss(path));
+        for (int poll = 0; poll < MAX_POLLS; poll++) {
+            for (ListedDrive listed : drivesOf(server.clusterView().activeNodes())) {
+                if (listed.drive().driveId().equals(id) && listed.drive().isReadable()) {
+                    if (listed.drive().state().equals("draining")) {
+                        var _ = server.setNodeState(id, "up", false, "");
+                    }
+                    System.err.println(listed.label() + " is in service");
+                    return listed;
+                }
+            }
+            Thread.sleep(POLL_INTERVAL);
+        }
+        throw new ClientFailure(
+                "the node has opened " + path + ", but does not report it as working: see `anvil status`");
+    }
+
+    @Command(
+            name = "replace",
+            description = "Release a drive, so that an empty disk can be mounted in its place. With NEW_PATH, move its"
+                    + " data to that disk instead, which keeps the redundancy.",
+            mixinStandardHelpOptions = true)
+    int replace(
+            @Mixin AdminCommandMixin admin,
+            @Mixin NodeFilter filter,
+            @Parameters(index = "0", paramLabel = "DRIVE", description = DRIVE) String drive,
+            @Parameters(
+                            index = "1",
+                            arity = "0..1",
+                            paramLabel = "NEW_PATH",
+                            description = "Where the new disk is mounted on the same node.")
+                    @Nullable
+                    String newPath,
+            @Option(names = "--yes", description = YES) boolean yes)
+            throws InterruptedException {
+        return admin.run(
+                server -> {
+                    ListedDrive old = filter.find(server, drive);
+                    if (newPath == null) {
+                        server.releaseDrive(old.drive().driveId());
+                    } else if (Path.of(newPath)
+                            .normalize()
+                            .toString()
+                            .equals(old.drive().folder())) {
+                        throw new ClientFailure(
+                                "leave out NEW_PATH to replace the disk at " + newPath + " in its place");
+                    } else if (takeUp(admin, server, old.nodeId(), newPath)
+                            .drive()
+                            .driveId()
+                            .equals(old.drive().driveId())) {
+                        throw new ClientFailure(
+                                newPath + " is not a new disk: the drive has moved there, and stays in service");
+                    } else {
+                        drainAndRemove(server, old, yes);
+                    }
+                    return old;
+                },
+                old -> newPath != null
+                        ? removed(old)
+                        : old.label()
+                                + " is released. Unmount it and mount an empty disk there, and the repair begins.\n"
+                                + "`anvil admin drives add` with its path takes this back.");
+    }
+
+    @Command(
+            name = "remove",
+            description = "Move all data off a drive, and remove it for good. Says what that costs, and asks.",
+            mixinStandardHelpOptions = true)
+    int remove(
+            @Mixin AdminCommandMixin admin,
+            @Mixin NodeFilter filter,
+            @Parameters(paramLabel = "DRIVE", description = DRIVE) String drive,
+            @Option(names = "--yes", description = YES) boolean yes,
+            @Option(names = "--dry-run", description = "Only show what it costs.") boolean dryRun,
+            @Option(
+                            names = "--accept-loss",
+                            description = "Remove it at once: its shards count as lost and are reconstructed from the"
+                                    + " other drives. If locked data exists, this needs --data DIR or"
+                                    + " ANVIL_CLUSTER_SECRET.")
+                    boolean acceptLoss)
+            throws InterruptedException {
+        return admin.run(
+                server -> {
+                    ListedDrive old = filter.find(server, drive);
+                    String id = old.drive().driveId();
+                    if (dryRun) {
+                        boolean _ = new Drain(server, id, old.label()).preview();
+                    } else if (acceptLoss) {
+                        var _ = server.setNodeState(id, "decommissioned", true, admin.confirmLoss(id));
+                    } else {
+                        drainAndRemove(server, old, yes);
+                    }
+                    return old;
+                },
+                old -> dryRun ? "nothing was changed" : removed(old));
+    }
+
+    private static void drainAndRemove(AdminServiceClient server, ListedDrive old, boolean yes)
+            throws InterruptedException {
+        Drain drain = new Drain(server, old.drive().driveId(), old.label());
+        drain.start(yes);
+        drain.awaitEmpty();
+        var _ = server.setNodeState(old.drive().driveId(), "decommissioned", false, "");
+    }
+
+    private static String removed(ListedDrive old) {
+        return old.label() + " is removed, and can be unmounted in a few seconds. Its files were not erased.";
+    }
+}

@@ -1,0 +1,361 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.anvil.storage.drive;
+
+import dev.anvil.model.DriveId;
+import dev.anvil.model.DriveList;
+import dev.anvil.model.FailureMessage;
+import dev.anvil.model.ShardId;
+import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.runtime.membership.ClusterView;
+import dev.anvil.storage.engine.StorageFailure.DriveRefused;
+import dev.anvil.storage.engine.Superblock;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+
+/**
+ * Adds, releases, reopens and removes drives while the node runs. A change holds the lock of its folder only, and runs
+ * on a platform thread, because a broken disk may hang. No change deletes data.
+ */
+@Component
+public final class DriveChanges {
+    private static final Logger LOG = LoggerFactory.getLogger(DriveChanges.class);
+    private static final int MAX_REQUESTS = 8;
+
+    /** Shorter than the deadline of the gateway, so that the operator learns the reason. */
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(20);
+
+    private final LocalDrives drives;
+    private final DriveOpener opener;
+    private final StorageSettings settings;
+    private final MissingMountDetector mounts;
+    private final Supplier<ClusterView> view;
+    private final Semaphore requests = new Semaphore(MAX_REQUESTS);
+    private final Map<Path, Object> locks = new ConcurrentHashMap<>();
+
+    /** Two names of one disk must not pass their checks at the same time. */
+    private final Object additions = new Object();
+
+    /** The drives that an operator has released, until they have left their folders. */
+    private final Map<Path, DriveId> released = new ConcurrentHashMap<>();
+
+    /** Opening a drive again does not repair its shards. */
+    private final Map<Path, List<ShardId>> corrupt = new ConcurrentHashMap<>();
+
+    private interface Request<T> {
+        T run() throws IOException;
+    }
+
+    DriveChanges(
+            LocalDrives drives,
+            DriveOpener opener,
+            StorageSettings settings,
+            MissingMountDetector mounts,
+            Optional<Supplier<ClusterView>> view)
+            throws IOException {
+        this.drives = drives;
+        this.opener = opener;
+        this.settings = settings;
+        this.mounts = mounts;
+        this.view = view.orElse(() -> ClusterView.EMPTY);
+        if (settings.listFile().filter(Files::exists).isPresent()) {
+            // From now on the list has the id of this node.
+            updateList(_ -> {});
+        }
+    }
+
+    /**
+     * Takes up an empty folder, or one with a drive of this node. Repeating it changes nothing.
+     *
+     * @param anyFolder whether the caller knows the cluster secret. Others can only choose among the disks that the
+     * administrator of the machine has mounted, and learn nothing about other paths.
+     */
+    public LocalDrive.Open add(Path folder, boolean anyFolder) {
+        return execute(folder, () -> {
+            if (drives.in(folder).isPresent()) {
+                return takeUpAgain(folder);
+            }
+            Path dataFolder = settings.dataFolder()
+                    .orElseThrow(
+                            () -> new DriveRefused("this storage service has only the folders of its settings: add "
+                                    + folder + " to ANVIL_STORAGE_DRIVES, and restart it"));
+            if (!anyFolder && !mounts.hasDiskAt(folder)) {
+                throw new DriveRefused(
+                        "no local disk is mounted at " + folder + ": mount one there. For other folders, run"
+                                + " `anvil admin drives add` on a node with --data DIR, or with ANVIL_CLUSTER_SECRET");
+            }
+            synchronized (additions) {
+                return addFolder(folder, dataFolder);
+            }
+        });
+    }
+
+    private LocalDrive.Open takeUpAgain(Path folder) throws IOException {
+        synchronized (lockOf(folder)) {
+            LocalDrive present =
+                    drives.in(folder).orElseThrow(() -> new DriveRefused(folder + " has just been removed"));
+            if (!present.isBroken()) {
+                return requireOpen(present);
+            }
+            var _ = check(folder, settings.dataFolder().orElse(Path.of("/")));
+            if (present instanceof LocalDrive.Open && !opener.isUsable(folder) && !opener.hasNewDisk(folder)) {
+                throw new DriveRefused("the failed drive in " + folder
+                        + " is still read: release it with `anvil admin drives replace` first");
+            }
+            endRelease(folder);
+            return requireOpen(reopen(present));
+        }
+    }
+
+    private LocalDrive.Open addFolder(Path folder, Path dataFolder) throws IOException {
+        if (drives.all().size() >= DriveList.MAX_DRIVES) {
+            throw new DriveRefused("a node has at most " + DriveList.MAX_DRIVES + " drives: add another node");
+        }
+        Optional<Path> former = check(folder, dataFolder).flatMap(this::folderOf);
+        // The list comes first: after a crash, the next start then opens the folder.
+        updateList(folders -> folders.add(folder));
+        former.ifPresent(moved -> close(moved, "the drive has moved to " + folder));
+        LocalDrive added = opener.reopen(folder, drives.node(), idsOutside(folder));
+        if (added instanceof LocalDrive.Open) {
+            drives.put(added);
+            if (former.isPresent()) {
+                remove(former.get());
+            }
+            opener.saveKnownDrives(drives);
+        } else {
+            updateList(folders -> folders.remove(folder));
+        }
+        return requireOpen(added);
+    }
+
+    private Optional<DriveId> check(Path folder, Path dataFolder) {
+        DriveCandidate candidate = new DriveCandidate(folder);
+        List<Path> working = drives.open().stream()
+                .filter(open -> open.drive().status().failure().isEmpty())
+                .map(LocalDrive::folder)
+                .toList();
+        Optional<DriveId> found = candidate.check(working, dataFolder).map(Superblock::drive);
+        candidate.requireNode(drives.node().toString());
+        if (found.filter(view.get()::isRemoved).isPresent()) {
+            throw new DriveRefused(
+                    folder + " has a drive that was removed: create a new file system on it to use it again");
+        }
+        return found;
+    }
+
+    private static LocalDrive.Open requireOpen(LocalDrive drive) {
+        return switch (drive) {
+            case LocalDrive.Open open -> open;
+            case LocalDrive.Refused refused -> throw new DriveRefused(refused.problem());
+        };
+    }
+
+    /** Closes the drive so that its disk can be unmounted. It returns when it is mounted or added again. */
+    public LocalDrive release(DriveId id) {
+        Path folder = folderOf(id).orElseThrow(() -> ServiceFailure.invalid("this node has no drive " + id));
+        return execute(folder, () -> {
+            synchronized (lockOf(folder)) {
+                if (!folderOf(id).equals(Optional.of(folder))) {
+                    throw new DriveRefused("the drive has just left " + folder);
+                }
+                released.put(folder, id);
+                try {
+                    updateList(_ -> {});
+                } catch (IOException | UncheckedIOException e) {
+                    released.remove(folder);
+                    throw e;
+                }
+                close(folder, "an administrator is replacing it");
+                return drives.in(folder).orElseThrow();
+            }
+        });
+    }
+
+    /**
+     * Does what is due for a drive that is broken or was removed.
+     *
+     * @param mayRetry whether the pause after the last attempt to open it is over
+     * @return whether this was such an attempt
+     */
+    boolean maintain(LocalDrive drive, boolean mayRetry) throws IOException {
+        Path folder = drive.folder();
+        synchronized (lockOf(folder)) {
+            if (!drives.all().contains(drive)) {
+                return false;
+            }
+            if (isRemoved(drive)) {
+                remove(folder);
+                return false;
+            }
+            if (released.containsKey(folder)
+                    && new DriveCandidate(folder)
+                            .drive()
+                            .filter(found -> found.drive().equals(released.get(folder)))
+                            .isPresent()) {
+                return false;
+            }
+            endRelease(folder);
+            if (opener.hasNewDisk(folder) ? acceptsNewDisk(drive) : mayRetry && opener.isUsable(folder)) {
+                var _ = reopen(drive);
+                return true;
+            }
+            if (drive instanceof LocalDrive.Open open && open.drive().isDiskDead()) {
+                close(folder, StorageNodeAnnouncementSource.problem(open.drive().status()));
+            }
+            return false;
+        }
+    }
+
+    /** Shows the operator why a new disk is not taken up. */
+    private boolean acceptsNewDisk(LocalDrive drive) {
+        DriveCandidate candidate = new DriveCandidate(drive.folder());
+        try {
+            candidate.requireWritable();
+            candidate.requireEmpty();
+            opener.probe(drive.folder());
+            return true;
+        } catch (DriveRefused | IOException e) {
+            close(drive.folder(), "another disk has taken its place");
+            drives.put(new LocalDrive.Refused(drive.folder(), drive.knownId(), FailureMessage.of(e)));
+            return false;
+        }
+    }
+
+    /** A node that was removed as a whole keeps its drives. Until the view lists that node, they look removed too. */
+    boolean isRemoved(LocalDrive drive) {
+        ClusterView cluster = view.get();
+        return drive.knownId().filter(cluster::isRemoved).isPresent()
+                && drives.open().stream().anyMatch(other -> !cluster.givenUp().contains(other.id()));
+    }
+
+    private void remove(Path folder) throws IOException {
+        synchronized (lockOf(folder)) {
+            released.remove(folder);
+            updateList(folders -> folders.remove(folder));
+            drives.remove(folder);
+            corrupt.remove(folder);
+            opener.release(folder);
+            opener.saveKnownDrives(drives);
+            LOG.info("Drive removed: {}", folder);
+        }
+    }
+
+    private void endRelease(Path folder) throws IOException {
+        if (released.remove(folder) != null) {
+            updateList(_ -> {});
+        }
+    }
+
+    private void close(Path folder, String reason) {
+        synchronized (lockOf(folder)) {
+            if (drives.in(folder).orElse(null) instanceof LocalDrive.Open open) {
+                corrupt.put(folder, open.drive().corrupt(Integer.MAX_VALUE));
+                drives.put(new LocalDrive.Refused(folder, open.knownId(), "released: " + reason));
+                opener.release(folder);
+                LOG.warn("Drive released, so that its disk can be unmounted: {}: {}", folder, reason);
+            }
+        }
+    }
+
+    private LocalDrive reopen(LocalDrive drive) {
+        Path folder = drive.folder();
+        LocalDrive reopened = opener.reopen(folder, drives.node(), idsOutside(folder));
+        if (drive instanceof LocalDrive.Open before) {
+            corrupt.put(folder, before.drive().corrupt(Integer.MAX_VALUE));
+        }
+        if (reopened instanceof LocalDrive.Open now) {
+            now.drive().quarantine(Objects.requireNonNullElse(corrupt.remove(folder), List.of()));
+        }
+        drives.put(reopened);
+        opener.saveKnownDrives(drives);
+        return reopened;
+    }
+
+    private Set<DriveId> idsOutside(Path folder) {
+        return drives.open().stream()
+                .filter(other -> !other.folder().equals(folder))
+                .map(LocalDrive.Open::id)
+                .collect(Collectors.toSet());
+    }
+
+    /** A drive that has changed its place is also remembered for its former folder. */
+    private Optional<Path> folderOf(DriveId id) {
+        return Stream.<LocalDrive>concat(drives.open().stream(), drives.all().stream())
+                .filter(drive -> drive.knownId().equals(Optional.of(id)))
+                .map(LocalDrive::folder)
+                .findFirst();
+    }
+
+    private Object lockOf(Path folder) {
+        return locks.computeIfAbsent(folder, _ -> new Object());
+    }
+
+    /** The next start reads the list, and the standbys of the catalogue follow it. */
+    private synchronized void updateList(Consumer<Set<Path>> change) throws IOException {
+        Optional<Path> file = settings.listFile();
+        if (file.isPresent()) {
+            DriveList before = DriveList.read(file.get()).orElseGet(() -> DriveList.of(settings.folders()));
+            Set<Path> folders = new LinkedHashSet<>(before.folders());
+            change.accept(folders);
+            Set<Path> removed = new HashSet<>(before.removed());
+            removed.addAll(before.folders());
+            removed.removeAll(folders);
+            new DriveList(drives.node().toString(), List.copyOf(folders), released.keySet(), removed).write(file.get());
+        }
+    }
+
+    private <T> T execute(Path folder, Request<T> request) {
+        if (!requests.tryAcquire()) {
+            throw refusal(MAX_REQUESTS + " earlier changes of drives still wait for their disks");
+        }
+        FutureTask<T> task = new FutureTask<>(() -> {
+            try {
+                return request.run();
+            } finally {
+                requests.release();
+            }
+        });
+        Thread.ofPlatform().daemon().name("drive-change").start(task);
+        try {
+            return task.get(REQUEST_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof DriveRefused refused) {
+                throw refusal(refused.message());
+            }
+            LOG.error("Cannot change a drive: {}", folder, e.getCause());
+            throw refusal("cannot change " + folder + ": " + FailureMessage.of(e));
+        } catch (TimeoutException _) {
+            throw refusal(
+                    "the disk of " + folder + " is slow or hangs. The change continues: see `anvil admin drives list`");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw ServiceFailure.unavailable("the node is stopping", e);
+        }
+    }
+
+    private static ServiceFailure refusal(String message) {
+        return new ServiceFailure(ServiceFailure.Kind.PRECONDITION, "DRIVE_REFUSED", message);
+    }
+}
