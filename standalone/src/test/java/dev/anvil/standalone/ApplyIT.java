@@ -26,11 +26,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Follows docs/operations/apply.md. The tests that prune have tenants of their own. */
 @ExtendWith(SharedInstance.class)
+@Isolated("exports what other classes delete meanwhile, and fills the audit log that they read")
 @RunsIn(Level.CI)
 class ApplyIT {
     private static final String UNCHANGED = "Nothing to change.";
@@ -68,6 +70,8 @@ class ApplyIT {
                 .isNotEmpty();
         variables.put("SHOP_SECRET", secret);
         assertThat(apply(block("# Buckets, users", "yaml"), false)).endsWith(UNCHANGED);
+        // The example that UserCommandsIT follows has a user of the same name.
+        server.deleteApp("default", "shop");
     }
 
     @Test
