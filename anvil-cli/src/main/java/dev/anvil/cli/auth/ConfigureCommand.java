@@ -70,7 +70,7 @@ public final class ConfigureCommand implements Callable<Integer> {
         }
         variables.put(
                 InstanceVariableNames.ACCESS_KEY_ID,
-                readValue(clientId, defaults, InstanceVariableNames.ACCESS_KEY_ID, "Client id (access key id)"));
+                readValue(clientId, defaults, InstanceVariableNames.ACCESS_KEY_ID, "Access key"));
         variables.put(InstanceVariableNames.SECRET_ACCESS_KEY, readSecret(defaults));
         Path file = Profiles.of(System.getenv()).save(profile, new EnvFile(variables));
         System.out.println("profile '" + profile + "' saved in " + file
@@ -106,7 +106,7 @@ public final class ConfigureCommand implements Callable<Integer> {
         if (data != null || console == null || !console.isTerminal()) {
             return required(fallback, InstanceVariableNames.SECRET_ACCESS_KEY);
         }
-        char[] input = console.readPassword("Client secret%s: ", fallback == null ? "" : " [from the environment]");
+        char[] input = console.readPassword("Secret key%s: ", fallback == null ? "" : " [from the environment]");
         return required(
                 input == null || input.length == 0 ? fallback : new String(input),
                 InstanceVariableNames.SECRET_ACCESS_KEY);

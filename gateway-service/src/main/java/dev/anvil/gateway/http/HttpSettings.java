@@ -67,7 +67,7 @@ record HttpSettings(
                 appRequestsPerSecond < 0,
                 "ANVIL_APP_REQUESTS_PER_SECOND",
                 appRequestsPerSecond,
-                "give the maximum number of requests per second and app, or 0 for no limit");
+                "give the maximum number of requests per second and user, or 0 for no limit");
         throwIf(
                 maxRequests < 0,
                 "ANVIL_MAX_REQUESTS",

@@ -148,7 +148,7 @@ public final class InitialTenantCreator {
                 .or(this::createAccessKey)
                 .or(this::findAccessKey)
                 .orElseThrow(() -> new IllegalStateException(
-                        "the app '" + APP + "' of tenant '" + TENANT + "' can neither be found nor created"));
+                        "the user '" + APP + "' of tenant '" + TENANT + "' can neither be found nor created"));
     }
 
     /** There is none if the first start was interrupted, or if the tenant of the last one was deleted. */

@@ -33,7 +33,7 @@ public enum RefusalReason {
     INVALID_REQUEST(Kind.INVALID, "the request is invalid"),
     INVALID_ARGUMENT(Kind.INVALID, "the request conflicts with the stored data"),
     OBJECT_LOCKED(Kind.DENIED, "the version is protected by retention or a legal hold"),
-    ACCESS_DENIED(Kind.DENIED, "the app has no permission for this action"),
+    ACCESS_DENIED(Kind.DENIED, "the user has no permission for this action"),
     SWEEP_HALTED(
             Kind.PRECONDITION,
             "the catalogue was restored from a backup and may not contain all shards; no shards are deleted until"

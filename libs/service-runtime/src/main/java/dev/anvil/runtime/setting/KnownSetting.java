@@ -228,7 +228,7 @@ public enum KnownSetting {
             JVM](#the-jvm)). An upload by gRPC counts as two. Further requests wait for up to ten seconds, then
             get `SlowDown`"""),
     ANVIL_APP_REQUESTS_PER_SECOND(LIMITS, "G U", SHARED, "`0`", """
-            Requests per second of one app, at each gateway. `0`: no limit"""),
+            Requests per second of one user, at each gateway. `0`: no limit"""),
     ANVIL_MAX_CONNECTIONS(LIMITS, "G U", LOCAL, "`0`", """
             Connections of the S3 port. `0`: as many as the memory allows ([The JVM](#the-jvm)). At the limit, a
             new connection displaces an idle or unfinished one"""),
