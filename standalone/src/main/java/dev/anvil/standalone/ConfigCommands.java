@@ -6,6 +6,7 @@ import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.cli.instance.InstanceLock;
 import dev.anvil.cli.output.CommandOutputMixin;
 import dev.anvil.cli.output.Table;
+import dev.anvil.cli.output.Terminal;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.runtime.setting.KnownSetting;
@@ -313,10 +314,7 @@ final class ConfigCommands {
 
         private static String ask(String name, BufferedReader in) throws IOException {
             Optional<String> value =
-                    System.console() != null && System.console().isTerminal()
-                            ? Optional.ofNullable(System.console().readPassword("%s: ", name))
-                                    .map(String::new)
-                            : Optional.ofNullable(in.readLine());
+                    Terminal.isPresent() ? Terminal.askSecret(name + ": ") : Optional.ofNullable(in.readLine());
             return value.orElseThrow(() -> new ClientFailure("the standard input has no value for " + name));
         }
     }

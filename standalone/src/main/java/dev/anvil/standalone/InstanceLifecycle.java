@@ -3,6 +3,7 @@ package dev.anvil.standalone;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.InstanceVariableNames;
 import dev.anvil.cli.instance.ServiceAddresses;
+import dev.anvil.cli.output.Terminal;
 import dev.anvil.console.session.Credentials;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.runtime.background.BackgroundTask;
@@ -197,7 +198,7 @@ final class InstanceLifecycle {
                 && (accessKey
                                 .filter(InitialTenantCreator.InitialAccessKey::isNew)
                                 .isPresent()
-                        || System.console() != null && System.console().isTerminal());
+                        || Terminal.isPresent());
         boolean showLink =
                 showSecret || detached && DetachedProcessLauncher.lastExit().isEmpty();
         Optional<String> console =

@@ -5,6 +5,7 @@ import dev.anvil.cli.instance.DataFolderOwner;
 import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.cli.instance.InstanceLock;
 import dev.anvil.cli.instance.InvokedCommandName;
+import dev.anvil.cli.output.Terminal;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.standalone.database.DatabaseMove;
 import dev.anvil.standalone.database.PostgresServerUrl;
@@ -101,8 +102,8 @@ final class MoveDatabaseCommand implements Callable<Integer> {
     }
 
     private static String firstLineOfInput() throws IOException {
-        if (System.console() != null && System.console().isTerminal()) {
-            return new String(Objects.requireNonNullElse(System.console().readPassword("URL: "), new char[0]));
+        if (Terminal.isPresent()) {
+            return Terminal.askSecret("URL: ").orElse("");
         }
         return Objects.toString(
                 new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine(), "");

@@ -4,6 +4,7 @@ package dev.anvil.cli.admin;
 import dev.anvil.cli.output.HumanReadableBytes;
 import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.cli.output.StatusLine;
+import dev.anvil.cli.output.Terminal;
 import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.ClusterInfo;
@@ -12,7 +13,6 @@ import dev.anvil.client.DriveShardCount;
 import dev.anvil.client.TaskInfo;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import java.io.Console;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -61,9 +61,7 @@ final class Drain {
     }
 
     private void ask() {
-        String answer = Optional.ofNullable(System.console())
-                .filter(Console::isTerminal)
-                .map(console -> console.readLine("Drain %s? [y/N] ", HumanReadableText.escaped(label)))
+        String answer = Terminal.ask("Drain " + HumanReadableText.escaped(label) + "? [y/N] ")
                 .orElse("");
         if (!Set.of("y", "yes").contains(answer.strip().toLowerCase(Locale.ROOT))) {
             throw new ClientFailure("nothing was changed: to drain " + label + ", repeat the command with --yes");

@@ -1,7 +1,7 @@
 package dev.anvil.cli.admin;
 
+import dev.anvil.cli.output.Terminal;
 import dev.anvil.client.ClientFailure;
-import java.io.Console;
 import java.net.URI;
 import picocli.CommandLine.Option;
 
@@ -35,11 +35,10 @@ final class OtherStoreOptions {
         if (fromEnvironment != null && !fromEnvironment.isBlank()) {
             return fromEnvironment;
         }
-        Console console = System.console();
-        char[] input = console == null || !console.isTerminal() ? null : console.readPassword("Secret key: ");
-        if (input == null || input.length == 0) {
+        String input = Terminal.askSecret("Secret key: ").orElse("");
+        if (input.isEmpty()) {
             throw new ClientFailure("the secret key is missing: enter it when asked, or set " + SECRET);
         }
-        return new String(input);
+        return input;
     }
 }

@@ -4,8 +4,8 @@ import dev.anvil.cli.connection.Profiles;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.cli.instance.InstanceVariableNames;
+import dev.anvil.cli.output.Terminal;
 import dev.anvil.client.ClientFailure;
-import java.io.Console;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,24 +92,19 @@ public final class ConfigureCommand implements Callable<Integer> {
         if (option != null || (data != null && fallback != null)) {
             return option != null ? option : String.valueOf(fallback);
         }
-        Console console = System.console();
-        if (console == null || !console.isTerminal()) {
-            return required(fallback, variable);
-        }
-        String input = console.readLine(prompt + (fallback == null ? ": " : " [" + fallback + "]: "));
-        return required(input == null || input.isBlank() ? fallback : input.strip(), variable);
+        String input = Terminal.ask(prompt + (fallback == null ? ": " : " [" + fallback + "]: "))
+                .orElse("");
+        return required(input.isBlank() ? fallback : input.strip(), variable);
     }
 
     private String readSecret(Map<String, String> defaults) {
         String fallback = defaults.get(InstanceVariableNames.SECRET_ACCESS_KEY);
-        Console console = System.console();
-        if (data != null || console == null || !console.isTerminal()) {
+        if (data != null) {
             return required(fallback, InstanceVariableNames.SECRET_ACCESS_KEY);
         }
-        char[] input = console.readPassword("Secret key%s: ", fallback == null ? "" : " [from the environment]");
-        return required(
-                input == null || input.length == 0 ? fallback : new String(input),
-                InstanceVariableNames.SECRET_ACCESS_KEY);
+        String input = Terminal.askSecret(fallback == null ? "Secret key: " : "Secret key [from the environment]: ")
+                .orElse("");
+        return required(input.isEmpty() ? fallback : input, InstanceVariableNames.SECRET_ACCESS_KEY);
     }
 
     private static String required(@Nullable String value, String variable) {

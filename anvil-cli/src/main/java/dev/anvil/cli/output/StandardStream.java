@@ -1,11 +1,9 @@
 package dev.anvil.cli.output;
 
-import java.io.Console;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * The output streams of this process. Each can be a terminal or not: {@code pg_dump | anvil cp - ...} shows progress.
@@ -27,9 +25,7 @@ public enum StandardStream {
             return file.startsWith("/dev/pts/") || file.startsWith("/dev/tty");
         } catch (IOException _) {
             // Without /proc, Java only tells whether both input and output are terminals.
-            return Optional.ofNullable(System.console())
-                    .filter(Console::isTerminal)
-                    .isPresent();
+            return Terminal.isPresent();
         }
     }
 

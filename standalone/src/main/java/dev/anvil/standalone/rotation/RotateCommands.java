@@ -3,6 +3,7 @@ package dev.anvil.standalone.rotation;
 
 import dev.anvil.cli.argument.DurationConverter;
 import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.cli.output.Terminal;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.metadata.secret.SecretEncryptor;
 import dev.anvil.runtime.credential.AuditActorContext;
@@ -62,7 +63,7 @@ public final class RotateCommands {
 
     /** Other output may end up in a log. */
     private static boolean showsSecrets() {
-        return System.console() != null && System.console().isTerminal();
+        return Terminal.isPresent();
     }
 
     @Command(mixinStandardHelpOptions = true, sortOptions = false)

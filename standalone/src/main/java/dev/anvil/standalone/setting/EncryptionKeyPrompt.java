@@ -3,13 +3,13 @@ package dev.anvil.standalone.setting;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.cli.instance.InstanceVariableNames;
+import dev.anvil.cli.output.Terminal;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.runtime.vault.VaultClient;
 import dev.anvil.runtime.vault.WrappedKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -39,9 +39,8 @@ public final class EncryptionKeyPrompt {
             key = unwrap(EnvFile.read(folder.secrets()).get(VARIABLE).orElse(""), folder, environment);
             key = VALID.and(fits).test(key) ? key : "";
         }
-        if (key.isBlank() && System.console() != null && System.console().isTerminal()) {
-            key = new String(
-                    Objects.requireNonNullElse(System.console().readPassword("Encryption key: "), new char[0]));
+        if (key.isBlank()) {
+            key = Terminal.askSecret("Encryption key: ").orElse("");
         }
         // The first start shows the key with its name, and so it is kept and pasted.
         key = unwrap(key.replace(VARIABLE + "=", ""), folder, environment);
