@@ -12,7 +12,8 @@ import java.util.stream.Stream;
  *
  * <p>A cluster begins with a single member, which decides alone. From the third node on it has three members, and four
  * while one of them is replaced. When a drain leaves fewer than three nodes, the primary dissolves the roster, and is a
- * single member again. A single member passes the catalogue on by forming a pair with its successor, which dissolves it.
+ * single member again. A single member passes the catalogue on by forming a pair with its successor, which dissolves
+ * it.
  *
  * @param learners nodes that copy the catalogue in order to become members; they confirm no commits
  * @param leaving the id of the member that is being replaced

@@ -173,6 +173,8 @@ class ConventionsTest {
                         "dev.anvil.console",
                         // Logging is set up before the context has beans.
                         "dev.anvil.runtime.log",
+                        // So are the keys, and the clock only spaces the log lines of the wait for them.
+                        "dev.anvil.runtime.vault",
                         // The packages in which a library uses the network.
                         "dev.anvil.libp2p.host",
                         "dev.anvil.libp2p.gossip",
