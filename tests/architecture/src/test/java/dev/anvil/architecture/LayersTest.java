@@ -124,7 +124,8 @@ class LayersTest {
                                 "org.flywaydb..")
                         // The log recognizes an outage by its exception.
                         .and(not(JavaClass.Predicates.simpleNameEndingWith("Exception")
-                                .and(JavaClass.Predicates.resideInAPackage("java.sql")).or(JavaClass.Predicates.assignableTo(SQLException.class)))))
+                                .and(JavaClass.Predicates.resideInAPackage("java.sql"))
+                                .or(JavaClass.Predicates.assignableTo(SQLException.class)))))
                 .because("only the metadata service owns a schema")
                 .check(AnvilClasses.ALL);
     }

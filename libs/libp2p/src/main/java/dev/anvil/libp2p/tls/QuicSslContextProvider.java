@@ -1,6 +1,5 @@
 package dev.anvil.libp2p.tls;
 
-import javax.net.ssl.KeyManagerFactory;
 import dev.anvil.libp2p.hostkey.HostKey;
 import dev.anvil.libp2p.hostkey.PeerId;
 import io.netty.handler.codec.quic.QuicSslContext;
@@ -9,6 +8,7 @@ import io.netty.handler.ssl.ClientAuth;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import javax.net.ssl.KeyManagerFactory;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,7 +26,8 @@ public final class QuicSslContextProvider {
 
     private static final int RENEWAL_DENOMINATOR = 3;
 
-    private record Current(OwnCertificate certificate, KeyManagerFactory keys, Instant renewAt, QuicSslContext server) {}
+    private record Current(
+            OwnCertificate certificate, KeyManagerFactory keys, Instant renewAt, QuicSslContext server) {}
 
     private final HostKey hostKey;
     private final Duration validity;
