@@ -73,6 +73,7 @@ record BackupCreator(BackupEnvironment environment, DatabaseUrls databases, Back
             // In this order, no task is lost on its way from the outbox to the queue, and a new bucket has its name.
             DatabaseDump.takeSnapshot(regional);
             DatabaseDump.takeSnapshot(global);
+            environment.requireNoLaterKey();
             rows.describe(name, regional);
             file.write(manifest, global, regional);
         }

@@ -11,6 +11,8 @@ import dev.anvil.standalone.postgres.EmbeddedPostgres;
 import dev.anvil.standalone.setting.DatabaseUrls;
 import dev.anvil.standalone.setting.EncryptionKeyPrompt;
 import dev.anvil.standalone.setting.PersistedStartOptions;
+import dev.anvil.standalone.setting.SecretKind;
+import dev.anvil.standalone.setting.SecretState;
 import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.setting.SettingsFile;
 import java.io.IOException;
@@ -61,6 +63,16 @@ record BackupEnvironment(DataFolder folder, Map<String, String> variables) {
         Map<String, String> all = new HashMap<>(variables);
         all.put(BackupEncryption.KEY, EncryptionKeyPrompt.read(folder, variables));
         return new BackupEnvironment(folder, all);
+    }
+
+    /** Fails if the catalogue may have a key by now that these variables lack. */
+    void requireNoLaterKey() throws IOException {
+        SecretState known = SecretState.in(variables, SecretKind.ENCRYPTION_KEY);
+        SecretState stored = SecretState.in(Secrets.readFile(folder), SecretKind.ENCRYPTION_KEY);
+        boolean hasBegun = !stored.rotating().isEmpty() && !stored.rotating().equals(known.rotating());
+        if (hasBegun || !known.replaced().containsAll(stored.replaced())) {
+            throw new ClientFailure("the encryption key was rotated while the backup began: create another backup");
+        }
     }
 
     WrappedKeys vault() {

@@ -11,6 +11,10 @@ import dev.anvil.metadata.secret.SecretEncryptor;
 import dev.anvil.standalone.database.DatabaseDump;
 import dev.anvil.standalone.database.PostgresSession;
 import dev.anvil.standalone.setting.DatabaseUrls;
+import dev.anvil.standalone.setting.EnvironmentSecrets;
+import dev.anvil.standalone.setting.SecretKind;
+import dev.anvil.standalone.setting.SecretState;
+import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import java.io.ByteArrayInputStream;
@@ -22,6 +26,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,6 +41,7 @@ import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -200,6 +206,29 @@ class BackupIT {
             assertThat(rows.newestFirst()).allMatch(BackupRows.Row::finished);
         }
         assertThat(text(source.regional(), "select failure from backup_status")).contains(missing);
+    }
+
+    /** The file would have rows that none of its keys decrypts, and would still supersede earlier backups. */
+    @Test
+    void backupFailsIfARotationOvertakesIt(@TempDir Path data, @TempDir Path backups) throws Exception {
+        DataFolder node = new DataFolder(data);
+        new EnvFile(VARIABLES).write(node.secrets());
+        Secrets secrets = Secrets.loadOrCreate(node, new EnvironmentSecrets(Map.of()), new SecureRandom());
+        BackupEnvironment before = BackupEnvironment.read(node, Map.of());
+        String fresh = "cd".repeat(32);
+        String from = SecretState.fingerprint(KEY);
+        String to = SecretState.fingerprint(fresh);
+        List<UnaryOperator<SecretState>> steps =
+                List.of(state -> state.add(from, fresh), state -> state.use(from, to), state -> state.finish(to));
+        try (BackupRows rows = BackupRows.open(source)) {
+            for (UnaryOperator<SecretState> step : steps) {
+                secrets.change(node, SecretKind.ENCRYPTION_KEY, step);
+                assertThatThrownBy(() -> BackupCreator.create(before, source, rows, backups.toString(), 1, _ -> {}))
+                        .hasMessageContaining("was rotated");
+                BackupEnvironment.read(node, VARIABLES).requireNoLaterKey();
+            }
+        }
+        assertThat(backups).isEmptyDirectory();
     }
 
     @Test
