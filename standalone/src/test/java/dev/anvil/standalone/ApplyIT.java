@@ -252,6 +252,8 @@ class ApplyIT {
                     "SITE_B_SECRET",
                     other.administration().resetSecret("default", "copier").clientSecret());
             assertThat(apply(replications, false)).contains("2 changed");
+            String mistyped = replications.replace(second.s3Endpoint().toString(), "http://127.0.0.1:1");
+            assertThatThrownBy(() -> apply(mistyped, true)).hasMessageContaining("Applying the file again");
             assertThat(apply("{replications: {}, replicationTargets: {}}", true))
                     .endsWith("2 deleted.");
         }

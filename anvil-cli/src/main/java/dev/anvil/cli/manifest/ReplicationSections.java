@@ -125,8 +125,10 @@ record ReplicationSections(
             }
         });
         omitted.forEach((subject, stored) -> {
-            boolean needsVersioning =
-                    !prune(subject, section, () -> tenant.server().deleteReplication(stored.bucket(), stored.target()));
+            // A replication ends only after its successor has started, unless the bucket suspends its versioning.
+            Phase phase = versioned.getOrDefault(stored.bucket(), true) ? Phase.REPLICATIONS : Phase.BUCKETS;
+            boolean needsVersioning = !prune(
+                    phase, subject, section, () -> tenant.server().deleteReplication(stored.bucket(), stored.target()));
             if (needsVersioning) {
                 plan.check(section, () -> requireVersioning(stored.bucket(), section));
             }
@@ -158,6 +160,7 @@ record ReplicationSections(
         });
         omitted.keySet()
                 .forEach(name -> prune(
+                        Phase.REPLICATIONS,
                         tenant.subject("replication target", name),
                         section,
                         () -> tenant.server().deleteReplicationTarget(tenant.name(), name)));
@@ -185,12 +188,11 @@ record ReplicationSections(
         }
     }
 
-    private boolean prune(String subject, YamlValue section, Runnable delete) {
+    private boolean prune(Phase phase, String subject, YamlValue section, Runnable delete) {
         boolean prunes = plan.prunes(subject, "");
         if (prunes) {
             plan.delete(subject);
-            // Before the settings, because a replicated bucket cannot suspend its versioning.
-            plan.add(Phase.BUCKETS, section, delete);
+            plan.add(phase, section, delete);
         }
         return prunes;
     }
