@@ -176,6 +176,60 @@ class SchemaIT {
     }
 
     @Test
+    void replicationOfAnEarlierSchemaContinuesWhereItWas() {
+        TestPostgres global = TestPostgres.empty();
+        TestPostgres regional = TestPostgres.empty();
+        assertThat(Schema.GLOBAL.createTables(global.dataSource(), "11")).isTrue();
+        assertThat(Schema.REGIONAL.createTables(regional.dataSource(), "23")).isTrue();
+        JdbcClient settings = JdbcClient.create(global.dataSource());
+        JdbcClient queue = JdbcClient.create(regional.dataSource());
+        settings.sql("""
+                alter table replication drop constraint replication_bucket_id_fkey;
+                insert into replication values (repeat('1', 32)::uuid, 'http://b/', 'copy', '', 'key', '', '', true)
+                """).update();
+        // The search for existing versions has passed the key a, which has two entries.
+        queue.sql("""
+                insert into bucket (bucket_id, versioning) values (repeat('1', 32)::uuid, 1);
+                insert into object_version (
+                    bucket_id, version_id, commit_id, size, ordinal, modified, part_count, latest, delete_marker,
+                    copied, key, etag)
+                select bucket_id, bucket_id, gen_random_uuid(), 0, 1, 'epoch', 0, true, key = 'c', false, key, ''
+                from bucket, unnest('{a,b,c}'::text[]) as key;
+                insert into replicated_bucket (bucket_id, started, scanned_key, scanned_ordinal, restores)
+                select bucket_id, now(), 'a', 1, true from bucket;
+                insert into unreplicated_version (bucket_id, key, version_id, existing, restores, due)
+                select bucket_id, 'a', bucket_id, true, true, due
+                from bucket, unnest('{epoch,infinity}'::timestamptz[]) as due""").update();
+
+        Schema.GLOBAL.migrate(global.dataSource());
+        Schema.REGIONAL.migrate(regional.dataSource());
+        settings.sql("""
+                insert into replication
+                values (repeat('1', 32)::uuid, 'http://c/', 'copy', '', 'key', '', '', true, now(), 7)""").update();
+        List<String> both = texts(settings, "select " + RegionalDatabase.REPLICATIONS + " from replication");
+        assertThat(texts(queue, "select set_replications(bucket_id, ?::jsonb)::text from bucket", both.getFirst()))
+                .containsExactly("true");
+
+        assertThat(texts(queue, "select " + RegionalDatabase.REPLICATIONS + " from replicated_bucket"))
+                .isEqualTo(both);
+        assertThat(texts(queue, "select key || ' ' || restores from lease_unreplicated_versions(10, '1 hour')"))
+                .as("the leases of the earlier release")
+                .containsExactlyInAnyOrder("a true", "b true", "c true");
+        String complete = "select c.position from bucket b, complete_replication(b.bucket_id, 'a', ?, '1 hour') c";
+        assertThat(texts(queue, complete, 1)).containsExactly("2");
+        assertThat(texts(queue, complete, 2)).isEmpty();
+        assertThat(texts(queue, "select endpoint || key from lease_versions(10, '1 hour', '{}', true)"))
+                .containsExactlyInAnyOrder("http://c/a", "http://c/b", "http://c/c");
+    }
+
+    private static List<String> texts(JdbcClient jdbc, String query, Object... parameters) {
+        return jdbc.sql(query)
+                .params(parameters)
+                .query((row, _) -> row.getString(1))
+                .list();
+    }
+
+    @Test
     void namesAreSortedInByteOrder() {
         JdbcClient jdbc = JdbcClient.create(TestPostgres.migrated(Schema.GLOBAL).dataSource());
         for (String name : new String[] {"a-b", "aa", "a"}) {
