@@ -70,6 +70,19 @@ final class AcknowledgementTest extends OnFakeDrives {
     }
 
     @ParameterizedTest
+    @ValueSource(ints = {SMALL, ONE_STRIPE, LARGE})
+    void lastTwoOfSixDrivesMustBothStoreTheirCopy(int length) throws IOException {
+        addNodes(2);
+        assertThat(spareShards(put(length, FOUR_TWO))).isEqualTo(1);
+
+        drive(1).trouble = Trouble.FULL;
+        assertThatThrownBy(() -> put(length, FOUR_TWO))
+                .isInstanceOfSatisfying(
+                        TooFewDrivesException.class,
+                        e -> assertThat(e.isOutOfSpace()).isTrue());
+    }
+
+    @ParameterizedTest
     @CsvSource({"FAILS_AFTER_FIRST_UNIT, 1", "FULL, 2"})
     void hugeBlobLacksOnlyTheShardOfADriveThatHasFailed(Trouble trouble, int spareShards) throws IOException {
         addNodes(6);
@@ -266,13 +279,13 @@ final class AcknowledgementTest extends OnFakeDrives {
     }
 
     private BlobLayout put(int length) throws IOException {
+        return put(length, RedundancyScheme.forDrives(all.size()));
+    }
+
+    private BlobLayout put(int length, RedundancyScheme scheme) throws IOException {
         byte[] body = bytes(length);
-        BlobLayout blob = blobs.writer()
-                .write(
-                        BlobId.create(CLOCK.instant()),
-                        RedundancyScheme.forDrives(all.size()),
-                        all,
-                        new ByteArrayInputStream(body));
+        BlobLayout blob =
+                blobs.writer().write(BlobId.create(CLOCK.instant()), scheme, all, new ByteArrayInputStream(body));
         ByteArrayOutputStream content = new ByteArrayOutputStream();
         blobs.reader().read(blob, ByteRange.whole(length), BlobSink.to(content), damages::add);
         assertThat(content.toByteArray()).isEqualTo(body);

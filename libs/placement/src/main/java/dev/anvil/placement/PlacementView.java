@@ -94,24 +94,25 @@ public final class PlacementView {
 
     /**
      * Returns the scheme for a blob that is written now. If too few drives take shards for {@link #defaultScheme}, this
-     * is the scheme for the available drives, as long as it survives a loss: with four of six drives it is 2+2, which
-     * tolerates as many losses as 4+2.
+     * is the scheme for the available drives, as long as it survives two losses: with four of six drives it is 2+2.
+     * With two drives, the writer narrows the usual scheme to two copies itself, and then requires both. If it were
+     * asked for two copies, it would acknowledge one.
      */
     public Optional<RedundancyScheme> schemeForWriting() {
         int writableDrives = writable.size();
         return defaultScheme().map(usual -> {
             RedundancyScheme scheme = nodesInService > 2 ? usual.forRemainingNodes(writablePerNode) : usual;
-            if (writableDrives == 0 || writableDrives >= scheme.writeQuorum()) {
-                return scheme;
+            if (writableDrives > 0 && writableDrives < scheme.writeQuorum()) {
+                scheme = RedundancyScheme.forDrives(writableDrives);
             }
-            RedundancyScheme narrower = RedundancyScheme.forDrives(writableDrives);
-            return narrower.parity() > 0 ? narrower : scheme;
+            return scheme.parity() > 1 ? scheme : usual;
         });
     }
 
     /** Returns whether enough drives take new shards for a blob to be written. */
     public boolean acceptsBlobs() {
         return schemeForWriting()
+                .map(scheme -> scheme.forAvailableDrives(writable.size()))
                 .filter(scheme -> writable.size() >= scheme.writeQuorum())
                 .isPresent();
     }

@@ -284,7 +284,7 @@ final class PlacementTest {
         assertThat(writing(5, 1)).contains(new RedundancyScheme(4, 2));
         assertThat(writing(4, 2)).contains(new RedundancyScheme(2, 2));
         assertThat(writing(3, 3)).contains(RedundancyScheme.copies(3));
-        assertThat(writing(2, 2)).contains(RedundancyScheme.copies(2));
+        assertThat(writing(2, 2)).as("one of two copies would be a quorum").contains(new RedundancyScheme(2, 2));
         assertThat(writing(1, 5)).as("one copy tolerates no loss").contains(new RedundancyScheme(4, 2));
         assertThat(writing(0, 6)).contains(new RedundancyScheme(4, 2));
         assertThat(writing(1, 1)).contains(RedundancyScheme.copies(2));
