@@ -12,6 +12,7 @@ import dev.anvil.client.ClientFailure;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.NodeInfo;
 import dev.anvil.model.redundancy.CatalogueServer;
+import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.standalone.join.ClusterJoinProcedure;
 import dev.anvil.standalone.join.JoinToken;
 import dev.anvil.standalone.node.OwnAddressDetector;
@@ -70,8 +71,7 @@ final class JoinCommand implements Callable<Integer> {
         DataFolder folder = options.folder();
         DataFolderOwner.require(folder);
         NewNodeDataFolder unused = NewNodeDataFolder.require(folder);
-        UpSettings settings =
-                UpCommand.readSettings(options, environment(invitation)).withFreePorts(System.out::println);
+        UpSettings settings = readSettings(invitation).withFreePorts(System.out::println);
         DriveFolders drives = new DriveFolders(folder, settings.drives().folders());
         drives.requireNew();
         ClusterJoinProcedure joining = new ClusterJoinProcedure(invitation, settings);
@@ -105,6 +105,10 @@ final class JoinCommand implements Callable<Integer> {
         return 0;
     }
 
+    UpSettings readSettings(JoinToken invitation) throws IOException {
+        return UpCommand.readSettings(options, environment(invitation));
+    }
+
     /** Without another address, others reach this machine at the one from which it connects to the inviting node. */
     private Map<String, String> environment(JoinToken invitation) {
         Map<String, String> environment = new HashMap<>(System.getenv());
@@ -114,6 +118,9 @@ final class JoinCommand implements Callable<Integer> {
                         .isEmpty())
                 .ifPresent(address -> environment.merge(
                         PersistedStartOptions.NETWORK, address, (set, own) -> set.isBlank() ? own : set));
+        // Roles without metadata are invalid without an address. The one that is stored comes from the inviting node.
+        environment.put(
+                PersistedStartOptions.METADATA, new HostPort(invitation.host(), invitation.apiPort()).toString());
         return environment;
     }
 
