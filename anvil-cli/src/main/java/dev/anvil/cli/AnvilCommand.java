@@ -36,18 +36,18 @@ import picocli.CommandLine.HelpCommand;
         name = "anvil",
         mixinStandardHelpOptions = true,
         versionProvider = VersionCommand.class,
-        description = "Client and administration of Anvil, an S3-compatible object store with erasure coding.",
+        description = "Anvil is an S3-compatible object store with erasure coding.",
         synopsisSubcommandLabel = "COMMAND",
         commandListHeading = "%nClient commands:%n",
-        footerHeading = "%nLocal commands, which need no running instance:%n",
+        footerHeading = "%nCommands for the node on this machine:%n",
         footer = {
-            "  up         Start all services on this machine (anvil up --help).",
-            "  join       Join the cluster of another machine (`anvil admin nodes invite` there).",
+            "  up         Start all services on this machine.",
+            "  join       Join the cluster of another machine that has invited this one.",
             "  config     Show, check and change the settings of this node.",
-            "  backup     Create, list and restore backups of the catalogue (anvil backup --help).",
+            "  backup     Create, list and restore backups of the catalogue.",
             "  recover    Rebuild a lost data folder from its drives.",
             "  rotate     Replace a secret on all nodes.",
-            "  test       Build everything and run all tests.",
+            "  test       Build and run the tests, in a clone of the repository.",
             "",
             "First steps:",
             "  anvil up --detach",
@@ -55,7 +55,7 @@ import picocli.CommandLine.HelpCommand;
             "  anvil cp cat.jpg s3://photos/",
             "  anvil ls photos",
             "",
-            "Exit codes: 0 success, 1 failure, 2 invalid arguments."
+            "Exit codes: 0 success, 1 failure, 2 invalid arguments, 3 problems found."
         },
         subcommands = {
             ListObjectsCommand.class,

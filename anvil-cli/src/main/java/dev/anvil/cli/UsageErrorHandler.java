@@ -17,7 +17,8 @@ import picocli.CommandLine.ParameterException;
 /** Reports invalid arguments in a few lines, with the option or command that was probably meant. */
 public final class UsageErrorHandler implements IParameterExceptionHandler {
     /** Commands that the script {@code anvil} passes to other programs. */
-    private static final List<String> OTHER_PROGRAMS = List.of("up", "join", "config", "bench");
+    private static final List<String> OTHER_PROGRAMS =
+            List.of("up", "join", "config", "backup", "recover", "rotate", "bench");
 
     /** Words of other tools, and ours in the order of preference. */
     private static final Map<String, List<String>> SYNONYMS = Map.ofEntries(

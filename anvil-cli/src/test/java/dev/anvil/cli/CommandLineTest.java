@@ -32,13 +32,16 @@ class CommandLineTest {
     }
 
     @Test
-    void everyCommandHasADescription() {
+    void everyCommandHasADescriptionAndExamplesThatFitATerminal() {
         Deque<CommandLine> open = new ArrayDeque<>(List.of(AnvilCli.commandLine()));
         while (!open.isEmpty()) {
             CommandLine command = open.pop();
             assertThat(command.getCommandSpec().usageMessage().description())
                     .as(command.getCommandSpec().qualifiedName())
                     .isNotEmpty();
+            assertThat(command.getCommandSpec().usageMessage().footer())
+                    .filteredOn(line -> line.startsWith("  "))
+                    .allMatch(line -> line.length() < 80);
             open.addAll(command.getSubcommands().values());
         }
     }

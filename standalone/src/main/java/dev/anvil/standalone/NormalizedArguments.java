@@ -30,7 +30,7 @@ record NormalizedArguments(List<String> all) {
         } else if (command.matches("admin databases?( -h| --help)?|help admin databases?")) {
             // The group has only this command.
             words = List.of(MoveDatabaseCommand.NAME, "--help");
-        } else if (command.matches("backup|config|rotate|help (backup|config|rotate)( .*)?")) {
+        } else if (command.matches("backup|config|rotate|help (up|join|recover|backup|config|rotate)( .*)?")) {
             words.remove("help");
             words.add("--help");
         }

@@ -15,6 +15,8 @@ class NormalizedArgumentsTest {
                 "anvil --init-cluster, up --init-cluster",
                 "--data /srv, up --data /srv",
                 "up --help, up --help",
+                "help up, up --help",
+                "help rotate, rotate --help",
                 "minio server /data, server /data",
                 "--help, --help",
                 "anvil admin regions create north, admin regions create north",

@@ -68,8 +68,10 @@ final class AppPolicyCommands {
             footer = {
                 "",
                 "Examples:",
-                "  anvil admin policies test --tenant acme --app web --action object:read --resource photos/cat.jpg",
-                "  anvil admin policies test --tenant acme --app web --action s3:PutBucketPolicy --resource photos"
+                "  anvil admin policies test --tenant acme --app web \\",
+                "    --action object:read --resource photos/cat.jpg",
+                "  anvil admin policies test --tenant acme --app web \\",
+                "    --action s3:PutBucketPolicy --resource photos"
             })
     int test(@Mixin AdminCommandMixin admin, @Mixin AppPolicyOptions options) {
         return new UserCommands()

@@ -22,8 +22,8 @@ final class IdentityProviderCommands {
             footer = {
                 "",
                 "Example:",
-                "  anvil admin identity-providers create --tenant acme --issuer https://login.example.com \\",
-                "    --client-id anvil",
+                "  anvil admin identity-providers create --tenant acme \\",
+                "    --issuer https://login.example.com --client-id anvil",
                 "",
                 "The trust policies of roles decide who may assume them: `aws iam create-role`."
             })

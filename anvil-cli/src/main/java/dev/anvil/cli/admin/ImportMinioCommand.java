@@ -28,8 +28,8 @@ import picocli.CommandLine.Parameters;
             "",
             "Example:",
             "  export MINIO_ROOT_USER=... MINIO_ROOT_PASSWORD=...",
-            "  anvil admin import-minio http://127.0.0.1:9000            # while the applications use MinIO",
-            "  anvil admin import-minio http://127.0.0.1:9000 --finish   # after they were stopped",
+            "  anvil admin import-minio http://127.0.0.1:9000           # while clients run",
+            "  anvil admin import-minio http://127.0.0.1:9000 --finish  # after clients stop",
             "",
             "MinIO is only read, except with --back. Interrupt and repeat the command at any time: it compares",
             "everything and copies what is different. The exit code is 1 if something could not be copied."

@@ -27,7 +27,8 @@ final class ReplicationCommands {
             footer = {
                 "",
                 "Example:",
-                "  anvil admin replications create photos --to https://s3.site-b.example.com --access-key AKIA...",
+                "  anvil admin replications create photos --to https://s3.site-b.example.com \\",
+                "    --access-key AKIA...",
                 "",
                 "The command asks for the secret key, or reads it from " + OtherStoreOptions.SECRET + ".",
                 "For several sites, run it once for each.",

@@ -24,7 +24,8 @@ final class ReplicationTargetCommands {
             footer = {
                 "",
                 "Example:",
-                "  anvil admin replications targets create photos-b --to https://s3.example.com/photos --access-key ID",
+                "  anvil admin replications targets create photos-b \\",
+                "    --to https://s3.example.com/photos --access-key ID",
                 "",
                 "The command asks for the secret key, or reads it from " + OtherStoreOptions.SECRET + "."
             })
