@@ -152,11 +152,11 @@ public final class RaftRegister implements Closeable {
     /** Returns the newest roster that the leader knows afterwards. After a failure, the proposal may still win. */
     public Roster propose(Roster proposal) throws IOException {
         byte[] message = RosterJson.write(proposal);
-        if (server.getDivision(group).getInfo().getLeaderId() != null) {
-            return RosterJson.read(passToLeader(message), Roster.class);
-        }
         List<String> others =
                 ids(proposal).stream().filter(id -> !id.equals(self)).toList();
+        if (others.isEmpty() || server.getDivision(group).getInfo().getLeaderId() != null) {
+            return RosterJson.read(passToLeader(message), Roster.class);
+        }
         String any = others.get(Math.floorMod(attempts.getAndIncrement(), others.size()));
         return RosterJson.read(network.call(any, Kind.PROPOSAL, message), Roster.class);
     }
