@@ -356,7 +356,9 @@ public final class Failover {
             if (roster.term().indispensable().isPresent()) {
                 return Optional.of(roster.withoutIndispensable()).filter(_ -> primary.hasPassedBarrier());
             }
-            return serves() && !stopping ? selection(primary).next() : Optional.empty();
+            Optional<Roster> next = serves() && !stopping ? selection(primary).next() : Optional.empty();
+            // A single member with a full disk would refuse additions, and could not hand over.
+            return next.filter(successor -> !(full && successor.wasDissolved()));
         });
     }
 

@@ -28,6 +28,9 @@ record MemberSelection(
 
     private static final long GIVE_UP_LEARNER_MILLIS = 60_000;
 
+    /** How long a drained primary waits for another drained member, without which it cannot hand over. */
+    private static final long GIVE_UP_HANDOVER_MILLIS = 15_000;
+
     /** Returns the next version of the roster, if one is due. */
     Optional<Roster> next() {
         List<CatalogueMember> announced =
@@ -42,7 +45,7 @@ record MemberSelection(
         if (!learners.equals(roster.learners())) {
             return Optional.of(roster.withLearners(learners));
         }
-        if (mustDissolve() && !prefersAnotherPrimary()) {
+        if (mustDissolve() && mayDissolveHere()) {
             return Optional.of(roster.dissolved());
         }
         if (learners.isEmpty() || !learners.stream().allMatch(this::isReady)) {
@@ -60,7 +63,28 @@ record MemberSelection(
 
     /** Returns whether another member has to dissolve the roster, because this one will not stay. */
     boolean prefersAnotherPrimary() {
-        return isRetiring(self) && hasStayingMember() && mustDissolve();
+        return isRetiring(self) && hasSuccessor() && mustDissolve();
+    }
+
+    /** A primary that will not stay, but cannot hand over, passes the catalogue on as a single member. */
+    private boolean mayDissolveHere() {
+        return !isRetiring(self)
+                || !hasStayingMember()
+                || (hasSuccessor() && roster.members().stream().anyMatch(this::blocksHandover));
+    }
+
+    private boolean blocksHandover(CatalogueMember member) {
+        return !isSelf(member)
+                && isRetiring(member)
+                && !term.current().contains(member.id())
+                && hasFailedFor(member, GIVE_UP_HANDOVER_MILLIS);
+    }
+
+    private boolean hasSuccessor() {
+        return roster.members().stream()
+                .filter(member -> !isRetiring(member))
+                .flatMap(member -> contacts.recent(member.id()).stream())
+                .anyMatch(status -> status.failure().isEmpty());
     }
 
     private boolean mustDissolve() {

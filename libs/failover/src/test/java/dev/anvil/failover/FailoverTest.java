@@ -67,6 +67,45 @@ class FailoverTest {
     }
 
     @Test
+    void aDrainedPrimaryDoesNotWaitForADrainedMemberThatIsDead() {
+        start("a", "a");
+        List<Node> standbys = standbys();
+        standbys.getFirst().kill();
+        cluster.run(10_000);
+
+        standbys.getFirst().drained = true;
+        cluster.primary().drained = true;
+
+        awaitSingleMember(standbys.getLast());
+    }
+
+    @Test
+    void aNodeGetsTheOnlyCatalogueOnlyIfItsDiskHasRoom() {
+        start("a", "a");
+        Node staying = standbys().getFirst();
+        staying.failover.setFull(true);
+        cluster.run(2_000);
+        Roster before = cluster.roster();
+
+        cluster.nodes.forEach(node -> node.drained = !node.equals(staying));
+        cluster.run(2 * MINUTE);
+        assertThat(cluster.roster()).isEqualTo(before);
+
+        staying.failover.setFull(false);
+        awaitSingleMember(staying);
+    }
+
+    private List<Node> standbys() {
+        return cluster.members().stream()
+                .filter(node -> !node.equals(cluster.primary()))
+                .toList();
+    }
+
+    private void awaitSingleMember(Node node) {
+        cluster.runUntil(() -> cluster.members().equals(List.of(node)) && node.failover.serves(), 3 * MINUTE);
+    }
+
+    @Test
     void neitherAFailureNorARemovalShrinksTheMembers() {
         start("a", "a");
         cluster.primary().retiring = true;
