@@ -7,6 +7,7 @@ import dev.anvil.model.FailureMessage;
 import dev.anvil.model.ShardId;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.runtime.membership.ClusterView;
+import dev.anvil.runtime.membership.NodeState;
 import dev.anvil.storage.engine.StorageFailure.DriveRefused;
 import dev.anvil.storage.engine.Superblock;
 import java.io.IOException;
@@ -243,11 +244,16 @@ public final class DriveChanges {
         }
     }
 
-    /** A node that was removed as a whole keeps its drives. Until the view lists that node, they look removed too. */
+    /**
+     * The drives of a node that was removed as a whole stay there, or move to another node. They look removed too,
+     * until the view has the announcement of this process.
+     */
     boolean isRemoved(LocalDrive drive) {
         ClusterView cluster = view.get();
         return drive.knownId().filter(cluster::isRemoved).isPresent()
-                && drives.open().stream().anyMatch(other -> !cluster.givenUp().contains(other.id()));
+                && cluster.nodes().stream()
+                        .filter(node -> node.id().equals(drives.node()))
+                        .anyMatch(node -> node.state() == NodeState.UP || node.state() == NodeState.DRAINING);
     }
 
     private void remove(Path folder) throws IOException {

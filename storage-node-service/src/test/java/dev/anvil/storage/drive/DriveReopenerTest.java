@@ -5,9 +5,15 @@ import static org.awaitility.Awaitility.await;
 
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
+import dev.anvil.runtime.membership.ClusterView;
+import dev.anvil.runtime.membership.DriveView;
+import dev.anvil.runtime.membership.NodeRole;
+import dev.anvil.runtime.membership.NodeState;
+import dev.anvil.runtime.membership.NodeView;
 import dev.anvil.runtime.memory.MemoryAccount;
 import dev.anvil.runtime.memory.MemoryArea;
 import dev.anvil.runtime.memory.MemoryBudget;
+import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.storage.engine.Drive;
 import dev.anvil.storage.engine.ShardUnitData;
 import java.io.IOException;
@@ -17,7 +23,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
@@ -35,6 +43,7 @@ class DriveReopenerTest {
     private final CountDownLatch diskAnswers = new CountDownLatch(1);
     private final AtomicReference<String> hangingThread = new AtomicReference<>();
     private volatile boolean diskHangs;
+    private volatile ClusterView view = ClusterView.EMPTY;
     private Instant now = Instant.now();
     private DriveOpener opener;
     private LocalDrives drives;
@@ -63,7 +72,8 @@ class DriveReopenerTest {
         drives = opener.openAll();
         reopener = new DriveReopener(
                 drives,
-                new DriveChanges(drives, opener, settings, MissingMountDetector.OF_THIS_MACHINE, Optional.empty()),
+                new DriveChanges(
+                        drives, opener, settings, MissingMountDetector.OF_THIS_MACHINE, Optional.of(() -> view)),
                 () -> now);
     }
 
@@ -171,6 +181,27 @@ class DriveReopenerTest {
                 .as("an empty folder is not opened as the drive")
                 .isPresent();
         assertThat(root.resolve("drive-1")).isEmptyDirectory();
+    }
+
+    @Test
+    void driveOfARemovedNodeStaysUntilTheViewShowsThatItWasRemovedHere() throws Exception {
+        Set<DriveId> adopted = Set.of(drives.open().getLast().id());
+        List<List<NodeView>> beforeAnnouncement = List.of(List.of(), List.of(nodeWithFirstDrive(NodeState.SUSPECT)));
+        for (List<NodeView> nodes : beforeAnnouncement) {
+            view = ClusterView.of(1, false, nodes, adopted, Map.of());
+            reopener.reopenFailedDrives();
+            assertThat(drives.open()).hasSize(2);
+        }
+
+        view = ClusterView.of(2, false, List.of(nodeWithFirstDrive(NodeState.UP)), adopted, Map.of());
+        reopener.reopenFailedDrives();
+        await().until(() -> drives.all().size() == 1);
+    }
+
+    private NodeView nodeWithFirstDrive(NodeState state) {
+        DriveView first = new DriveView(drives.open().getFirst().id(), 1, 0, true, true);
+        return new NodeView(
+                drives.node(), NodeRole.STORAGE, new HostPort("node", 1), "", state, now, List.of(first), false);
     }
 
     private void fail(DriveId id) throws IOException {
