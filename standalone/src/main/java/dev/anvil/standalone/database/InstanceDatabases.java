@@ -263,11 +263,13 @@ public final class InstanceDatabases implements MovedDatabaseUrls, PrimaryWait, 
 
     /** Returns when the recovery data on the drives has the present secrets. */
     public void recordSecrets() throws IOException, InterruptedException {
-        ReplicatedPostgres server = included;
-        if (server != null) {
-            server.awaitRecord();
-        } else if (nodeRecords.isRunning()) {
-            Duration _ = recordNode();
+        synchronized (drivesLock) {
+            ReplicatedPostgres server = included;
+            if (server != null) {
+                server.awaitRecord();
+            } else if (nodeRecords.isRunning()) {
+                Duration _ = recordNode();
+            }
         }
     }
 
