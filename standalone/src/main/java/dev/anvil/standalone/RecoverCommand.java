@@ -112,8 +112,10 @@ final class RecoverCommand implements Callable<Integer> {
 
     private static int continueAlone(DataFolder folder) throws IOException, InterruptedException {
         if (!EmbeddedPostgres.hasDatabases(folder.postgres())) {
-            throw new ClientFailure(folder.postgres() + " has no catalogue: run this command on a member, or restore a"
-                    + " backup if none is left");
+            throw new ClientFailure(
+                    folder.postgres() + " has no catalogue: run this command on a member. If none is left,"
+                            + " a folder data.before-* may be newer than your last backup: see \"In a cluster\" in"
+                            + " docs/operations/recovery.md");
         }
         CatalogueTakeover takeover = CatalogueTakeover.check(folder, System.getenv(), System.out::println);
         if (!takeover.concernsOtherNodes() && Files.notExists(new PostgresFolder(folder.postgres()).memberMark())) {

@@ -12,6 +12,7 @@ import dev.anvil.runtime.channel.InProcessServerRegistry;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.credential.ClusterSecretProof;
+import dev.anvil.runtime.membership.NodeState;
 import dev.anvil.standalone.database.DatabaseMove;
 import dev.anvil.standalone.database.MoveWatcher;
 import dev.anvil.standalone.database.PostgresServerUrl;
@@ -25,6 +26,8 @@ import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -92,6 +95,28 @@ class MemberOperationsIT {
         }
         awaitThreeMembers();
         assertThat(nodes.getFirst().folder.postgres()).isDirectoryContaining("glob:**/data.before-*");
+    }
+
+    @Test
+    void aFormerMemberContinuesIfTheLastOneIsLostAfterADrain() throws Exception {
+        join().sql("create table catalogue as select 1 as epoch, 1 as seen_epoch, null::timestamptz as halted_at");
+        join();
+        join();
+        awaitThreeMembers();
+        TestNode former = primary();
+        former.sql("create table written as select 'before the drain'");
+        former.state = NodeState.DRAINING;
+        awaitAnswer(former, "show synchronous_standby_names", "");
+        await().atMost(LIMIT).until(() -> Files.notExists(former.postgres().data()));
+        stopAll();
+
+        try (DirectoryStream<Path> copies = Files.newDirectoryStream(former.folder.postgres(), "data.before-*")) {
+            Files.move(copies.iterator().next(), former.postgres().data());
+        }
+        takeover(former).promote(TestNode.PASSWORD, System.getenv(), progress::print);
+        former.start();
+
+        awaitAnswer(former, "select * from written", "before the drain");
     }
 
     @Test
