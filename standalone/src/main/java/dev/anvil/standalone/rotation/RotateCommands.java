@@ -170,12 +170,14 @@ public final class RotateCommands {
             rotation.add();
             progress.print("the new " + kind.label() + " is stored on "
                     + nodes.stream().map(Rotation.Node::name).collect(Collectors.joining(", ")));
+            if (!mayUse(rotation.value())) {
+                System.out.printf(
+                        "It is not in use yet. Keep a copy of %s elsewhere, then run `anvil rotate encryption-key`.%n",
+                        folder.secrets());
+                return;
+            }
             if (!idsOf(nodes).containsAll(idsOf(cluster.running()))) {
                 throw new ClientFailure("a node has joined or started in the meantime: repeat the command");
-            }
-            if (kind == SecretKind.ENCRYPTION_KEY && showsSecrets()) {
-                // The next step encrypts the recovery data with it.
-                System.out.printf("%n  %s=%s%n%n", kind.variable(), rotation.value());
             }
             cluster.followSecret();
             rotation.use();
@@ -196,6 +198,10 @@ public final class RotateCommands {
             without.forEach(node -> System.out.println("Copy that file to " + node + " before you start it."));
         }
 
+        boolean mayUse(String newSecret) {
+            return true;
+        }
+
         private static Set<String> idsOf(List<Rotation.Node> nodes) {
             return nodes.stream().map(Rotation.Node::id).collect(Collectors.toSet());
         }
@@ -210,10 +216,26 @@ public final class RotateCommands {
 
     @Command(name = "encryption-key", description = "Replace the key of secrets, objects, backups and recovery data.")
     static final class OfEncryptionKey extends OfSharedSecret {
+        @Option(
+                names = "--prepare",
+                description = "Only store the new key, so that a script can save it before its use.")
+        private boolean prepare;
+
         OfEncryptionKey() {
             super(SecretKind.ENCRYPTION_KEY, """
                     Keep the new key away from this machine now: `anvil recover` and new backups need it.
                     Keep the old one for as long as you have backups from before this rotation.""");
+        }
+
+        /** The next step encrypts the recovery data with the key, which must then not die with the system disk. */
+        @Override
+        boolean mayUse(String key) {
+            if (prepare || !showsSecrets()) {
+                return !prepare;
+            }
+            System.out.printf("%n  %s=%s%n%n", SecretKind.ENCRYPTION_KEY.variable(), key);
+            return Terminal.ask("Save this key away from this machine, then press Enter. ")
+                    .isPresent();
         }
     }
 

@@ -62,6 +62,9 @@ class RotateCommandsIT {
             Consumer<S3Client> checkObjects = storeEncryptedObjects(node);
             node.run("backup", "create", "--to", backups.toString()).succeeded();
             assertThat(node.view().nodes()).hasSize(1);
+            node.run("rotate", "encryption-key", "--prepare").succeeded();
+            assertThat(env(node).get(KEY)).isEqualTo(before.get(KEY));
+            String saved = Files.readString(node.data().resolve("secrets.env"));
 
             try (S3Client s3 = ClientWithoutRetries.of(node);
                     Writers writers = new Writers(s3, BUCKET, 1)) {
@@ -80,6 +83,7 @@ class RotateCommandsIT {
             await().until(() -> isRefused(node));
             Map<String, String> after = env(node);
             ROTATED.forEach(name -> assertThat(after.get(name)).isNotEqualTo(before.get(name)));
+            assertThat(saved).contains(after.get(KEY));
 
             machine.cutPower();
             machine.systemDisk().replace();
