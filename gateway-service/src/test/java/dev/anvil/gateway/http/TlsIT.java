@@ -17,9 +17,11 @@ import dev.anvil.testkit.RunsIn;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -68,6 +70,7 @@ class TlsIT {
 
     @Test
     void servesS3AndGrpcOverTlsWithRenewedFiles() throws Exception {
+        assertRenegotiationIsRefused();
         try (HttpClient http = HttpClient.newBuilder()
                 .sslContext(first.context())
                 .connectTimeout(Duration.ofSeconds(10))
@@ -123,6 +126,21 @@ class TlsIT {
         assertThatThrownBy(() -> TestGateway.start("--ANVIL_TLS_CERTIFICATE=" + folder.resolve("certificate.pem")))
                 .isInstanceOf(InvalidSettingException.class)
                 .hasMessageContaining("ANVIL_TLS_KEY");
+    }
+
+    private static void assertRenegotiationIsRefused() throws Exception {
+        try (SSLSocket tls =
+                (SSLSocket) first.context().getSocketFactory().createSocket("localhost", gateway.apiPort())) {
+            tls.setEnabledProtocols(new String[] {"TLSv1.2"});
+            tls.setSoTimeout(10_000);
+            tls.startHandshake();
+            assertThatThrownBy(() -> {
+                        tls.startHandshake();
+                        var _ = new DataInputStream(tls.getInputStream()).readByte();
+                    })
+                    .isInstanceOf(IOException.class)
+                    .isNotInstanceOf(SocketTimeoutException.class);
+        }
     }
 
     private static void listBuckets(ManagedChannel channel) {

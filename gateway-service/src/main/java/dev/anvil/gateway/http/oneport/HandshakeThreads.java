@@ -1,5 +1,6 @@
 package dev.anvil.gateway.http.oneport;
 
+import dev.anvil.runtime.port.UnverifiedConnectionLimiter;
 import io.netty.channel.Channel;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;
@@ -27,6 +28,11 @@ final class HandshakeThreads {
     /** Tasks of displaced connections leave the queue, so that they do not take the places of other connections. */
     Executor of(Channel client) {
         return task -> {
+            if (HandshakeSizeLimiter.isEstablished(client)) {
+                // A renegotiation of TLS 1.2 would escape the limits on the number and the size of handshakes.
+                UnverifiedConnectionLimiter.closeAtOnce(client);
+                return;
+            }
             pool.execute(task);
             client.closeFuture().addListener(_ -> pool.remove(task));
         };

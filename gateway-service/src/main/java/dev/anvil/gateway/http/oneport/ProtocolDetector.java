@@ -122,6 +122,7 @@ final class ProtocolDetector extends ChannelInboundHandlerAdapter {
                         ? nodeHandler(context, accepted)
                         : tls.newHandler(context.channel()))
                 : nodeHandler(context, accepted);
+        context.pipeline().addBefore(context.name(), "handshake-size", new HandshakeSizeLimiter());
         context.pipeline().addBefore(context.name(), "tls", handler);
         context.pipeline().fireChannelRead(hello);
         context.pipeline().fireChannelReadComplete();
