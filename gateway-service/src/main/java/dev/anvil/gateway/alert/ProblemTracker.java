@@ -68,6 +68,8 @@ final class ProblemTracker {
         ended.forEach(problem -> recentEnds.put(problem.id(), now));
         List<Finding> untold = present.values().stream()
                 .filter(finding -> finding.isProblem() && !known.containsKey(finding.id()))
+                // Tenants can cause these, and must leave room for the failures of the store.
+                .filter(finding -> finding.kind() != Kind.MASS_DELETION || known.size() < MAX_PROBLEMS / 2)
                 .limit(Math.max(0, MAX_PROBLEMS - known.size()))
                 .toList();
         // The effects of a failure appear a little later than the failure, and belong in the same message.

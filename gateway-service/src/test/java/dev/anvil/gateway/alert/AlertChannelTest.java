@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -57,6 +58,21 @@ class AlertChannelTest {
             run(1);
         }
         assertThat(titles()).containsExactly("node");
+    }
+
+    @Test
+    void massDeletionsOfTenantsLeaveRoomForAFailure() {
+        // Only the latest 100 are findings, but those that return stay open for an hour.
+        for (int round = 0; round < 10; round++) {
+            int first = round % 5 * 100;
+            run(
+                    3,
+                    IntStream.range(first, first + 100)
+                            .mapToObj(bucket -> new Finding(Kind.MASS_DELETION, "b" + bucket, Severity.WARN, "", ""))
+                            .toArray(Finding[]::new));
+        }
+        run(3, DRIVE);
+        assertThat(titles()).contains("drive");
     }
 
     @Test
