@@ -53,11 +53,11 @@ final class Drain {
         return preview.needsConsent();
     }
 
-    void start(boolean confirmed) {
+    void start(AdminCommandMixin admin, boolean confirmed) {
         if (preview() && !confirmed) {
             ask();
         }
-        ClusterInfo _ = server.setNodeState(id, "draining", false, "");
+        ClusterInfo _ = server.setNodeState(id, "draining", false, admin.confirmLoss(id));
     }
 
     private void ask() {

@@ -201,7 +201,7 @@ final class DriveCommands {
                         throw new ClientFailure(
                                 newPath + " is not a new disk: the drive has moved there, and stays in service");
                     } else {
-                        drainAndRemove(server, old, yes);
+                        drainAndRemove(admin, server, old, yes);
                     }
                     return old;
                 },
@@ -238,17 +238,17 @@ final class DriveCommands {
                     } else if (acceptLoss) {
                         var _ = server.setNodeState(id, "decommissioned", true, admin.confirmLoss(id));
                     } else {
-                        drainAndRemove(server, old, yes);
+                        drainAndRemove(admin, server, old, yes);
                     }
                     return old;
                 },
                 old -> dryRun ? "nothing was changed" : removed(old));
     }
 
-    private static void drainAndRemove(AdminServiceClient server, ListedDrive old, boolean yes)
+    private static void drainAndRemove(AdminCommandMixin admin, AdminServiceClient server, ListedDrive old, boolean yes)
             throws InterruptedException {
         Drain drain = new Drain(server, old.drive().driveId(), old.label());
-        drain.start(yes);
+        drain.start(admin, yes);
         drain.awaitEmpty();
         var _ = server.setNodeState(old.drive().driveId(), "decommissioned", false, "");
     }

@@ -151,7 +151,7 @@ final class NodeCommands {
                         boolean _ = drain.preview();
                         return server.clusterView().nodes();
                     }
-                    drain.start(yes);
+                    drain.start(admin, yes);
                     if (wait) {
                         drain.awaitEmpty();
                         if (!Drain.despiteHandover(() -> awaitSuccessor(server, drained.nodeId()))) {
@@ -274,8 +274,8 @@ final class NodeCommands {
             throws InterruptedException {
         return admin.run(
                 server -> {
-                    ClusterInfo view =
-                            server.setNodeState(node, state, acceptLoss, acceptLoss ? admin.confirmLoss(node) : "");
+                    ClusterInfo view = server.setNodeState(
+                            node, state, acceptLoss, state.equals("up") ? "" : admin.confirmLoss(node));
                     if (state.equals("decommissioned")) {
                         reportCatalogue(server, node);
                     }

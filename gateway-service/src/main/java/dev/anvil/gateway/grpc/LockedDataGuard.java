@@ -25,12 +25,17 @@ final class LockedDataGuard {
         return confirmations.accepts(confirmation, subject, clock.instant());
     }
 
-    /** @param command the command that sends the confirmation */
-    void requireConfirmation(String confirmation, String subject, String command) {
-        if (!accepts(confirmation, subject)
+    /** Returns whether there is locked data, and the caller has not proven the cluster secret. */
+    boolean lacksConfirmation(String confirmation, String subject) {
+        return !accepts(confirmation, subject)
                 && backends.blobs()
                         .findLocks(FindLocksRequest.getDefaultInstance())
-                        .getFound()) {
+                        .getFound();
+    }
+
+    /** @param command the command that sends the confirmation */
+    void requireConfirmation(String confirmation, String subject, String command) {
+        if (lacksConfirmation(confirmation, subject)) {
             throw new ServiceFailure(
                     ServiceFailure.Kind.PRECONDITION,
                     "LOSS_NOT_CONFIRMED",

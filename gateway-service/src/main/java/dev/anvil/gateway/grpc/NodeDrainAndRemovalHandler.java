@@ -140,7 +140,32 @@ final class NodeDrainAndRemovalHandler {
         return service.getProcessNodeId().isEmpty() ? service.getNodeId() : service.getProcessNodeId();
     }
 
-    ClusterView setState(SetNodeStateRequest named) {
+    ClusterView setState(SetNodeStateRequest request) {
+        boolean shrinks = request.getState() == NodeState.NODE_STATE_DRAINING
+                || (request.getState() == NodeState.NODE_STATE_DECOMMISSIONED && !request.getAcceptLoss());
+        if (!shrinks) {
+            return changeState(request);
+        }
+        // Changes that are harmless alone must not pass their checks at the same time.
+        synchronized (this) {
+            protectLockedData(request);
+            return changeState(request);
+        }
+    }
+
+    /** The removal of an empty drive is checked too, because it narrows the scheme that running drains write. */
+    private void protectLockedData(SetNodeStateRequest request) {
+        String subject = request.getNodeId();
+        if (!lockedData.lacksConfirmation(request.getLossConfirmation(), subject)) {
+            return;
+        }
+        if (preview(subject, false).getNeedsConsent()) {
+            String command = ownerOf(subject, view()).isPresent() ? "drives remove " : "nodes drain ";
+            lockedData.requireConfirmation(request.getLossConfirmation(), subject, "anvil admin " + command + subject);
+        }
+    }
+
+    private ClusterView changeState(SetNodeStateRequest named) {
         if (named.getState() == NodeState.NODE_STATE_DRAINING) {
             String obstacle = preview(named.getNodeId(), false).getObstacle();
             if (!obstacle.isEmpty()) {
