@@ -19,7 +19,8 @@ import java.util.regex.Pattern;
 /** A folder that an operator offers as a drive. Its checks write nothing, and throw {@link DriveRefused}. */
 public record DriveCandidate(Path folder) {
     /** What a new file system has, and what an interrupted creation of a drive leaves behind. */
-    private static final Pattern HARMLESS = Pattern.compile("lost\\+found|\\.zfs|lock|probe|superblock-\\d+");
+    private static final Pattern HARMLESS =
+            Pattern.compile("lost\\+found|\\.zfs|lock|probe|(superblock|spare|scrub)-\\d+");
 
     /** Such characters have a meaning in lists of drives. */
     private static final Pattern RESERVED = Pattern.compile("[,{}\\p{Cntrl}]|\\s$");

@@ -392,8 +392,8 @@ final class DriveOpener implements AutoCloseable {
                 : Optional.empty();
         try {
             FileSystemDriveDirectory disk = diskIn(folder);
-            if (claim.superblock().isEmpty() && replacedIfEmpty.isPresent()) {
-                new DriveCandidate(folder).requireEmpty();
+            if (claim.superblock().isEmpty()) {
+                requirePlaceForNewDrive(folder, replacedIfEmpty.isPresent());
             }
             Superblock superblock = superblockFor(claim, disk, node);
             if (!ids.add(superblock.drive())) {
@@ -430,15 +430,20 @@ final class DriveOpener implements AutoCloseable {
         }
     }
 
-    private Superblock superblockFor(Claim claim, FileSystemDriveDirectory disk, NodeId node) throws IOException {
-        if (claim.superblock().isEmpty()) {
-            Optional<Path> missing = knownDrives.missingMount(claim.folder());
-            if (missing.isPresent()) {
-                throw new DriveRefused("no disk is mounted at " + missing.get() + ", but the last drive in "
-                        + claim.folder() + " was on such a disk: mount it, or a new disk");
-            }
-            requireMounted(claim.folder());
+    /** A missing disk is reported first, because its drive may have left a file in the bare mount point. */
+    private void requirePlaceForNewDrive(Path folder, boolean replacesAnother) throws IOException {
+        Optional<Path> missing = knownDrives.missingMount(folder);
+        if (missing.isPresent()) {
+            throw new DriveRefused("no disk is mounted at " + missing.get() + ", but the last drive in " + folder
+                    + " was on such a disk: mount it, or a new disk");
         }
+        requireMounted(folder);
+        if (replacesAnother) {
+            new DriveCandidate(folder).requireEmpty();
+        }
+    }
+
+    private Superblock superblockFor(Claim claim, FileSystemDriveDirectory disk, NodeId node) throws IOException {
         Superblock superblock = claim.superblock().orElseGet(() -> Superblock.create(node));
         boolean moved = !superblock.node().equals(node);
         if (moved && !settings.adoptDrives()) {
