@@ -77,6 +77,9 @@ class UserCommandsIT {
         assertThat(anvil(1, "user create unborn --read photos --policy " + file))
                 .contains("Allow or Deny");
 
+        assertThat(anvil(1, "user create unborn --policy wrong --policy " + file))
+                .contains("two different policies");
+
         assertThat(anvil(0, "user list")).doesNotContain("unborn");
     }
 

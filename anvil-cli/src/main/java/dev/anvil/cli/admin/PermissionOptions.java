@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import picocli.CommandLine.Option;
 
 /** The options that name permissions of a user. Each stands for a policy of IAM, and can be repeated. */
@@ -45,6 +47,12 @@ final class PermissionOptions {
             policies.forEach(policy -> all.add(policy(policy)));
         } catch (IllegalArgumentException e) {
             throw new ClientFailure(String.valueOf(e.getMessage()), e);
+        }
+        Set<String> names = new HashSet<>();
+        for (UserPolicies.Requested policy : Set.copyOf(all)) {
+            if (!names.add(policy.name())) {
+                throw new ClientFailure("two different policies are named " + policy.name() + ": rename one file");
+            }
         }
         return all;
     }

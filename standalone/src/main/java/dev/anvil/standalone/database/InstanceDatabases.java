@@ -267,6 +267,8 @@ public final class InstanceDatabases implements MovedDatabaseUrls, PrimaryWait, 
             ReplicatedPostgres server = included;
             if (server != null) {
                 server.awaitRecord();
+            } else if (drivesClaimed && !nodeRecords.isRunning()) {
+                throw new IOException("this node is taking over the catalogue, and cannot write its recovery data yet");
             } else if (nodeRecords.isRunning()) {
                 Duration _ = recordNode();
             }
