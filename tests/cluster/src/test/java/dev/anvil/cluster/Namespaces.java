@@ -1,5 +1,6 @@
 package dev.anvil.cluster;
 
+import dev.anvil.testkit.AddressLock;
 import dev.anvil.testkit.Tool;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -50,7 +51,7 @@ final class Namespaces implements AutoCloseable {
     static Namespaces of(int count) {
         Namespaces network = new Namespaces(count);
         try {
-            network.build();
+            AddressLock.hold(network::build);
             return network;
         } catch (RuntimeException | AssertionError e) {
             network.close();
@@ -60,17 +61,24 @@ final class Namespaces implements AutoCloseable {
 
     private void build() {
         make(List.of("link", "del", name), "link", "add", name, "type", "bridge");
+        withoutIpv6(name);
         ip("addr", "add", outside() + "/24", "dev", name);
         ip("addr", "add", database() + "/24", "dev", name);
         ip("link", "set", name, "up");
         for (int i = 0; i < count; i++) {
             make(List.of("netns", "del", namespace(i)), "netns", "add", namespace(i));
             ip("link", "add", cable(i), "type", "veth", "peer", "name", "eth0", "netns", namespace(i));
+            withoutIpv6(cable(i));
             ip("link", "set", cable(i), "master", name, "up");
             ip("-n", namespace(i), "addr", "add", address(i) + "/24", "dev", "eth0");
             ip("-n", namespace(i), "link", "set", "eth0", "up");
             ip("-n", namespace(i), "link", "set", "lo", "up");
         }
+    }
+
+    /** A link-local address would appear after the lock was released. The command fails on a kernel without IPv6. */
+    private static void withoutIpv6(String link) {
+        var _ = new Tool(ROOT, Map.of()).run("ip", "link", "set", link, "addrgenmode", "none");
     }
 
     private void make(List<String> later, String... command) {
@@ -159,6 +167,10 @@ final class Namespaces implements AutoCloseable {
 
     @Override
     public void close() {
+        AddressLock.hold(this::remove);
+    }
+
+    private void remove() {
         undo.forEach(command -> ip(command.toArray(String[]::new)));
         undo.clear();
     }

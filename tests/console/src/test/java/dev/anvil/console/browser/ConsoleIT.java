@@ -35,6 +35,7 @@ import dev.anvil.console.bucket.BucketSettingDocument;
 import dev.anvil.metadata.v1.TaskType;
 import dev.anvil.model.AppPolicy;
 import dev.anvil.runtime.setting.PostgresUrl;
+import dev.anvil.testkit.AddressLock;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
@@ -72,6 +73,7 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -79,6 +81,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 /** The main journeys through the console, with a browser and a real store. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @RunsIn(Level.CI)
+@ExtendWith(AddressLock.class)
 class ConsoleIT {
     /** Slow machines need more than the default. */
     private static final double TIMEOUT_MILLIS = 30_000;

@@ -13,6 +13,7 @@ import dev.anvil.client.AppAdminRole;
 import dev.anvil.client.AppCredentials;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.model.AppPolicy;
+import dev.anvil.testkit.AddressLock;
 import dev.anvil.testkit.Checkout;
 import dev.anvil.testkit.FreePorts;
 import dev.anvil.testkit.Level;
@@ -36,6 +37,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -43,6 +45,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 /** People sign in at real identity providers, for the console and for {@code anvil login}. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 @RunsIn(Level.CI)
+@ExtendWith(AddressLock.class)
 class IdentityProviderIT {
     private static final double TIMEOUT_MILLIS = 60_000;
     private static final String ACCOUNT = "444455556666";
