@@ -28,5 +28,9 @@
       <groupId>dev.anvil</groupId>
       <artifactId>shared-proto</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.anvil</groupId>
+      <artifactId>status</artifactId>
+    </dependency>
   </dependencies>
 </project>

@@ -26,6 +26,10 @@
       <artifactId>shared-proto</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.anvil</groupId>
+      <artifactId>status</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.google.code.gson</groupId>
       <artifactId>gson</artifactId>
     </dependency>
