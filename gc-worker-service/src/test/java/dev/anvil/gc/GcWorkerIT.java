@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
+import dev.anvil.admin.v1.Role;
+import dev.anvil.admin.v1.TaskType;
 import dev.anvil.erasure.ErasureCoderFactory;
-import dev.anvil.membership.v1.Role;
 import dev.anvil.metadata.v1.BlobLayout;
 import dev.anvil.metadata.v1.BlobState;
 import dev.anvil.metadata.v1.BlobStatus;
 import dev.anvil.metadata.v1.Scheme;
 import dev.anvil.metadata.v1.ShardPlacement;
-import dev.anvil.metadata.v1.TaskType;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.anvil.membership.v1.GetViewRequest;
+import dev.anvil.admin.v1.GetViewRequest;
+import dev.anvil.admin.v1.SetNodeStateRequest;
 import dev.anvil.membership.v1.MembershipServiceGrpc;
-import dev.anvil.membership.v1.SetNodeStateRequest;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
 import dev.anvil.runtime.channel.InProcessServerRegistry;
@@ -136,7 +136,7 @@ class MembershipServiceIT {
         var requests = MembershipServiceGrpc.newStub(channel).register(new Ignoring());
         requests.onNext(dev.anvil.membership.v1.Announcement.newBuilder()
                 .setNodeId(node.toString())
-                .setRole(dev.anvil.membership.v1.Role.ROLE_STORAGE)
+                .setRole(dev.anvil.admin.v1.Role.ROLE_STORAGE)
                 .setGrpcAddress("127.0.0.1:7001")
                 .build());
         until(gateway, v -> is(v, NodeState.UP));
@@ -366,9 +366,9 @@ class MembershipServiceIT {
                 "--anvil.membership.down-after=4s");
     }
 
-    private static final class Ignoring implements io.grpc.stub.StreamObserver<dev.anvil.membership.v1.ClusterView> {
+    private static final class Ignoring implements io.grpc.stub.StreamObserver<dev.anvil.admin.v1.ClusterView> {
         @Override
-        public void onNext(dev.anvil.membership.v1.ClusterView view) {}
+        public void onNext(dev.anvil.admin.v1.ClusterView view) {}
 
         @Override
         public void onError(Throwable failure) {}

@@ -1,5 +1,7 @@
 package dev.anvil.gateway.grpc;
 
+import dev.anvil.admin.v1.GetTenantRequest;
+import dev.anvil.admin.v1.Tenant;
 import dev.anvil.api.v1.HistoryServiceGrpc;
 import dev.anvil.membership.v1.MembershipServiceGrpc;
 import dev.anvil.membership.v1.MembershipServiceGrpc.MembershipServiceBlockingStub;
@@ -11,7 +13,6 @@ import dev.anvil.metadata.v1.BlobCatalogueGrpc;
 import dev.anvil.metadata.v1.BlobCatalogueGrpc.BlobCatalogueBlockingStub;
 import dev.anvil.metadata.v1.BucketCatalogueGrpc;
 import dev.anvil.metadata.v1.BucketCatalogueGrpc.BucketCatalogueBlockingStub;
-import dev.anvil.metadata.v1.GetTenantRequest;
 import dev.anvil.metadata.v1.IdentityCatalogueGrpc;
 import dev.anvil.metadata.v1.KeyRingGrpc;
 import dev.anvil.metadata.v1.KeyRingGrpc.KeyRingBlockingStub;
@@ -26,7 +27,6 @@ import dev.anvil.metadata.v1.SettingCatalogueGrpc;
 import dev.anvil.metadata.v1.SettingCatalogueGrpc.SettingCatalogueBlockingStub;
 import dev.anvil.metadata.v1.TaskQueueGrpc;
 import dev.anvil.metadata.v1.TaskQueueGrpc.TaskQueueBlockingStub;
-import dev.anvil.metadata.v1.Tenant;
 import dev.anvil.metadata.v1.TenantCatalogueGrpc;
 import dev.anvil.metadata.v1.TenantCatalogueGrpc.TenantCatalogueBlockingStub;
 import dev.anvil.metadata.v1.UsageCatalogueGrpc;

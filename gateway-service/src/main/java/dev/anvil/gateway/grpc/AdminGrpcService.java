@@ -1,15 +1,27 @@
 package dev.anvil.gateway.grpc;
 
 import dev.anvil.admin.v1.AdminServiceGrpc;
+import dev.anvil.admin.v1.App;
+import dev.anvil.admin.v1.AppWithSecret;
+import dev.anvil.admin.v1.Bucket;
 import dev.anvil.admin.v1.CallIamRequest;
 import dev.anvil.admin.v1.CallIamResponse;
 import dev.anvil.admin.v1.CreateTenantBucketRequest;
+import dev.anvil.admin.v1.DeleteBucketResponse;
+import dev.anvil.admin.v1.GetAppRequest;
 import dev.anvil.admin.v1.GetCallerResponse;
 import dev.anvil.admin.v1.ImportIdentityRequest;
 import dev.anvil.admin.v1.ImportIdentityResponse;
 import dev.anvil.admin.v1.InviteNodeResponse;
 import dev.anvil.admin.v1.ListTenantRequestsRequest;
+import dev.anvil.admin.v1.LookUpBucketRequest;
+import dev.anvil.admin.v1.PolicyRequest;
+import dev.anvil.admin.v1.PutReplicationRequest;
+import dev.anvil.admin.v1.Replication;
+import dev.anvil.admin.v1.ResumeSweepRequest;
 import dev.anvil.admin.v1.SetBucketPublicAccessRequest;
+import dev.anvil.admin.v1.SweepState;
+import dev.anvil.admin.v1.TenantReplicationTarget;
 import dev.anvil.admin.v1.TestPolicyResponse;
 import dev.anvil.api.v1.ListRequestsResponse;
 import dev.anvil.catalogue.bucket.BucketSetting;
@@ -23,24 +35,12 @@ import dev.anvil.gateway.iam.AdministratorIamExecutor;
 import dev.anvil.gateway.outbound.LocalAddressFilter;
 import dev.anvil.gateway.peer.TenantProtoConverter;
 import dev.anvil.gateway.s3.lock.BucketObjectLock;
-import dev.anvil.metadata.v1.App;
-import dev.anvil.metadata.v1.AppWithSecret;
-import dev.anvil.metadata.v1.Bucket;
 import dev.anvil.metadata.v1.CreateBucketRequest;
 import dev.anvil.metadata.v1.DeleteBucketRequest;
-import dev.anvil.metadata.v1.DeleteBucketResponse;
 import dev.anvil.metadata.v1.FindRequestsRequest;
-import dev.anvil.metadata.v1.GetAppRequest;
-import dev.anvil.metadata.v1.LookUpBucketRequest;
 import dev.anvil.metadata.v1.NoteChangeRequest;
 import dev.anvil.metadata.v1.NoteChangeResponse;
-import dev.anvil.metadata.v1.PolicyRequest;
 import dev.anvil.metadata.v1.PutBucketSettingRequest;
-import dev.anvil.metadata.v1.PutReplicationRequest;
-import dev.anvil.metadata.v1.Replication;
-import dev.anvil.metadata.v1.ResumeSweepRequest;
-import dev.anvil.metadata.v1.SweepState;
-import dev.anvil.metadata.v1.TenantReplicationTarget;
 import dev.anvil.model.AdminRole;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.crypto.LossConfirmation;
@@ -311,9 +311,9 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
                 .setArn(ApiCaller.current().app().arn())
                 .setAdminRole(
                         switch (ApiCaller.current().adminRole()) {
-                            case NONE -> dev.anvil.metadata.v1.AdminRole.ADMIN_ROLE_NONE;
-                            case READ_ONLY_VIEWER -> dev.anvil.metadata.v1.AdminRole.ADMIN_ROLE_READ_ONLY_VIEWER;
-                            case SUPER_ADMIN -> dev.anvil.metadata.v1.AdminRole.ADMIN_ROLE_SUPER_ADMIN;
+                            case NONE -> dev.anvil.admin.v1.AdminRole.ADMIN_ROLE_NONE;
+                            case READ_ONLY_VIEWER -> dev.anvil.admin.v1.AdminRole.ADMIN_ROLE_READ_ONLY_VIEWER;
+                            case SUPER_ADMIN -> dev.anvil.admin.v1.AdminRole.ADMIN_ROLE_SUPER_ADMIN;
                         })
                 .build();
     }
@@ -441,8 +441,8 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
                         .build());
     }
 
-    private dev.anvil.metadata.v1.ReplicationTarget prepare(
-            dev.anvil.metadata.v1.ReplicationTarget target, boolean lock) {
+    private dev.anvil.admin.v1.ReplicationTarget prepare(
+            dev.anvil.admin.v1.ReplicationTarget target, boolean lock) {
         return ReplicationProtoConverter.message(targetPreparer.apply(
                 IllegalArgumentExceptionTranslator.read(target, ReplicationProtoConverter::target), lock));
     }

@@ -3,12 +3,12 @@ package dev.anvil.gateway.grpc;
 
 import dev.anvil.admin.v1.AddDriveRequest;
 import dev.anvil.admin.v1.AddDriveResponse;
+import dev.anvil.admin.v1.Drive;
+import dev.anvil.admin.v1.GetViewRequest;
+import dev.anvil.admin.v1.Node;
+import dev.anvil.admin.v1.NodeState;
 import dev.anvil.admin.v1.ReleaseDriveRequest;
 import dev.anvil.admin.v1.ReleaseDriveResponse;
-import dev.anvil.membership.v1.Drive;
-import dev.anvil.membership.v1.GetViewRequest;
-import dev.anvil.membership.v1.Node;
-import dev.anvil.membership.v1.NodeState;
 import dev.anvil.metadata.v1.NoteChangeRequest;
 import dev.anvil.metadata.v1.NoteChangeResponse;
 import dev.anvil.model.redundancy.RedundancyReport;

@@ -1,9 +1,9 @@
 package dev.anvil.gateway.grpc;
 
 import dev.anvil.admin.v1.ImportIdentityRequest;
+import dev.anvil.admin.v1.Tenant;
 import dev.anvil.gateway.catalogue.IdentityCatalogue;
 import dev.anvil.gateway.catalogue.IdentityCatalogue.Kind;
-import dev.anvil.metadata.v1.Tenant;
 import dev.anvil.model.TenantId;
 import dev.anvil.policy.MalformedPolicyException;
 import dev.anvil.policy.Policy;

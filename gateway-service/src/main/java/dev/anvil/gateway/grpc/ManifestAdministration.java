@@ -4,6 +4,8 @@ import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
 import dev.anvil.admin.v1.ConfigureBucketRequest;
 import dev.anvil.admin.v1.ConfigureBucketResponse;
+import dev.anvil.admin.v1.IamBatchRequest;
+import dev.anvil.admin.v1.IamBatchResponse;
 import dev.anvil.api.v1.GetHistoryRequest;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.bucket.BucketSetting;
@@ -13,8 +15,6 @@ import dev.anvil.gateway.catalogue.BucketCatalogue;
 import dev.anvil.gateway.iam.AdministratorIamExecutor;
 import dev.anvil.gateway.s3.bucket.BucketSettingsCheck;
 import dev.anvil.gateway.s3.lock.BucketObjectLock;
-import dev.anvil.metadata.v1.IamBatchRequest;
-import dev.anvil.metadata.v1.IamBatchResponse;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.RegionName;

@@ -1,15 +1,15 @@
 package dev.anvil.gateway.grpc;
 
+import dev.anvil.admin.v1.ClusterView;
 import dev.anvil.admin.v1.CountNodeShardsResponse;
+import dev.anvil.admin.v1.Drive;
 import dev.anvil.admin.v1.DriveShards;
 import dev.anvil.admin.v1.GetDrainPreviewResponse;
+import dev.anvil.admin.v1.GetViewRequest;
+import dev.anvil.admin.v1.Node;
+import dev.anvil.admin.v1.NodeState;
+import dev.anvil.admin.v1.SetNodeStateRequest;
 import dev.anvil.blob.BlobIoSettings;
-import dev.anvil.membership.v1.ClusterView;
-import dev.anvil.membership.v1.Drive;
-import dev.anvil.membership.v1.GetViewRequest;
-import dev.anvil.membership.v1.Node;
-import dev.anvil.membership.v1.NodeState;
-import dev.anvil.membership.v1.SetNodeStateRequest;
 import dev.anvil.metadata.v1.CountShardsRequest;
 import dev.anvil.metadata.v1.MeasureBlobsRequest;
 import dev.anvil.metadata.v1.MeasureBlobsResponse;

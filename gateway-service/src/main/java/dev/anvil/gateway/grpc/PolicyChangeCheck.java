@@ -1,8 +1,8 @@
 package dev.anvil.gateway.grpc;
 
+import dev.anvil.admin.v1.Policy;
+import dev.anvil.admin.v1.PolicyRequest;
 import dev.anvil.gateway.catalogue.PrincipalPolicies;
-import dev.anvil.metadata.v1.Policy;
-import dev.anvil.metadata.v1.PolicyRequest;
 import dev.anvil.model.AdminRole;
 import dev.anvil.model.AppPolicy;
 import dev.anvil.policy.EffectivePermissions;

@@ -1,5 +1,7 @@
 package dev.anvil.gateway.grpc;
 
+import dev.anvil.admin.v1.App;
+import dev.anvil.admin.v1.Policy;
 import dev.anvil.admin.v1.TestPolicyResponse;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.auth.AccessKeyResolver;
@@ -12,8 +14,6 @@ import dev.anvil.gateway.cache.CredentialLookup;
 import dev.anvil.gateway.iam.PolicySimulator;
 import dev.anvil.gateway.iam.PolicySimulator.SimulationRequest;
 import dev.anvil.gateway.iam.PolicySimulator.SimulationResult;
-import dev.anvil.metadata.v1.App;
-import dev.anvil.metadata.v1.Policy;
 import dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.util.Arrays;

@@ -1,15 +1,15 @@
 package dev.anvil.gateway.grpc;
 
+import dev.anvil.admin.v1.DeleteSettingRequest;
+import dev.anvil.admin.v1.DeleteSettingResponse;
+import dev.anvil.admin.v1.ListSettingsRequest;
+import dev.anvil.admin.v1.ListSettingsResponse;
+import dev.anvil.admin.v1.PutSettingRequest;
+import dev.anvil.admin.v1.Setting;
 import dev.anvil.gateway.outbound.LocalAddressFilter;
 import dev.anvil.gateway.setting.StoredSetting;
 import dev.anvil.gateway.setting.StoredSettingCache;
 import dev.anvil.gateway.setting.StoredSettingSchema;
-import dev.anvil.metadata.v1.DeleteSettingRequest;
-import dev.anvil.metadata.v1.DeleteSettingResponse;
-import dev.anvil.metadata.v1.ListSettingsRequest;
-import dev.anvil.metadata.v1.ListSettingsResponse;
-import dev.anvil.metadata.v1.PutSettingRequest;
-import dev.anvil.metadata.v1.Setting;
 import dev.anvil.model.AdminRole;
 import dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator;
 import dev.anvil.runtime.failure.ServiceFailure;

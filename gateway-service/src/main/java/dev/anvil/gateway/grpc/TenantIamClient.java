@@ -1,9 +1,9 @@
 package dev.anvil.gateway.grpc;
 
+import dev.anvil.admin.v1.Tenant;
 import dev.anvil.gateway.catalogue.IdentityCatalogue;
 import dev.anvil.gateway.catalogue.IdentityCatalogue.Action;
 import dev.anvil.gateway.catalogue.IdentityCatalogue.Result;
-import dev.anvil.metadata.v1.Tenant;
 import dev.anvil.model.TenantId;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;

@@ -1,6 +1,7 @@
 package dev.anvil.gateway.peer;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.anvil.admin.v1.LookUpBucketRequest;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.catalogue.bucket.NewBucket;
@@ -14,7 +15,6 @@ import dev.anvil.metadata.v1.BucketCatalogueGrpc.BucketCatalogueBlockingStub;
 import dev.anvil.metadata.v1.CreateBucketRequest;
 import dev.anvil.metadata.v1.DeleteBucketRequest;
 import dev.anvil.metadata.v1.ListBucketsRequest;
-import dev.anvil.metadata.v1.LookUpBucketRequest;
 import dev.anvil.metadata.v1.PutBucketSettingRequest;
 import dev.anvil.metadata.v1.ReplaceBucketSettingRequest;
 import dev.anvil.model.BucketName;
@@ -60,7 +60,7 @@ final class GrpcBucketCatalogue implements BucketCatalogue {
                     name.value(),
                     () -> CatalogueCallExecutor.callWithRetries(() -> stub.lookUpBucket(request))
                             .toByteArray());
-            return Optional.of(BucketProtoConverter.bucket(dev.anvil.metadata.v1.Bucket.parseFrom(response)));
+            return Optional.of(BucketProtoConverter.bucket(dev.anvil.admin.v1.Bucket.parseFrom(response)));
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalStateException("invalid bucket in the response of the metadata service", e);
         } catch (ServiceFailure e) {

@@ -1,13 +1,13 @@
 package dev.anvil.gateway.peer;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.anvil.admin.v1.App;
 import dev.anvil.catalogue.peer.CatalogueCallExecutor;
 import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.gateway.catalogue.CredentialSource;
 import dev.anvil.gateway.catalogue.IamUser;
 import dev.anvil.gateway.catalogue.Tenant;
 import dev.anvil.gateway.sharedcache.SharedCache;
-import dev.anvil.metadata.v1.App;
 import dev.anvil.metadata.v1.AppCatalogueGrpc;
 import dev.anvil.metadata.v1.AppCatalogueGrpc.AppCatalogueBlockingStub;
 import dev.anvil.metadata.v1.LookUpCredentialRequest;
@@ -84,7 +84,7 @@ final class GrpcCredentialSource implements CredentialSource {
                 message.getKeyPolicy().isEmpty() ? null : message.getKeyPolicy());
     }
 
-    private static AdminRole role(dev.anvil.metadata.v1.AdminRole message) {
+    private static AdminRole role(dev.anvil.admin.v1.AdminRole message) {
         return switch (message) {
             case ADMIN_ROLE_SUPER_ADMIN -> AdminRole.SUPER_ADMIN;
             case ADMIN_ROLE_READ_ONLY_VIEWER -> AdminRole.READ_ONLY_VIEWER;

@@ -1,5 +1,6 @@
 package dev.anvil.gateway.peer;
 
+import dev.anvil.admin.v1.ReplicationTarget;
 import dev.anvil.catalogue.peer.CatalogueCallExecutor;
 import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.catalogue.peer.ReplicationProtoConverter;
@@ -12,7 +13,6 @@ import dev.anvil.metadata.v1.LeaseVersionsRequest;
 import dev.anvil.metadata.v1.ReplicationCatalogueGrpc;
 import dev.anvil.metadata.v1.ReplicationCatalogueGrpc.ReplicationCatalogueBlockingStub;
 import dev.anvil.metadata.v1.ReplicationOutcome;
-import dev.anvil.metadata.v1.ReplicationTarget;
 import dev.anvil.metadata.v1.ReportReplicationRequest;
 import dev.anvil.metadata.v1.ReportReplicationResponse;
 import dev.anvil.model.BucketId;

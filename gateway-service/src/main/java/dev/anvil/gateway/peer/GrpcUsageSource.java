@@ -1,10 +1,10 @@
 package dev.anvil.gateway.peer;
 
+import dev.anvil.admin.v1.GetBucketUsageRequest;
+import dev.anvil.admin.v1.GetTenantUsageRequest;
 import dev.anvil.catalogue.peer.CatalogueCallExecutor;
 import dev.anvil.gateway.catalogue.Usage;
 import dev.anvil.gateway.catalogue.UsageSource;
-import dev.anvil.metadata.v1.GetBucketUsageRequest;
-import dev.anvil.metadata.v1.GetTenantUsageRequest;
 import dev.anvil.metadata.v1.UsageCatalogueGrpc;
 import dev.anvil.metadata.v1.UsageCatalogueGrpc.UsageCatalogueBlockingStub;
 import dev.anvil.model.BucketName;
@@ -36,7 +36,7 @@ final class GrpcUsageSource implements UsageSource {
         return usage(CatalogueCallExecutor.callWithRetries(() -> stub.getTenantUsage(request)));
     }
 
-    private static Usage usage(dev.anvil.metadata.v1.Usage usage) {
+    private static Usage usage(dev.anvil.admin.v1.Usage usage) {
         return new Usage(
                 usage.getObjects(),
                 usage.getBytes() + usage.getPendingBytes(),

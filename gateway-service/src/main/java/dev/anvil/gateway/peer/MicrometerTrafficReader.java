@@ -2,7 +2,7 @@ package dev.anvil.gateway.peer;
 
 import static dev.anvil.model.RequestDurationHistogram.LIMITS_MILLIS;
 
-import dev.anvil.metadata.v1.TrafficSample;
+import dev.anvil.admin.v1.TrafficSample;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;

@@ -7,7 +7,7 @@ import dev.anvil.model.TenantId;
 public final class TenantProtoConverter {
     private TenantProtoConverter() {}
 
-    public static Tenant tenant(dev.anvil.metadata.v1.Tenant message) {
+    public static Tenant tenant(dev.anvil.admin.v1.Tenant message) {
         return new Tenant(
                 TenantId.parse(message.getTenantId()),
                 message.getName(),

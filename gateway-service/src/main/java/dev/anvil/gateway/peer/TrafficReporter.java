@@ -1,10 +1,10 @@
 package dev.anvil.gateway.peer;
 
+import dev.anvil.admin.v1.TrafficSample;
 import dev.anvil.metadata.v1.RecentTrafficGrpc;
 import dev.anvil.metadata.v1.RecentTrafficGrpc.RecentTrafficBlockingStub;
 import dev.anvil.metadata.v1.ReportTrafficRequest;
 import dev.anvil.metadata.v1.ReportTrafficResponse;
-import dev.anvil.metadata.v1.TrafficSample;
 import dev.anvil.model.NodeId;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.membership.ClusterView;

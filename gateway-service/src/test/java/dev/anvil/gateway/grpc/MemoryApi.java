@@ -1,5 +1,10 @@
 package dev.anvil.gateway.grpc;
 
+import dev.anvil.admin.v1.GetTenantRequest;
+import dev.anvil.admin.v1.ListRegionsRequest;
+import dev.anvil.admin.v1.ListRegionsResponse;
+import dev.anvil.admin.v1.Region;
+import dev.anvil.admin.v1.Tenant;
 import dev.anvil.api.v1.ListRequestsResponse;
 import dev.anvil.gateway.admission.AppRateLimiter;
 import dev.anvil.gateway.admission.FairRequestMemoryLimiter;
@@ -25,13 +30,8 @@ import dev.anvil.gateway.setting.StoredSetting;
 import dev.anvil.gateway.setting.StoredSettingCache;
 import dev.anvil.gateway.setting.StoredSettingSchema;
 import dev.anvil.metadata.v1.FindRequestsRequest;
-import dev.anvil.metadata.v1.GetTenantRequest;
-import dev.anvil.metadata.v1.ListRegionsRequest;
-import dev.anvil.metadata.v1.ListRegionsResponse;
 import dev.anvil.metadata.v1.RecentTrafficGrpc;
-import dev.anvil.metadata.v1.Region;
 import dev.anvil.metadata.v1.RegionCatalogueGrpc;
-import dev.anvil.metadata.v1.Tenant;
 import dev.anvil.metadata.v1.TenantCatalogueGrpc;
 import dev.anvil.model.IamErrorCode;
 import dev.anvil.model.RegionName;

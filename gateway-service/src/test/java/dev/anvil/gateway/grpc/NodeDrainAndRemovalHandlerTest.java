@@ -3,13 +3,13 @@ package dev.anvil.gateway.grpc;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anvil.admin.v1.ClusterView;
+import dev.anvil.admin.v1.Node;
+import dev.anvil.admin.v1.NodeState;
+import dev.anvil.admin.v1.Role;
+import dev.anvil.admin.v1.SetNodeStateRequest;
 import dev.anvil.gateway.memory.MemoryGateway;
-import dev.anvil.membership.v1.ClusterView;
 import dev.anvil.membership.v1.MembershipServiceGrpc;
-import dev.anvil.membership.v1.Node;
-import dev.anvil.membership.v1.NodeState;
-import dev.anvil.membership.v1.Role;
-import dev.anvil.membership.v1.SetNodeStateRequest;
 import dev.anvil.metadata.v1.AuditLogGrpc;
 import dev.anvil.metadata.v1.BlobCatalogueGrpc;
 import dev.anvil.metadata.v1.FindLocksResponse;

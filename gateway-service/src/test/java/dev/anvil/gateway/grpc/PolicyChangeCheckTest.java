@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anvil.admin.v1.Policy;
+import dev.anvil.admin.v1.PolicyRequest;
 import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.gateway.catalogue.IamUser;
 import dev.anvil.gateway.catalogue.PrincipalPolicies;
 import dev.anvil.gateway.memory.MemoryGateway;
-import dev.anvil.metadata.v1.Policy;
-import dev.anvil.metadata.v1.PolicyRequest;
 import dev.anvil.model.AdminRole;
 import dev.anvil.model.AppPolicy;
 import dev.anvil.policy.ConditionContext;

@@ -3,13 +3,13 @@ package dev.anvil.gateway.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anvil.admin.v1.App;
+import dev.anvil.admin.v1.Policy;
 import dev.anvil.admin.v1.TestPolicyResponse;
 import dev.anvil.gateway.auth.Authorizer;
 import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.gateway.iam.PolicySimulator;
 import dev.anvil.gateway.memory.MemoryGateway;
-import dev.anvil.metadata.v1.App;
-import dev.anvil.metadata.v1.Policy;
 import dev.anvil.model.AdminRole;
 import dev.anvil.model.AppPolicy;
 import dev.anvil.runtime.failure.ServiceFailure;

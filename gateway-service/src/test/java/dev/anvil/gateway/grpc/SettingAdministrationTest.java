@@ -3,11 +3,11 @@ package dev.anvil.gateway.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.benmanes.caffeine.cache.Ticker;
+import dev.anvil.admin.v1.Setting;
 import dev.anvil.gateway.outbound.LocalAddressFilter;
 import dev.anvil.gateway.setting.StoredSetting;
 import dev.anvil.gateway.setting.StoredSettingCache;
 import dev.anvil.gateway.setting.StoredSettingSchema;
-import dev.anvil.metadata.v1.Setting;
 import dev.anvil.model.AdminRole;
 import java.util.List;
 import java.util.Map;

@@ -160,10 +160,10 @@ class TemporaryCredentialsTest {
                 .isInstanceOf(StatusRuntimeException.class)
                 .hasMessageContaining("PERMISSION_DENIED");
         assertThat(adminRole(accessToken("temporary-secret", sessionToken(AdminRole.READ_ONLY_VIEWER))))
-                .isEqualTo(dev.anvil.metadata.v1.AdminRole.ADMIN_ROLE_READ_ONLY_VIEWER);
+                .isEqualTo(dev.anvil.admin.v1.AdminRole.ADMIN_ROLE_READ_ONLY_VIEWER);
     }
 
-    private dev.anvil.metadata.v1.AdminRole adminRole(String accessToken) {
+    private dev.anvil.admin.v1.AdminRole adminRole(String accessToken) {
         return AdminServiceGrpc.newBlockingStub(api.channel)
                 .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(bearer(accessToken)))
                 .getCaller(GetCallerRequest.getDefaultInstance())

@@ -3,9 +3,9 @@ package dev.anvil.gateway.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anvil.admin.v1.Bucket;
 import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.gateway.sharedcache.SharedCache;
-import dev.anvil.metadata.v1.Bucket;
 import dev.anvil.metadata.v1.BucketCatalogueGrpc;
 import dev.anvil.metadata.v1.PutBucketSettingRequest;
 import dev.anvil.model.BucketName;

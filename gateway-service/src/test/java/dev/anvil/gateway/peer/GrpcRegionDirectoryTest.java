@@ -2,9 +2,9 @@ package dev.anvil.gateway.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.metadata.v1.ListRegionsRequest;
-import dev.anvil.metadata.v1.ListRegionsResponse;
-import dev.anvil.metadata.v1.Region;
+import dev.anvil.admin.v1.ListRegionsRequest;
+import dev.anvil.admin.v1.ListRegionsResponse;
+import dev.anvil.admin.v1.Region;
 import dev.anvil.metadata.v1.RegionCatalogueGrpc;
 import dev.anvil.model.RegionName;
 import io.grpc.ManagedChannel;

@@ -2,10 +2,10 @@ package dev.anvil.gateway.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.admin.v1.TrafficSample;
 import dev.anvil.metadata.v1.RecentTrafficGrpc.RecentTrafficImplBase;
 import dev.anvil.metadata.v1.ReportTrafficRequest;
 import dev.anvil.metadata.v1.ReportTrafficResponse;
-import dev.anvil.metadata.v1.TrafficSample;
 import dev.anvil.runtime.membership.ClusterView;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;

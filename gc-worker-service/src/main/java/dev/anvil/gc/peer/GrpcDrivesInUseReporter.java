@@ -1,12 +1,12 @@
 package dev.anvil.gc.peer;
 
+import dev.anvil.admin.v1.Drive;
+import dev.anvil.admin.v1.GetViewRequest;
+import dev.anvil.admin.v1.NodeState;
 import dev.anvil.gc.audit.DrivesInUseReporter;
-import dev.anvil.membership.v1.Drive;
 import dev.anvil.membership.v1.ForgetDrivesRequest;
-import dev.anvil.membership.v1.GetViewRequest;
 import dev.anvil.membership.v1.MembershipServiceGrpc;
 import dev.anvil.membership.v1.MembershipServiceGrpc.MembershipServiceBlockingStub;
-import dev.anvil.membership.v1.NodeState;
 import dev.anvil.model.DriveId;
 import dev.anvil.runtime.setting.HostPort;
 import io.grpc.ManagedChannel;

@@ -2,6 +2,8 @@ package dev.anvil.gc.peer;
 
 import static dev.anvil.catalogue.peer.CatalogueCallExecutor.emptyIfNotFound;
 
+import dev.anvil.admin.v1.Bucket;
+import dev.anvil.admin.v1.LookUpBucketRequest;
 import dev.anvil.catalogue.DeletionRequest;
 import dev.anvil.catalogue.DeletionSucceeded;
 import dev.anvil.catalogue.ObjectCatalogue;
@@ -17,10 +19,8 @@ import dev.anvil.catalogue.multipart.UploadRef;
 import dev.anvil.catalogue.peer.CatalogueCallExecutor;
 import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.gc.expire.LifecycleCatalogueClient;
-import dev.anvil.metadata.v1.Bucket;
 import dev.anvil.metadata.v1.BucketCatalogueGrpc;
 import dev.anvil.metadata.v1.BucketCatalogueGrpc.BucketCatalogueBlockingStub;
-import dev.anvil.metadata.v1.LookUpBucketRequest;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.VersionId;

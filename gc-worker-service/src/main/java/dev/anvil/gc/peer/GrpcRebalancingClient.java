@@ -1,21 +1,21 @@
 package dev.anvil.gc.peer;
 
+import dev.anvil.admin.v1.GetTrafficRequest;
+import dev.anvil.admin.v1.RebalancingState;
+import dev.anvil.admin.v1.TrafficSample;
 import dev.anvil.catalogue.peer.CatalogueCallExecutor;
 import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.catalogue.rebalancing.RangeProgress;
 import dev.anvil.catalogue.rebalancing.UnfinishedBlobRange;
 import dev.anvil.gc.rebalance.RebalancingClient;
-import dev.anvil.metadata.v1.GetTrafficRequest;
 import dev.anvil.metadata.v1.RebalancingCatalogueGrpc;
 import dev.anvil.metadata.v1.RebalancingCatalogueGrpc.RebalancingCatalogueBlockingStub;
-import dev.anvil.metadata.v1.RebalancingState;
 import dev.anvil.metadata.v1.RecentTrafficGrpc;
 import dev.anvil.metadata.v1.RecentTrafficGrpc.RecentTrafficBlockingStub;
 import dev.anvil.metadata.v1.ReportRangeRequest;
 import dev.anvil.metadata.v1.ReportRangeResponse;
 import dev.anvil.metadata.v1.StartRebalancingRequest;
 import dev.anvil.metadata.v1.StartRebalancingResponse;
-import dev.anvil.metadata.v1.TrafficSample;
 import dev.anvil.model.task.RebalanceRangeId;
 import dev.anvil.model.task.TaskType;
 import io.grpc.Channel;

@@ -2,13 +2,13 @@ package dev.anvil.gc.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.membership.v1.ClusterView;
-import dev.anvil.membership.v1.Drive;
+import dev.anvil.admin.v1.ClusterView;
+import dev.anvil.admin.v1.Drive;
+import dev.anvil.admin.v1.GetViewRequest;
+import dev.anvil.admin.v1.Node;
+import dev.anvil.admin.v1.NodeState;
 import dev.anvil.membership.v1.ForgetDrivesRequest;
-import dev.anvil.membership.v1.GetViewRequest;
 import dev.anvil.membership.v1.MembershipServiceGrpc;
-import dev.anvil.membership.v1.Node;
-import dev.anvil.membership.v1.NodeState;
 import dev.anvil.model.DriveId;
 import dev.anvil.runtime.setting.HostPort;
 import io.grpc.Server;

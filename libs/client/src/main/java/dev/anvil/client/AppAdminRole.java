@@ -1,6 +1,6 @@
 package dev.anvil.client;
 
-import dev.anvil.metadata.v1.AdminRole;
+import dev.anvil.admin.v1.AdminRole;
 
 /** The administrative role of an app. */
 public enum AppAdminRole {

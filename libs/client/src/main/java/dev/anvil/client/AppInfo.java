@@ -23,7 +23,7 @@ public record AppInfo(
                 + "\nolder secrets  " + retiringSecrets + "\ncreated        " + created;
     }
 
-    static AppInfo of(dev.anvil.metadata.v1.App app) {
+    static AppInfo of(dev.anvil.admin.v1.App app) {
         return new AppInfo(
                 app.getTenantName(),
                 app.getName(),

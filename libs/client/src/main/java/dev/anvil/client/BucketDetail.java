@@ -14,7 +14,7 @@ public record BucketDetail(
         Quota quota,
         Quota tenantQuota,
         Map<String, String> settings) {
-    static BucketDetail of(dev.anvil.metadata.v1.Bucket bucket) {
+    static BucketDetail of(dev.anvil.admin.v1.Bucket bucket) {
         return new BucketDetail(
                 bucket.getName(),
                 bucket.getTenantName(),

@@ -5,7 +5,7 @@ import java.util.List;
 /** The nodes of the cluster according to one member. */
 public record ClusterInfo(
         String clusterAddress, String region, List<RegisteredService> services, List<String> warnings) {
-    public static ClusterInfo of(dev.anvil.membership.v1.ClusterView view) {
+    public static ClusterInfo of(dev.anvil.admin.v1.ClusterView view) {
         return new ClusterInfo(
                 view.getClusterAddress(),
                 view.getRegion(),

@@ -61,7 +61,7 @@ public record NodeInfo(
         private static final String UNREACHABLE = "unreachable";
         private static final Set<String> READABLE = Set.of("up", "suspect", "read-only", "draining");
 
-        static Drive of(dev.anvil.membership.v1.Drive drive, boolean unreachable, boolean draining) {
+        static Drive of(dev.anvil.admin.v1.Drive drive, boolean unreachable, boolean draining) {
             String usable = draining ? "draining" : drive.getWritable() ? "up" : "read-only";
             return new Drive(
                     drive.getDriveId(),

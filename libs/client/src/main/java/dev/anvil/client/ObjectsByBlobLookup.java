@@ -2,12 +2,12 @@ package dev.anvil.client;
 
 import com.google.protobuf.ByteString;
 import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
-import dev.anvil.metadata.v1.Bucket;
-import dev.anvil.metadata.v1.FindObjectsOfBlobsRequest;
-import dev.anvil.metadata.v1.FindObjectsOfBlobsResponse;
-import dev.anvil.metadata.v1.ListAllBucketsRequest;
-import dev.anvil.metadata.v1.ListBucketsResponse;
-import dev.anvil.metadata.v1.ObjectOfBlobs;
+import dev.anvil.admin.v1.Bucket;
+import dev.anvil.admin.v1.FindObjectsOfBlobsRequest;
+import dev.anvil.admin.v1.FindObjectsOfBlobsResponse;
+import dev.anvil.admin.v1.ListAllBucketsRequest;
+import dev.anvil.admin.v1.ListBucketsResponse;
+import dev.anvil.admin.v1.ObjectOfBlobs;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

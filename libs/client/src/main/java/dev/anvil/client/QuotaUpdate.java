@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 /** The change of a quota: null leaves a limit unchanged, an empty value removes it. */
 public record QuotaUpdate(
         @Nullable OptionalLong bytes, @Nullable OptionalLong objects) {
-    dev.anvil.metadata.v1.QuotaChange toProto() {
-        dev.anvil.metadata.v1.QuotaChange.Builder change = dev.anvil.metadata.v1.QuotaChange.newBuilder();
+    dev.anvil.admin.v1.QuotaChange toProto() {
+        dev.anvil.admin.v1.QuotaChange.Builder change = dev.anvil.admin.v1.QuotaChange.newBuilder();
         if (bytes != null) {
             change.setBytes(bytes.orElse(-1));
         }

@@ -1,6 +1,6 @@
 package dev.anvil.client;
 
-import dev.anvil.metadata.v1.RebalancingStatus;
+import dev.anvil.admin.v1.RebalancingStatus;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 

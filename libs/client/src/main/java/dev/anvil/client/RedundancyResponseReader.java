@@ -1,10 +1,10 @@
 package dev.anvil.client;
 
+import dev.anvil.admin.v1.BackupDescription;
 import dev.anvil.admin.v1.GetRedundancyResponse;
-import dev.anvil.metadata.v1.BackupDescription;
-import dev.anvil.metadata.v1.MemberDescription;
-import dev.anvil.metadata.v1.ServerDescription;
-import dev.anvil.metadata.v1.StandbyDescription;
+import dev.anvil.admin.v1.MemberDescription;
+import dev.anvil.admin.v1.ServerDescription;
+import dev.anvil.admin.v1.StandbyDescription;
 import dev.anvil.model.RedundancyScheme;
 import dev.anvil.model.finding.Finding;
 import dev.anvil.model.finding.Finding.Kind;

@@ -4,7 +4,7 @@ import java.time.Instant;
 
 /** A region. */
 public record RegionInfo(String name, String endpoint, Instant created) {
-    static RegionInfo of(dev.anvil.metadata.v1.Region region) {
+    static RegionInfo of(dev.anvil.admin.v1.Region region) {
         return new RegionInfo(region.getName(), region.getEndpoint(), Instant.ofEpochMilli(region.getCreatedMillis()));
     }
 }

@@ -19,7 +19,7 @@ public record RegisteredService(
         String zone,
         Instant since,
         List<NodeInfo.Drive> drives) {
-    static RegisteredService of(dev.anvil.membership.v1.Node node, List<String> drainingDrives) {
+    static RegisteredService of(dev.anvil.admin.v1.Node node, List<String> drainingDrives) {
         return new RegisteredService(
                 node.getNodeId(),
                 node.getProcessNodeId(),

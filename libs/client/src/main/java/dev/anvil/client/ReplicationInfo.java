@@ -1,6 +1,6 @@
 package dev.anvil.client;
 
-import dev.anvil.metadata.v1.ReplicationProgress;
+import dev.anvil.admin.v1.ReplicationProgress;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +65,7 @@ public record ReplicationInfo(
         return progress.scanning() || progress.pendingVersions() > 0 ? "copying" : "up to date";
     }
 
-    static ReplicationInfo of(dev.anvil.metadata.v1.Replication message) {
+    static ReplicationInfo of(dev.anvil.admin.v1.Replication message) {
         String endpoint = message.getTarget().getEndpoint();
         return new ReplicationInfo(
                 message.getBucket(),

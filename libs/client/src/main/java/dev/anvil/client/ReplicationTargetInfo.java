@@ -1,6 +1,6 @@
 package dev.anvil.client;
 
-import dev.anvil.metadata.v1.TenantReplicationTarget;
+import dev.anvil.admin.v1.TenantReplicationTarget;
 
 /** A bucket of another store that a tenant can choose with PutBucketReplication. */
 public record ReplicationTargetInfo(String tenant, String name, String url, String region, String accessKey) {

@@ -1,7 +1,7 @@
 package dev.anvil.client;
 
+import dev.anvil.admin.v1.RetentionLimits;
 import dev.anvil.client.history.HumanDurationFormat;
-import dev.anvil.metadata.v1.RetentionLimits;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 

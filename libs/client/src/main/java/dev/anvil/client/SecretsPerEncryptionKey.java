@@ -7,7 +7,7 @@ package dev.anvil.client;
  * @param held whether the metadata service has this key
  */
 public record SecretsPerEncryptionKey(String keyId, boolean first, boolean held, long secrets) {
-    static SecretsPerEncryptionKey of(dev.anvil.metadata.v1.Key key) {
+    static SecretsPerEncryptionKey of(dev.anvil.admin.v1.Key key) {
         return new SecretsPerEncryptionKey(key.getKeyId(), key.getFirst(), key.getHeld(), key.getSecrets());
     }
 }

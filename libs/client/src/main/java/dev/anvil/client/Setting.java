@@ -9,7 +9,7 @@ import java.util.TreeMap;
  * @param fields ordered by name, with a placeholder instead of each secret
  */
 public record Setting(String name, Map<String, String> fields) {
-    static Setting of(dev.anvil.metadata.v1.Setting setting) {
+    static Setting of(dev.anvil.admin.v1.Setting setting) {
         return new Setting(setting.getName(), new TreeMap<>(setting.getFieldsMap()));
     }
 }

@@ -10,7 +10,7 @@ import java.time.Instant;
  * @param since when it was halted; empty if it is not
  */
 public record SweepState(boolean halted, long epoch, long seenEpoch, String since) {
-    static SweepState of(dev.anvil.metadata.v1.SweepState message) {
+    static SweepState of(dev.anvil.admin.v1.SweepState message) {
         return new SweepState(
                 message.getHalted(),
                 message.getEpoch(),

@@ -7,7 +7,7 @@ public record TaskCounts(List<Count> counts, long outbox) {
     /** The number of tasks of one type in one state. */
     public record Count(String type, String state, long count) {}
 
-    public static TaskCounts of(dev.anvil.metadata.v1.CountTasksResponse response) {
+    public static TaskCounts of(dev.anvil.admin.v1.CountTasksResponse response) {
         return new TaskCounts(
                 response.getCountsList().stream()
                         .map(count -> new Count(

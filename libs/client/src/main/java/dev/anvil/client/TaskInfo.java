@@ -25,7 +25,7 @@ public record TaskInfo(
                 .toList();
     }
 
-    static TaskInfo of(dev.anvil.metadata.v1.Task task) {
+    static TaskInfo of(dev.anvil.admin.v1.Task task) {
         TaskType type = TaskType.ofNumber(task.getTypeValue());
         return new TaskInfo(
                 task.getTaskId(),

@@ -15,8 +15,8 @@ public record TenantInfo(
         Instant created,
         Quota quota,
         RetentionLimits retentionLimits) {
-    static TenantInfo of(dev.anvil.metadata.v1.Tenant tenant) {
-        dev.anvil.metadata.v1.RetentionLimits limits = tenant.getRetentionLimits();
+    static TenantInfo of(dev.anvil.admin.v1.Tenant tenant) {
+        dev.anvil.admin.v1.RetentionLimits limits = tenant.getRetentionLimits();
         return new TenantInfo(
                 tenant.getName(),
                 tenant.getTenantId(),
@@ -31,7 +31,7 @@ public record TenantInfo(
                         limits.hasLockSeconds() ? limits.getLockSeconds() : null));
     }
 
-    static Quota quota(dev.anvil.metadata.v1.Quota quota) {
+    static Quota quota(dev.anvil.admin.v1.Quota quota) {
         return new Quota(quota.hasBytes() ? quota.getBytes() : null, quota.hasObjects() ? quota.getObjects() : null);
     }
 }

@@ -50,7 +50,7 @@ public record TrafficStatistics(
         durations = List.copyOf(durations);
     }
 
-    public static TrafficStatistics of(dev.anvil.metadata.v1.TrafficSample sample) {
+    public static TrafficStatistics of(dev.anvil.admin.v1.TrafficSample sample) {
         return new TrafficStatistics(
                 Instant.ofEpochMilli(sample.getStartMillis()),
                 SAMPLE,

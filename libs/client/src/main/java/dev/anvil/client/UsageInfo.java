@@ -14,7 +14,7 @@ public record UsageInfo(
         long snapshotBytes,
         long metadataBytes,
         long bytesForQuota) {
-    static UsageInfo of(dev.anvil.metadata.v1.Usage usage) {
+    static UsageInfo of(dev.anvil.admin.v1.Usage usage) {
         return new UsageInfo(
                 usage.getObjects(),
                 usage.getVersions(),

@@ -2,7 +2,7 @@ package dev.anvil.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.membership.v1.NodeState;
+import dev.anvil.admin.v1.NodeState;
 import org.junit.jupiter.api.Test;
 
 class DriveSpaceTest {

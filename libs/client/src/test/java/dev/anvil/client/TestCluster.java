@@ -1,10 +1,10 @@
 package dev.anvil.client;
 
-import dev.anvil.membership.v1.ClusterView;
-import dev.anvil.membership.v1.Drive;
-import dev.anvil.membership.v1.Node;
-import dev.anvil.membership.v1.NodeState;
-import dev.anvil.membership.v1.Role;
+import dev.anvil.admin.v1.ClusterView;
+import dev.anvil.admin.v1.Drive;
+import dev.anvil.admin.v1.Node;
+import dev.anvil.admin.v1.NodeState;
+import dev.anvil.admin.v1.Role;
 import java.util.List;
 import java.util.UUID;
 

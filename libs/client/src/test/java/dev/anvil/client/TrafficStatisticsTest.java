@@ -2,7 +2,7 @@ package dev.anvil.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.metadata.v1.TrafficSample;
+import dev.anvil.admin.v1.TrafficSample;
 import dev.anvil.model.RequestDurationHistogram;
 import java.time.Duration;
 import java.time.Instant;

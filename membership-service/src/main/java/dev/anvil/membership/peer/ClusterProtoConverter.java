@@ -1,7 +1,7 @@
 package dev.anvil.membership.peer;
 
-import dev.anvil.membership.v1.ClusterView;
-import dev.anvil.membership.v1.Node;
+import dev.anvil.admin.v1.ClusterView;
+import dev.anvil.admin.v1.Node;
 import dev.anvil.membership.view.Announcement;
 import dev.anvil.membership.view.MembershipView;
 import dev.anvil.membership.view.NodeEntry;
@@ -104,9 +104,9 @@ public final class ClusterProtoConverter {
                 .setNodeId(intent.node().toString())
                 .setState(
                         switch (intent.requestedState()) {
-                            case SERVE -> dev.anvil.membership.v1.NodeState.NODE_STATE_UP;
-                            case DRAIN -> dev.anvil.membership.v1.NodeState.NODE_STATE_DRAINING;
-                            case DECOMMISSION -> dev.anvil.membership.v1.NodeState.NODE_STATE_DECOMMISSIONED;
+                            case SERVE -> dev.anvil.admin.v1.NodeState.NODE_STATE_UP;
+                            case DRAIN -> dev.anvil.admin.v1.NodeState.NODE_STATE_DRAINING;
+                            case DECOMMISSION -> dev.anvil.admin.v1.NodeState.NODE_STATE_DECOMMISSIONED;
                         })
                 .setAtMillis(intent.at().toEpochMilli())
                 .addAllDriveIds(intent.drives().stream().map(DriveId::toString).toList())
@@ -122,7 +122,7 @@ public final class ClusterProtoConverter {
     }
 
     /** Converts an operator's request. */
-    public static RequestedNodeStateChange.RequestedState requestedState(dev.anvil.membership.v1.NodeState state) {
+    public static RequestedNodeStateChange.RequestedState requestedState(dev.anvil.admin.v1.NodeState state) {
         return switch (state) {
             case NODE_STATE_UP -> RequestedNodeStateChange.RequestedState.SERVE;
             case NODE_STATE_DRAINING -> RequestedNodeStateChange.RequestedState.DRAIN;
@@ -157,20 +157,20 @@ public final class ClusterProtoConverter {
                 Instant.ofEpochMilli(node.getSinceMillis()));
     }
 
-    private static NodeRole role(dev.anvil.membership.v1.Role role) {
+    private static NodeRole role(dev.anvil.admin.v1.Role role) {
         return MembershipProtoConverter.role(role)
                 .orElseThrow(() -> ServiceFailure.invalid("a node must announce a role"));
     }
 
-    private static dev.anvil.membership.v1.NodeState state(NodeState state) {
+    private static dev.anvil.admin.v1.NodeState state(NodeState state) {
         return switch (state) {
-            case JOINING -> dev.anvil.membership.v1.NodeState.NODE_STATE_JOINING;
-            case UP -> dev.anvil.membership.v1.NodeState.NODE_STATE_UP;
-            case SUSPECT -> dev.anvil.membership.v1.NodeState.NODE_STATE_SUSPECT;
-            case DOWN -> dev.anvil.membership.v1.NodeState.NODE_STATE_DOWN;
-            case DRAINING -> dev.anvil.membership.v1.NodeState.NODE_STATE_DRAINING;
-            case LOST -> dev.anvil.membership.v1.NodeState.NODE_STATE_LOST;
-            case DECOMMISSIONED -> dev.anvil.membership.v1.NodeState.NODE_STATE_DECOMMISSIONED;
+            case JOINING -> dev.anvil.admin.v1.NodeState.NODE_STATE_JOINING;
+            case UP -> dev.anvil.admin.v1.NodeState.NODE_STATE_UP;
+            case SUSPECT -> dev.anvil.admin.v1.NodeState.NODE_STATE_SUSPECT;
+            case DOWN -> dev.anvil.admin.v1.NodeState.NODE_STATE_DOWN;
+            case DRAINING -> dev.anvil.admin.v1.NodeState.NODE_STATE_DRAINING;
+            case LOST -> dev.anvil.admin.v1.NodeState.NODE_STATE_LOST;
+            case DECOMMISSIONED -> dev.anvil.admin.v1.NodeState.NODE_STATE_DECOMMISSIONED;
         };
     }
 }

@@ -2,13 +2,13 @@ package dev.anvil.membership.peer;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.anvil.admin.v1.NodeState;
 import dev.anvil.membership.gossip.FailureReport;
 import dev.anvil.membership.gossip.MemberHeartbeat;
 import dev.anvil.membership.gossip.MemberId;
 import dev.anvil.membership.gossip.MessageDropReason;
 import dev.anvil.membership.v1.ClusterMessage;
 import dev.anvil.membership.v1.ClusterStatement;
-import dev.anvil.membership.v1.NodeState;
 import dev.anvil.membership.v1.Standing;
 import dev.anvil.runtime.credential.ClusterSecret;
 import java.time.Instant;

@@ -2,13 +2,13 @@ package dev.anvil.membership.rpc;
 
 import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
+import dev.anvil.admin.v1.ClusterView;
+import dev.anvil.admin.v1.GetViewRequest;
+import dev.anvil.admin.v1.SetNodeStateRequest;
 import dev.anvil.membership.peer.ClusterProtoConverter;
 import dev.anvil.membership.v1.Announcement;
-import dev.anvil.membership.v1.ClusterView;
 import dev.anvil.membership.v1.ForgetDrivesRequest;
-import dev.anvil.membership.v1.GetViewRequest;
 import dev.anvil.membership.v1.MembershipServiceGrpc;
-import dev.anvil.membership.v1.SetNodeStateRequest;
 import dev.anvil.membership.view.MembershipView;
 import dev.anvil.membership.view.NodeEntry;
 import dev.anvil.membership.view.RequestedNodeStateChange;

@@ -2,9 +2,9 @@ package dev.anvil.membership.rpc;
 
 import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
+import dev.anvil.admin.v1.ClusterView;
 import dev.anvil.membership.peer.ClusterProtoConverter;
 import dev.anvil.membership.v1.Announcement;
-import dev.anvil.membership.v1.ClusterView;
 import dev.anvil.membership.view.MembershipView;
 import dev.anvil.membership.view.ThreadSafeNodeRoster;
 import dev.anvil.membership.view.ThreadSafeNodeRoster.Registration;

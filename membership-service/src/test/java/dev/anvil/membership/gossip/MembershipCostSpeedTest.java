@@ -2,10 +2,10 @@ package dev.anvil.membership.gossip;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.admin.v1.ClusterView;
 import dev.anvil.libp2p.hostkey.HostKey;
 import dev.anvil.membership.peer.ClusterProtoConverter;
 import dev.anvil.membership.peer.MemberHeartbeatCodec;
-import dev.anvil.membership.v1.ClusterView;
 import dev.anvil.membership.view.Announcement;
 import dev.anvil.membership.view.MembershipView;
 import dev.anvil.membership.view.NodeEntry;

@@ -2,6 +2,18 @@ package dev.anvil.metadata.rpc;
 
 import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
+import dev.anvil.admin.v1.AppWithSecret;
+import dev.anvil.admin.v1.CreateAppRequest;
+import dev.anvil.admin.v1.DeleteAppRequest;
+import dev.anvil.admin.v1.DeleteAppResponse;
+import dev.anvil.admin.v1.GetAppRequest;
+import dev.anvil.admin.v1.ListAdministratorsRequest;
+import dev.anvil.admin.v1.ListAppsRequest;
+import dev.anvil.admin.v1.ListAppsResponse;
+import dev.anvil.admin.v1.PolicyRequest;
+import dev.anvil.admin.v1.ResetSecretRequest;
+import dev.anvil.admin.v1.RotateSecretRequest;
+import dev.anvil.admin.v1.UpdateAppRequest;
 import dev.anvil.catalogue.peer.PostgresTextValidator;
 import dev.anvil.catalogue.peer.PostgresTimestampValidator;
 import dev.anvil.metadata.Page;
@@ -16,20 +28,8 @@ import dev.anvil.metadata.identity.ClientId;
 import dev.anvil.metadata.identity.ClientSecret;
 import dev.anvil.metadata.tenant.TenantName;
 import dev.anvil.metadata.v1.AppCatalogueGrpc;
-import dev.anvil.metadata.v1.AppWithSecret;
-import dev.anvil.metadata.v1.CreateAppRequest;
 import dev.anvil.metadata.v1.Credential;
-import dev.anvil.metadata.v1.DeleteAppRequest;
-import dev.anvil.metadata.v1.DeleteAppResponse;
-import dev.anvil.metadata.v1.GetAppRequest;
-import dev.anvil.metadata.v1.ListAdministratorsRequest;
-import dev.anvil.metadata.v1.ListAppsRequest;
-import dev.anvil.metadata.v1.ListAppsResponse;
 import dev.anvil.metadata.v1.LookUpCredentialRequest;
-import dev.anvil.metadata.v1.PolicyRequest;
-import dev.anvil.metadata.v1.ResetSecretRequest;
-import dev.anvil.metadata.v1.RotateSecretRequest;
-import dev.anvil.metadata.v1.UpdateAppRequest;
 import dev.anvil.model.AppPolicy;
 import dev.anvil.runtime.failure.RefusalReason;
 import java.time.Duration;
@@ -95,12 +95,12 @@ final class AppCatalogueService extends UnaryGrpcService {
                         read(request.getTenant(), TenantName::new), read(request.getName(), AppName::new), overlap)));
     }
 
-    dev.anvil.metadata.v1.App getApp(GetAppRequest request) {
+    dev.anvil.admin.v1.App getApp(GetAppRequest request) {
         return AppProtoConverter.toProto(
                 apps.get(read(request.getTenant(), TenantName::new), read(request.getName(), AppName::new)));
     }
 
-    dev.anvil.metadata.v1.App updateApp(UpdateAppRequest request) {
+    dev.anvil.admin.v1.App updateApp(UpdateAppRequest request) {
         AppChange change = new AppChange(
                 request.hasEnabled() ? request.getEnabled() : null,
                 request.hasAdminRole() ? AppProtoConverter.adminRole(request.getAdminRole()) : null,
@@ -139,7 +139,7 @@ final class AppCatalogueService extends UnaryGrpcService {
         });
     }
 
-    dev.anvil.metadata.v1.App grantPolicy(PolicyRequest request) {
+    dev.anvil.admin.v1.App grantPolicy(PolicyRequest request) {
         AppPolicy policy = read(request.getPolicy(), AppProtoConverter::policy);
         return AppProtoConverter.toProto(audit.change(
                 "policy.grant",
@@ -149,7 +149,7 @@ final class AppCatalogueService extends UnaryGrpcService {
                         read(request.getTenant(), TenantName::new), read(request.getApp(), AppName::new), policy)));
     }
 
-    dev.anvil.metadata.v1.App revokePolicy(PolicyRequest request) {
+    dev.anvil.admin.v1.App revokePolicy(PolicyRequest request) {
         AppPolicy policy = read(request.getPolicy(), AppProtoConverter::policy);
         return AppProtoConverter.toProto(audit.change(
                 "policy.revoke",

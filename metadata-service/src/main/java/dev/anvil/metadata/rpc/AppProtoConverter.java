@@ -14,8 +14,8 @@ import java.util.Objects;
 final class AppProtoConverter {
     private AppProtoConverter() {}
 
-    static dev.anvil.metadata.v1.App toProto(App app) {
-        return dev.anvil.metadata.v1.App.newBuilder()
+    static dev.anvil.admin.v1.App toProto(App app) {
+        return dev.anvil.admin.v1.App.newBuilder()
                 .setAppId(app.id().toString())
                 .setTenantName(app.tenantName().value())
                 .setName(app.name().value())
@@ -30,8 +30,8 @@ final class AppProtoConverter {
                 .build();
     }
 
-    static dev.anvil.metadata.v1.AppWithSecret toProto(AppWithSecret app) {
-        return dev.anvil.metadata.v1.AppWithSecret.newBuilder()
+    static dev.anvil.admin.v1.AppWithSecret toProto(AppWithSecret app) {
+        return dev.anvil.admin.v1.AppWithSecret.newBuilder()
                 .setApp(toProto(app.app()))
                 .setClientSecret(app.secret().value())
                 .build();
@@ -57,11 +57,11 @@ final class AppProtoConverter {
                 .build();
     }
 
-    static AppPolicy policy(dev.anvil.metadata.v1.Policy policy) {
+    static AppPolicy policy(dev.anvil.admin.v1.Policy policy) {
         return AppPolicyValidator.requireValid(new AppPolicy(policy.getAction(), policy.getResource()));
     }
 
-    static AdminRole adminRole(dev.anvil.metadata.v1.AdminRole role) {
+    static AdminRole adminRole(dev.anvil.admin.v1.AdminRole role) {
         return switch (role) {
             case ADMIN_ROLE_UNSPECIFIED, ADMIN_ROLE_NONE -> AdminRole.NONE;
             case ADMIN_ROLE_READ_ONLY_VIEWER -> AdminRole.READ_ONLY_VIEWER;
@@ -71,16 +71,16 @@ final class AppProtoConverter {
         };
     }
 
-    private static dev.anvil.metadata.v1.AdminRole toProto(AdminRole role) {
+    private static dev.anvil.admin.v1.AdminRole toProto(AdminRole role) {
         return switch (role) {
-            case NONE -> dev.anvil.metadata.v1.AdminRole.ADMIN_ROLE_NONE;
-            case READ_ONLY_VIEWER -> dev.anvil.metadata.v1.AdminRole.ADMIN_ROLE_READ_ONLY_VIEWER;
-            case SUPER_ADMIN -> dev.anvil.metadata.v1.AdminRole.ADMIN_ROLE_SUPER_ADMIN;
+            case NONE -> dev.anvil.admin.v1.AdminRole.ADMIN_ROLE_NONE;
+            case READ_ONLY_VIEWER -> dev.anvil.admin.v1.AdminRole.ADMIN_ROLE_READ_ONLY_VIEWER;
+            case SUPER_ADMIN -> dev.anvil.admin.v1.AdminRole.ADMIN_ROLE_SUPER_ADMIN;
         };
     }
 
-    static dev.anvil.metadata.v1.Policy toProto(AppPolicy policy) {
-        return dev.anvil.metadata.v1.Policy.newBuilder()
+    static dev.anvil.admin.v1.Policy toProto(AppPolicy policy) {
+        return dev.anvil.admin.v1.Policy.newBuilder()
                 .setAction(policy.action())
                 .setResource(policy.resource())
                 .build();

@@ -1,13 +1,13 @@
 package dev.anvil.metadata.rpc;
 
+import dev.anvil.admin.v1.ListAuditRequest;
+import dev.anvil.admin.v1.ListAuditResponse;
 import dev.anvil.catalogue.peer.PostgresTextValidator;
 import dev.anvil.metadata.Page;
 import dev.anvil.metadata.audit.AuditEntry;
 import dev.anvil.metadata.audit.AuditLog;
 import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.v1.AuditLogGrpc;
-import dev.anvil.metadata.v1.ListAuditRequest;
-import dev.anvil.metadata.v1.ListAuditResponse;
 import dev.anvil.metadata.v1.NoteChangeRequest;
 import dev.anvil.metadata.v1.NoteChangeResponse;
 import dev.anvil.runtime.failure.ServiceFailure;
@@ -40,8 +40,8 @@ final class AuditLogService extends UnaryGrpcService {
         return NoteChangeResponse.getDefaultInstance();
     }
 
-    private static dev.anvil.metadata.v1.AuditEntry toProto(AuditEntry entry) {
-        return dev.anvil.metadata.v1.AuditEntry.newBuilder()
+    private static dev.anvil.admin.v1.AuditEntry toProto(AuditEntry entry) {
+        return dev.anvil.admin.v1.AuditEntry.newBuilder()
                 .setAuditId(entry.id())
                 .setAtMillis(entry.at().toEpochMilli())
                 .setActor(entry.actor())

@@ -2,6 +2,11 @@ package dev.anvil.metadata.rpc;
 
 import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
+import dev.anvil.admin.v1.DeleteBucketResponse;
+import dev.anvil.admin.v1.ListAllBucketsRequest;
+import dev.anvil.admin.v1.ListBucketsResponse;
+import dev.anvil.admin.v1.LookUpBucketRequest;
+import dev.anvil.admin.v1.UpdateBucketRequest;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.bucket.NewBucket;
 import dev.anvil.catalogue.peer.BucketProtoConverter;
@@ -15,14 +20,9 @@ import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.v1.BucketCatalogueGrpc;
 import dev.anvil.metadata.v1.CreateBucketRequest;
 import dev.anvil.metadata.v1.DeleteBucketRequest;
-import dev.anvil.metadata.v1.DeleteBucketResponse;
-import dev.anvil.metadata.v1.ListAllBucketsRequest;
 import dev.anvil.metadata.v1.ListBucketsRequest;
-import dev.anvil.metadata.v1.ListBucketsResponse;
-import dev.anvil.metadata.v1.LookUpBucketRequest;
 import dev.anvil.metadata.v1.PutBucketSettingRequest;
 import dev.anvil.metadata.v1.ReplaceBucketSettingRequest;
-import dev.anvil.metadata.v1.UpdateBucketRequest;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.RegionName;
 import dev.anvil.model.TenantId;
@@ -48,7 +48,7 @@ final class BucketCatalogueService extends UnaryGrpcService {
         this.ownRegion = ownRegion;
     }
 
-    dev.anvil.metadata.v1.Bucket createBucket(CreateBucketRequest request) {
+    dev.anvil.admin.v1.Bucket createBucket(CreateBucketRequest request) {
         space.requireForAddition();
         NewBucket newBucket = new NewBucket(
                 read(request.getName(), BucketName::new),
@@ -59,7 +59,7 @@ final class BucketCatalogueService extends UnaryGrpcService {
         return BucketProtoConverter.message(bucket);
     }
 
-    dev.anvil.metadata.v1.Bucket lookUpBucket(LookUpBucketRequest request) {
+    dev.anvil.admin.v1.Bucket lookUpBucket(LookUpBucketRequest request) {
         return BucketProtoConverter.message(buckets.get(read(request.getName(), BucketName::new)));
     }
 
@@ -84,17 +84,17 @@ final class BucketCatalogueService extends UnaryGrpcService {
         return response.build();
     }
 
-    dev.anvil.metadata.v1.Bucket putBucketSetting(PutBucketSettingRequest request) {
+    dev.anvil.admin.v1.Bucket putBucketSetting(PutBucketSettingRequest request) {
         return changeSetting(request, _ -> true);
     }
 
-    dev.anvil.metadata.v1.Bucket replaceBucketSetting(ReplaceBucketSettingRequest request) {
+    dev.anvil.admin.v1.Bucket replaceBucketSetting(ReplaceBucketSettingRequest request) {
         Optional<String> expected =
                 request.hasExpectedDocument() ? Optional.of(request.getExpectedDocument()) : Optional.empty();
         return changeSetting(request.getChange(), expected::equals);
     }
 
-    private dev.anvil.metadata.v1.Bucket changeSetting(
+    private dev.anvil.admin.v1.Bucket changeSetting(
             PutBucketSettingRequest request, Predicate<Optional<String>> isExpected) {
         String setting = read(request.getSetting(), BucketSettingsValidator::requireValidName);
         String document = request.hasDocument() ? request.getDocument() : null;
@@ -126,7 +126,7 @@ final class BucketCatalogueService extends UnaryGrpcService {
         return response.build();
     }
 
-    dev.anvil.metadata.v1.Bucket updateBucket(UpdateBucketRequest request) {
+    dev.anvil.admin.v1.Bucket updateBucket(UpdateBucketRequest request) {
         Bucket bucket = audit.change(
                 "bucket.update",
                 request.getName(),

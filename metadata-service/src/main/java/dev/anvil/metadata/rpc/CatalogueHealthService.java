@@ -1,5 +1,6 @@
 package dev.anvil.metadata.rpc;
 
+import dev.anvil.admin.v1.CopiesDescription;
 import dev.anvil.catalogue.peer.CopiesProtoConverter;
 import dev.anvil.metadata.database.CatalogueCopiesReader;
 import dev.anvil.metadata.database.DatabaseHealth;
@@ -7,7 +8,6 @@ import dev.anvil.metadata.database.DatabaseSpaceGuard;
 import dev.anvil.metadata.v1.CatalogueHealthGrpc;
 import dev.anvil.metadata.v1.CheckDatabasesRequest;
 import dev.anvil.metadata.v1.CheckDatabasesResponse;
-import dev.anvil.metadata.v1.CopiesDescription;
 import dev.anvil.metadata.v1.DatabaseState;
 import dev.anvil.metadata.v1.DescribeCopiesRequest;
 import java.util.Locale;

@@ -2,6 +2,8 @@ package dev.anvil.metadata.rpc;
 
 import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
+import dev.anvil.admin.v1.IamBatchRequest;
+import dev.anvil.admin.v1.IamBatchResponse;
 import dev.anvil.catalogue.peer.PostgresTextValidator;
 import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.iam.IamActionExecutor;
@@ -16,8 +18,6 @@ import dev.anvil.metadata.tenant.AccountId;
 import dev.anvil.metadata.tenant.TenantDetails;
 import dev.anvil.metadata.tenant.TenantName;
 import dev.anvil.metadata.tenant.TenantStore;
-import dev.anvil.metadata.v1.IamBatchRequest;
-import dev.anvil.metadata.v1.IamBatchResponse;
 import dev.anvil.metadata.v1.IamRequest;
 import dev.anvil.metadata.v1.IamResponse;
 import dev.anvil.metadata.v1.IdentityCatalogueGrpc;

@@ -1,17 +1,17 @@
 package dev.anvil.metadata.rpc;
 
+import dev.anvil.admin.v1.Key;
+import dev.anvil.admin.v1.ListKeysRequest;
+import dev.anvil.admin.v1.ListKeysResponse;
+import dev.anvil.admin.v1.RotateKeysRequest;
+import dev.anvil.admin.v1.RotateKeysResponse;
 import dev.anvil.metadata.admin.GatewaySettingStore;
 import dev.anvil.metadata.audit.AuditLog;
 import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.identity.AccessKeyStore;
 import dev.anvil.metadata.secret.EncryptionKeyCheck;
 import dev.anvil.metadata.secret.SecretEncryptor;
-import dev.anvil.metadata.v1.Key;
 import dev.anvil.metadata.v1.KeyRingGrpc;
-import dev.anvil.metadata.v1.ListKeysRequest;
-import dev.anvil.metadata.v1.ListKeysResponse;
-import dev.anvil.metadata.v1.RotateKeysRequest;
-import dev.anvil.metadata.v1.RotateKeysResponse;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;

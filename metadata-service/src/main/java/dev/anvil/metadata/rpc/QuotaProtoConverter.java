@@ -6,7 +6,7 @@ import dev.anvil.metadata.tenant.QuotaChange;
 final class QuotaProtoConverter {
     private QuotaProtoConverter() {}
 
-    static QuotaChange change(dev.anvil.metadata.v1.QuotaChange change) {
+    static QuotaChange change(dev.anvil.admin.v1.QuotaChange change) {
         return new QuotaChange(
                 change.hasBytes() ? change.getBytes() : null, change.hasObjects() ? change.getObjects() : null);
     }

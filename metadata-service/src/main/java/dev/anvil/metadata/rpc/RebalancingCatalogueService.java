@@ -2,16 +2,16 @@ package dev.anvil.metadata.rpc;
 
 import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
+import dev.anvil.admin.v1.GetRebalancingRequest;
+import dev.anvil.admin.v1.PauseRebalancingRequest;
+import dev.anvil.admin.v1.RebalancingState;
+import dev.anvil.admin.v1.RebalancingStatus;
 import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.catalogue.rebalancing.RangeProgress;
 import dev.anvil.metadata.audit.AuditLog;
 import dev.anvil.metadata.blob.RebalancingPassStore;
 import dev.anvil.metadata.database.RegionalComponent;
-import dev.anvil.metadata.v1.GetRebalancingRequest;
-import dev.anvil.metadata.v1.PauseRebalancingRequest;
 import dev.anvil.metadata.v1.RebalancingCatalogueGrpc;
-import dev.anvil.metadata.v1.RebalancingState;
-import dev.anvil.metadata.v1.RebalancingStatus;
 import dev.anvil.metadata.v1.ReportRangeRequest;
 import dev.anvil.metadata.v1.ReportRangeResponse;
 import dev.anvil.metadata.v1.StartRebalancingRequest;

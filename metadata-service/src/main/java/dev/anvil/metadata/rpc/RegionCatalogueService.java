@@ -2,18 +2,18 @@ package dev.anvil.metadata.rpc;
 
 import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
+import dev.anvil.admin.v1.CreateRegionRequest;
+import dev.anvil.admin.v1.DeleteRegionRequest;
+import dev.anvil.admin.v1.DeleteRegionResponse;
+import dev.anvil.admin.v1.ListRegionsRequest;
+import dev.anvil.admin.v1.ListRegionsResponse;
+import dev.anvil.admin.v1.UpdateRegionRequest;
 import dev.anvil.catalogue.peer.PostgresTextValidator;
 import dev.anvil.metadata.audit.AuditLog;
 import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.region.Region;
 import dev.anvil.metadata.region.RegionStore;
-import dev.anvil.metadata.v1.CreateRegionRequest;
-import dev.anvil.metadata.v1.DeleteRegionRequest;
-import dev.anvil.metadata.v1.DeleteRegionResponse;
-import dev.anvil.metadata.v1.ListRegionsRequest;
-import dev.anvil.metadata.v1.ListRegionsResponse;
 import dev.anvil.metadata.v1.RegionCatalogueGrpc;
-import dev.anvil.metadata.v1.UpdateRegionRequest;
 import dev.anvil.model.RegionName;
 import dev.anvil.runtime.failure.ServiceFailure;
 
@@ -30,7 +30,7 @@ final class RegionCatalogueService extends UnaryGrpcService {
         this.regions = regions;
     }
 
-    dev.anvil.metadata.v1.Region createRegion(CreateRegionRequest request) {
+    dev.anvil.admin.v1.Region createRegion(CreateRegionRequest request) {
         String endpoint = PostgresTextValidator.of("the endpoint", request.getEndpoint());
         Region region = audit.change(
                 "region.create",
@@ -46,7 +46,7 @@ final class RegionCatalogueService extends UnaryGrpcService {
         return response.build();
     }
 
-    dev.anvil.metadata.v1.Region updateRegion(UpdateRegionRequest request) {
+    dev.anvil.admin.v1.Region updateRegion(UpdateRegionRequest request) {
         String endpoint = PostgresTextValidator.of("the endpoint", request.getEndpoint());
         Region region = audit.change(
                 "region.update",
@@ -67,8 +67,8 @@ final class RegionCatalogueService extends UnaryGrpcService {
         });
     }
 
-    private static dev.anvil.metadata.v1.Region toProto(Region region) {
-        return dev.anvil.metadata.v1.Region.newBuilder()
+    private static dev.anvil.admin.v1.Region toProto(Region region) {
+        return dev.anvil.admin.v1.Region.newBuilder()
                 .setName(region.name().value())
                 .setEndpoint(region.endpoint())
                 .setCreatedMillis(region.created().toEpochMilli())

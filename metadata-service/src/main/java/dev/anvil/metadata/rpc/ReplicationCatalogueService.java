@@ -2,6 +2,16 @@ package dev.anvil.metadata.rpc;
 
 import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
+import dev.anvil.admin.v1.DeleteReplicationRequest;
+import dev.anvil.admin.v1.DeleteReplicationResponse;
+import dev.anvil.admin.v1.DeleteReplicationTargetRequest;
+import dev.anvil.admin.v1.ListReplicationTargetsRequest;
+import dev.anvil.admin.v1.ListReplicationTargetsResponse;
+import dev.anvil.admin.v1.ListReplicationsRequest;
+import dev.anvil.admin.v1.ListReplicationsResponse;
+import dev.anvil.admin.v1.PutReplicationRequest;
+import dev.anvil.admin.v1.ReplicationProgress;
+import dev.anvil.admin.v1.TenantReplicationTarget;
 import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.catalogue.peer.PostgresTextValidator;
 import dev.anvil.catalogue.peer.ReplicationProtoConverter;
@@ -16,27 +26,17 @@ import dev.anvil.metadata.replication.BucketReplicationStore;
 import dev.anvil.metadata.replication.Replication;
 import dev.anvil.metadata.replication.ReplicationTargetStore;
 import dev.anvil.metadata.replication.VersionReplicationQueue;
-import dev.anvil.metadata.v1.DeleteReplicationRequest;
-import dev.anvil.metadata.v1.DeleteReplicationResponse;
-import dev.anvil.metadata.v1.DeleteReplicationTargetRequest;
 import dev.anvil.metadata.v1.ExtendVersionLeasesRequest;
 import dev.anvil.metadata.v1.ExtendVersionLeasesResponse;
 import dev.anvil.metadata.v1.GetReplicationRulesRequest;
 import dev.anvil.metadata.v1.GetReplicationTargetRequest;
 import dev.anvil.metadata.v1.LeaseVersionsRequest;
 import dev.anvil.metadata.v1.LeaseVersionsResponse;
-import dev.anvil.metadata.v1.ListReplicationTargetsRequest;
-import dev.anvil.metadata.v1.ListReplicationTargetsResponse;
-import dev.anvil.metadata.v1.ListReplicationsRequest;
-import dev.anvil.metadata.v1.ListReplicationsResponse;
-import dev.anvil.metadata.v1.PutReplicationRequest;
 import dev.anvil.metadata.v1.PutReplicationRulesRequest;
 import dev.anvil.metadata.v1.PutReplicationRulesResponse;
 import dev.anvil.metadata.v1.ReplicationCatalogueGrpc;
-import dev.anvil.metadata.v1.ReplicationProgress;
 import dev.anvil.metadata.v1.ReportReplicationRequest;
 import dev.anvil.metadata.v1.ReportReplicationResponse;
-import dev.anvil.metadata.v1.TenantReplicationTarget;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
 import dev.anvil.runtime.failure.ServiceFailure;
@@ -69,7 +69,7 @@ final class ReplicationCatalogueService extends UnaryGrpcService {
         this.audit = audit;
     }
 
-    dev.anvil.metadata.v1.Replication putReplication(PutReplicationRequest request) {
+    dev.anvil.admin.v1.Replication putReplication(PutReplicationRequest request) {
         BucketName bucket = read(request.getBucket(), BucketName::new);
         ReplicationTarget target = read(request.getTarget(), ReplicationProtoConverter::target);
         List<String> prefixes = request.getPrefixesList().stream()
@@ -103,7 +103,7 @@ final class ReplicationCatalogueService extends UnaryGrpcService {
         return response.build();
     }
 
-    dev.anvil.metadata.v1.ReplicationTarget getReplicationTarget(GetReplicationTargetRequest request) {
+    dev.anvil.admin.v1.ReplicationTarget getReplicationTarget(GetReplicationTargetRequest request) {
         Replication replication = replications.getWithSecret(
                 read(request.getBucketId(), IdBytesConverter::bucket), request.getReplicationId());
         return ReplicationProtoConverter.message(replication.target()).toBuilder()
@@ -217,8 +217,8 @@ final class ReplicationCatalogueService extends UnaryGrpcService {
                 () -> ServiceFailure.invalid("this metadata service has no regional database: use another one"));
     }
 
-    private dev.anvil.metadata.v1.Replication message(Replication replication) {
-        var message = dev.anvil.metadata.v1.Replication.newBuilder()
+    private dev.anvil.admin.v1.Replication message(Replication replication) {
+        var message = dev.anvil.admin.v1.Replication.newBuilder()
                 .setBucket(replication.bucket().value())
                 .setTarget(ReplicationProtoConverter.message(replication.target()))
                 .addAllPrefixes(replication.prefixes())

@@ -1,15 +1,15 @@
 package dev.anvil.metadata.rpc;
 
+import dev.anvil.admin.v1.DeleteSettingRequest;
+import dev.anvil.admin.v1.DeleteSettingResponse;
+import dev.anvil.admin.v1.ListSettingsRequest;
+import dev.anvil.admin.v1.ListSettingsResponse;
+import dev.anvil.admin.v1.PutSettingRequest;
+import dev.anvil.admin.v1.Setting;
 import dev.anvil.catalogue.peer.PostgresTextValidator;
 import dev.anvil.metadata.admin.GatewaySettingStore;
 import dev.anvil.metadata.audit.AuditLog;
 import dev.anvil.metadata.database.GlobalComponent;
-import dev.anvil.metadata.v1.DeleteSettingRequest;
-import dev.anvil.metadata.v1.DeleteSettingResponse;
-import dev.anvil.metadata.v1.ListSettingsRequest;
-import dev.anvil.metadata.v1.ListSettingsResponse;
-import dev.anvil.metadata.v1.PutSettingRequest;
-import dev.anvil.metadata.v1.Setting;
 import dev.anvil.metadata.v1.SettingCatalogueGrpc;
 import java.util.Map;
 import java.util.TreeMap;

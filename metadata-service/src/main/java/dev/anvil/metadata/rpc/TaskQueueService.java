@@ -2,6 +2,13 @@ package dev.anvil.metadata.rpc;
 
 import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
+import dev.anvil.admin.v1.CancelTaskRequest;
+import dev.anvil.admin.v1.CountTasksRequest;
+import dev.anvil.admin.v1.CountTasksResponse;
+import dev.anvil.admin.v1.GetTaskRequest;
+import dev.anvil.admin.v1.ListTasksRequest;
+import dev.anvil.admin.v1.ListTasksResponse;
+import dev.anvil.admin.v1.RetryTaskRequest;
 import dev.anvil.catalogue.peer.TaskProtoConverter;
 import dev.anvil.catalogue.queue.Task;
 import dev.anvil.metadata.Page;
@@ -13,23 +20,16 @@ import dev.anvil.metadata.task.TaskBatchingRule;
 import dev.anvil.metadata.task.TaskCount;
 import dev.anvil.metadata.task.TaskQueue;
 import dev.anvil.metadata.task.WorkerId;
-import dev.anvil.metadata.v1.CancelTaskRequest;
 import dev.anvil.metadata.v1.CompleteTasksRequest;
-import dev.anvil.metadata.v1.CountTasksRequest;
-import dev.anvil.metadata.v1.CountTasksResponse;
 import dev.anvil.metadata.v1.ExtendLeasesRequest;
 import dev.anvil.metadata.v1.FailTaskRequest;
-import dev.anvil.metadata.v1.GetTaskRequest;
 import dev.anvil.metadata.v1.HeldTasks;
 import dev.anvil.metadata.v1.LeaseAnswer;
 import dev.anvil.metadata.v1.LeaseRef;
 import dev.anvil.metadata.v1.LeaseTasksRequest;
 import dev.anvil.metadata.v1.LeaseTasksResponse;
-import dev.anvil.metadata.v1.ListTasksRequest;
-import dev.anvil.metadata.v1.ListTasksResponse;
 import dev.anvil.metadata.v1.RequestTaskRequest;
 import dev.anvil.metadata.v1.RequestTaskResponse;
-import dev.anvil.metadata.v1.RetryTaskRequest;
 import dev.anvil.metadata.v1.TaskQueueGrpc;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.RegionName;
@@ -106,7 +106,7 @@ final class TaskQueueService extends UnaryGrpcService {
         return response.build();
     }
 
-    dev.anvil.metadata.v1.Task retryTask(RetryTaskRequest request) {
+    dev.anvil.admin.v1.Task retryTask(RetryTaskRequest request) {
         return TaskProtoConverter.message(audit.change(
                 "task.retry",
                 String.valueOf(request.getTaskId()),
@@ -114,11 +114,11 @@ final class TaskQueueService extends UnaryGrpcService {
                 () -> queue.retry(request.getTaskId())));
     }
 
-    dev.anvil.metadata.v1.Task getTask(GetTaskRequest request) {
+    dev.anvil.admin.v1.Task getTask(GetTaskRequest request) {
         return TaskProtoConverter.message(queue.get(request.getTaskId()));
     }
 
-    dev.anvil.metadata.v1.Task cancelTask(CancelTaskRequest request) {
+    dev.anvil.admin.v1.Task cancelTask(CancelTaskRequest request) {
         return TaskProtoConverter.message(audit.change(
                 "task.cancel",
                 String.valueOf(request.getTaskId()),
@@ -157,8 +157,8 @@ final class TaskQueueService extends UnaryGrpcService {
                 request.getTogetherMost());
     }
 
-    private static dev.anvil.metadata.v1.TaskCount message(TaskCount count) {
-        return dev.anvil.metadata.v1.TaskCount.newBuilder()
+    private static dev.anvil.admin.v1.TaskCount message(TaskCount count) {
+        return dev.anvil.admin.v1.TaskCount.newBuilder()
                 .setTypeValue(count.type().number())
                 .setState(TaskProtoConverter.message(count.state()))
                 .setCount(count.count())

@@ -2,6 +2,14 @@ package dev.anvil.metadata.rpc;
 
 import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
+import dev.anvil.admin.v1.CreateTenantRequest;
+import dev.anvil.admin.v1.DeleteTenantRequest;
+import dev.anvil.admin.v1.DeleteTenantResponse;
+import dev.anvil.admin.v1.GetTenantRequest;
+import dev.anvil.admin.v1.ListTenantsRequest;
+import dev.anvil.admin.v1.ListTenantsResponse;
+import dev.anvil.admin.v1.RetentionLimits;
+import dev.anvil.admin.v1.UpdateTenantRequest;
 import dev.anvil.catalogue.peer.BucketProtoConverter;
 import dev.anvil.catalogue.peer.PostgresTextValidator;
 import dev.anvil.metadata.Page;
@@ -12,16 +20,8 @@ import dev.anvil.metadata.tenant.TenantChange;
 import dev.anvil.metadata.tenant.TenantDetails;
 import dev.anvil.metadata.tenant.TenantName;
 import dev.anvil.metadata.tenant.TenantStore;
-import dev.anvil.metadata.v1.CreateTenantRequest;
-import dev.anvil.metadata.v1.DeleteTenantRequest;
-import dev.anvil.metadata.v1.DeleteTenantResponse;
 import dev.anvil.metadata.v1.FindTenantsRequest;
-import dev.anvil.metadata.v1.GetTenantRequest;
-import dev.anvil.metadata.v1.ListTenantsRequest;
-import dev.anvil.metadata.v1.ListTenantsResponse;
-import dev.anvil.metadata.v1.RetentionLimits;
 import dev.anvil.metadata.v1.TenantCatalogueGrpc;
-import dev.anvil.metadata.v1.UpdateTenantRequest;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.util.List;
 
@@ -36,7 +36,7 @@ final class TenantCatalogueService extends UnaryGrpcService {
         this.tenants = tenants;
     }
 
-    dev.anvil.metadata.v1.Tenant createTenant(CreateTenantRequest request) {
+    dev.anvil.admin.v1.Tenant createTenant(CreateTenantRequest request) {
         TenantDetails tenant = audit.change(
                 "tenant.create",
                 request.getName(),
@@ -70,11 +70,11 @@ final class TenantCatalogueService extends UnaryGrpcService {
         });
     }
 
-    dev.anvil.metadata.v1.Tenant getTenant(GetTenantRequest request) {
+    dev.anvil.admin.v1.Tenant getTenant(GetTenantRequest request) {
         return toProto(tenants.get(read(request.getName(), TenantName::new)));
     }
 
-    dev.anvil.metadata.v1.Tenant updateTenant(UpdateTenantRequest request) {
+    dev.anvil.admin.v1.Tenant updateTenant(UpdateTenantRequest request) {
         RetentionLimits limits = request.getRetentionLimits();
         TenantChange change = new TenantChange(
                 request.hasDisplayName() ? request.getDisplayName() : null,
@@ -111,8 +111,8 @@ final class TenantCatalogueService extends UnaryGrpcService {
         return response.build();
     }
 
-    static dev.anvil.metadata.v1.Tenant toProto(TenantDetails tenant) {
-        return dev.anvil.metadata.v1.Tenant.newBuilder()
+    static dev.anvil.admin.v1.Tenant toProto(TenantDetails tenant) {
+        return dev.anvil.admin.v1.Tenant.newBuilder()
                 .setTenantId(tenant.id().toString())
                 .setName(tenant.name().value())
                 .setDisplayName(tenant.displayName())

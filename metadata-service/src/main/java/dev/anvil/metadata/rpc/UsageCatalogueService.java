@@ -2,14 +2,14 @@ package dev.anvil.metadata.rpc;
 
 import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
+import dev.anvil.admin.v1.GetBucketUsageRequest;
+import dev.anvil.admin.v1.GetTenantUsageRequest;
+import dev.anvil.admin.v1.Usage;
 import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.tenant.TenantName;
 import dev.anvil.metadata.tenant.TenantStore;
 import dev.anvil.metadata.usage.BucketUsage;
 import dev.anvil.metadata.usage.GlobalUsageReader;
-import dev.anvil.metadata.v1.GetBucketUsageRequest;
-import dev.anvil.metadata.v1.GetTenantUsageRequest;
-import dev.anvil.metadata.v1.Usage;
 import dev.anvil.metadata.v1.UsageCatalogueGrpc;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.TenantId;

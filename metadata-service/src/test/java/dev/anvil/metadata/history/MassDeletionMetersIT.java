@@ -2,6 +2,7 @@ package dev.anvil.metadata.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.admin.v1.CreateTenantRequest;
 import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.metadata.database.RegionalDatabase;
@@ -9,7 +10,6 @@ import dev.anvil.metadata.object.ObjectVersionCommitter;
 import dev.anvil.metadata.rpc.RunningService;
 import dev.anvil.metadata.v1.BucketCatalogueGrpc;
 import dev.anvil.metadata.v1.CreateBucketRequest;
-import dev.anvil.metadata.v1.CreateTenantRequest;
 import dev.anvil.metadata.v1.TenantCatalogueGrpc;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.PointInTime;

@@ -2,17 +2,17 @@ package dev.anvil.metadata.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.admin.v1.CreateAppRequest;
+import dev.anvil.admin.v1.CreateTenantRequest;
+import dev.anvil.admin.v1.DeleteTenantRequest;
+import dev.anvil.admin.v1.Tenant;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.metadata.database.TestPostgres;
 import dev.anvil.metadata.v1.AppCatalogueGrpc;
 import dev.anvil.metadata.v1.Change;
 import dev.anvil.metadata.v1.ChangeFeedGrpc;
-import dev.anvil.metadata.v1.CreateAppRequest;
-import dev.anvil.metadata.v1.CreateTenantRequest;
-import dev.anvil.metadata.v1.DeleteTenantRequest;
 import dev.anvil.metadata.v1.IamRequest;
 import dev.anvil.metadata.v1.IdentityCatalogueGrpc;
-import dev.anvil.metadata.v1.Tenant;
 import dev.anvil.metadata.v1.TenantCatalogueGrpc;
 import dev.anvil.metadata.v1.WatchChangesRequest;
 import dev.anvil.testkit.Level;

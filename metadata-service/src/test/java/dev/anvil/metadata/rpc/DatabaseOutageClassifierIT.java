@@ -3,9 +3,9 @@ package dev.anvil.metadata.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.anvil.admin.v1.ListRegionsRequest;
 import dev.anvil.metadata.database.TestPostgres;
 import dev.anvil.metadata.v1.LeaseTasksRequest;
-import dev.anvil.metadata.v1.ListRegionsRequest;
 import dev.anvil.metadata.v1.RegionCatalogueGrpc;
 import dev.anvil.metadata.v1.TaskQueueGrpc;
 import dev.anvil.runtime.failure.ServiceFailure;

@@ -3,8 +3,8 @@ package dev.anvil.metadata.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anvil.admin.v1.AdminRole;
 import dev.anvil.metadata.database.TestPostgres;
-import dev.anvil.metadata.v1.AdminRole;
 import dev.anvil.metadata.v1.AppCatalogueGrpc;
 import dev.anvil.metadata.v1.Credential;
 import dev.anvil.metadata.v1.LookUpCredentialRequest;

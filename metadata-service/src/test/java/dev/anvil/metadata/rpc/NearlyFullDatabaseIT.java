@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
+import dev.anvil.admin.v1.CreateTenantRequest;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.metadata.database.TestPostgres;
 import dev.anvil.metadata.v1.BucketCatalogueGrpc;
@@ -14,7 +15,6 @@ import dev.anvil.metadata.v1.CommitPartRequest;
 import dev.anvil.metadata.v1.CompleteUploadRequest;
 import dev.anvil.metadata.v1.CopyObjectRequest;
 import dev.anvil.metadata.v1.CreateBucketRequest;
-import dev.anvil.metadata.v1.CreateTenantRequest;
 import dev.anvil.metadata.v1.CreateUploadRequest;
 import dev.anvil.metadata.v1.DeleteObjectRequest;
 import dev.anvil.metadata.v1.ObjectCatalogueGrpc;

@@ -3,9 +3,9 @@ package dev.anvil.metadata.rpc;
 import static dev.anvil.metadata.rpc.Refusals.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.metadata.v1.CreateRegionRequest;
-import dev.anvil.metadata.v1.ListRegionsRequest;
-import dev.anvil.metadata.v1.Region;
+import dev.anvil.admin.v1.CreateRegionRequest;
+import dev.anvil.admin.v1.ListRegionsRequest;
+import dev.anvil.admin.v1.Region;
 import dev.anvil.metadata.v1.RegionCatalogueGrpc;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;

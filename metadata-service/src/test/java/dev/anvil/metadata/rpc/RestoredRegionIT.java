@@ -3,13 +3,13 @@ package dev.anvil.metadata.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.anvil.admin.v1.Bucket;
+import dev.anvil.admin.v1.CreateTenantRequest;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.metadata.database.TestPostgres;
-import dev.anvil.metadata.v1.Bucket;
 import dev.anvil.metadata.v1.BucketCatalogueGrpc;
 import dev.anvil.metadata.v1.CommitObjectRequest;
 import dev.anvil.metadata.v1.CreateBucketRequest;
-import dev.anvil.metadata.v1.CreateTenantRequest;
 import dev.anvil.metadata.v1.ObjectCatalogueGrpc;
 import dev.anvil.metadata.v1.PutBucketSettingRequest;
 import dev.anvil.metadata.v1.TenantCatalogueGrpc;

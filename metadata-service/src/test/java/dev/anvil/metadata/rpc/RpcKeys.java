@@ -1,6 +1,7 @@
 package dev.anvil.metadata.rpc;
 
 import com.google.protobuf.ByteString;
+import dev.anvil.admin.v1.CreateTenantRequest;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.linearizability.Keys;
 import dev.anvil.metadata.linearizability.Unanswered;
@@ -13,7 +14,6 @@ import dev.anvil.metadata.v1.CompleteUploadRequest;
 import dev.anvil.metadata.v1.CompletedPart;
 import dev.anvil.metadata.v1.CopyObjectRequest;
 import dev.anvil.metadata.v1.CreateBucketRequest;
-import dev.anvil.metadata.v1.CreateTenantRequest;
 import dev.anvil.metadata.v1.CreateUploadRequest;
 import dev.anvil.metadata.v1.DeleteObjectRequest;
 import dev.anvil.metadata.v1.ListObjectsRequest;

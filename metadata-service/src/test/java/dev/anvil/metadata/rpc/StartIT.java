@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
+import dev.anvil.admin.v1.ListKeysRequest;
+import dev.anvil.admin.v1.ListRegionsRequest;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.metadata.database.TestPostgres;
 import dev.anvil.metadata.v1.KeyRingGrpc;
-import dev.anvil.metadata.v1.ListKeysRequest;
-import dev.anvil.metadata.v1.ListRegionsRequest;
 import dev.anvil.metadata.v1.LookUpObjectRequest;
 import dev.anvil.metadata.v1.ObjectCatalogueGrpc;
 import dev.anvil.metadata.v1.RegionCatalogueGrpc;

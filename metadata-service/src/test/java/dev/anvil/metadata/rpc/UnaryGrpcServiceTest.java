@@ -3,10 +3,10 @@ package dev.anvil.metadata.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anvil.admin.v1.CopiesDescription;
 import dev.anvil.metadata.v1.CatalogueHealthGrpc;
 import dev.anvil.metadata.v1.CheckDatabasesRequest;
 import dev.anvil.metadata.v1.CheckDatabasesResponse;
-import dev.anvil.metadata.v1.CopiesDescription;
 import dev.anvil.metadata.v1.DescribeCopiesRequest;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;

@@ -1,7 +1,7 @@
 package dev.anvil.standalone.peer;
 
+import dev.anvil.admin.v1.GetViewRequest;
 import dev.anvil.client.ClusterInfo;
-import dev.anvil.membership.v1.GetViewRequest;
 import dev.anvil.membership.v1.MembershipServiceGrpc;
 import dev.anvil.membership.v1.MembershipServiceGrpc.MembershipServiceBlockingStub;
 import io.grpc.ManagedChannel;

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.standalone.peer;
 
+import dev.anvil.admin.v1.ListKeysRequest;
+import dev.anvil.admin.v1.ListRegionsRequest;
+import dev.anvil.admin.v1.RotateKeysRequest;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.metadata.v1.AuditLogGrpc;
 import dev.anvil.metadata.v1.KeyRingGrpc;
-import dev.anvil.metadata.v1.ListKeysRequest;
-import dev.anvil.metadata.v1.ListRegionsRequest;
 import dev.anvil.metadata.v1.NoteChangeRequest;
 import dev.anvil.metadata.v1.RegionCatalogueGrpc;
-import dev.anvil.metadata.v1.RotateKeysRequest;
 import io.grpc.Channel;
 import java.time.Duration;
 

@@ -3,9 +3,9 @@ package dev.anvil.standalone.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anvil.admin.v1.ClusterView;
+import dev.anvil.admin.v1.GetViewRequest;
 import dev.anvil.failover.v1.FailoverServiceGrpc;
-import dev.anvil.membership.v1.ClusterView;
-import dev.anvil.membership.v1.GetViewRequest;
 import dev.anvil.membership.v1.MembershipServiceGrpc;
 import dev.anvil.runtime.channel.InProcessServerRegistry;
 import dev.anvil.runtime.channel.ServiceChannelFactory;

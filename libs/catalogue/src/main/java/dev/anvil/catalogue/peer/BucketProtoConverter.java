@@ -13,7 +13,7 @@ import java.util.Optional;
 public final class BucketProtoConverter {
     private BucketProtoConverter() {}
 
-    public static Bucket bucket(dev.anvil.metadata.v1.Bucket message) {
+    public static Bucket bucket(dev.anvil.admin.v1.Bucket message) {
         return new Bucket(
                 IdBytesConverter.bucket(message.getBucketId()),
                 new BucketName(message.getName()),
@@ -30,8 +30,8 @@ public final class BucketProtoConverter {
                         limits(message.getTenantRetentionLimits())));
     }
 
-    public static dev.anvil.metadata.v1.Bucket message(Bucket bucket) {
-        return dev.anvil.metadata.v1.Bucket.newBuilder()
+    public static dev.anvil.admin.v1.Bucket message(Bucket bucket) {
+        return dev.anvil.admin.v1.Bucket.newBuilder()
                 .setBucketId(IdBytesConverter.of(bucket.id()))
                 .setName(bucket.name().value())
                 .setTenantId(bucket.tenant().toString())
@@ -47,8 +47,8 @@ public final class BucketProtoConverter {
                 .build();
     }
 
-    public static dev.anvil.metadata.v1.Quota message(Quota quota) {
-        dev.anvil.metadata.v1.Quota.Builder message = dev.anvil.metadata.v1.Quota.newBuilder();
+    public static dev.anvil.admin.v1.Quota message(Quota quota) {
+        dev.anvil.admin.v1.Quota.Builder message = dev.anvil.admin.v1.Quota.newBuilder();
         if (quota.bytes() != null) {
             message.setBytes(quota.bytes());
         }
@@ -58,20 +58,20 @@ public final class BucketProtoConverter {
         return message.build();
     }
 
-    public static dev.anvil.metadata.v1.RetentionLimits message(RetentionLimits limits) {
-        dev.anvil.metadata.v1.RetentionLimits.Builder message = dev.anvil.metadata.v1.RetentionLimits.newBuilder();
+    public static dev.anvil.admin.v1.RetentionLimits message(RetentionLimits limits) {
+        dev.anvil.admin.v1.RetentionLimits.Builder message = dev.anvil.admin.v1.RetentionLimits.newBuilder();
         Optional.ofNullable(limits.historySeconds()).ifPresent(message::setHistorySeconds);
         Optional.ofNullable(limits.lockSeconds()).ifPresent(message::setLockSeconds);
         return message.build();
     }
 
-    private static RetentionLimits limits(dev.anvil.metadata.v1.RetentionLimits message) {
+    private static RetentionLimits limits(dev.anvil.admin.v1.RetentionLimits message) {
         return RetentionLimits.ofSeconds(
                 message.hasHistorySeconds() ? message.getHistorySeconds() : null,
                 message.hasLockSeconds() ? message.getLockSeconds() : null);
     }
 
-    private static Quota quota(dev.anvil.metadata.v1.Quota message) {
+    private static Quota quota(dev.anvil.admin.v1.Quota message) {
         return new Quota(
                 message.hasBytes() ? message.getBytes() : null, message.hasObjects() ? message.getObjects() : null);
     }

@@ -12,8 +12,8 @@ import java.time.Instant;
 public final class ReplicationProtoConverter {
     private ReplicationProtoConverter() {}
 
-    public static dev.anvil.metadata.v1.ReplicationTarget message(ReplicationTarget target) {
-        return dev.anvil.metadata.v1.ReplicationTarget.newBuilder()
+    public static dev.anvil.admin.v1.ReplicationTarget message(ReplicationTarget target) {
+        return dev.anvil.admin.v1.ReplicationTarget.newBuilder()
                 .setEndpoint(target.endpoint().toString())
                 .setBucket(target.bucket())
                 .setRegion(target.region())
@@ -23,7 +23,7 @@ public final class ReplicationProtoConverter {
                 .build();
     }
 
-    public static ReplicationTarget target(dev.anvil.metadata.v1.ReplicationTarget message) {
+    public static ReplicationTarget target(dev.anvil.admin.v1.ReplicationTarget message) {
         return new ReplicationTarget(
                 URI.create(PostgresTextValidator.of("the endpoint", message.getEndpoint())),
                 PostgresTextValidator.of("the bucket", message.getBucket()),

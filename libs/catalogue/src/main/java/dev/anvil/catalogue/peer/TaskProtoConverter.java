@@ -11,8 +11,8 @@ import java.time.Instant;
 public final class TaskProtoConverter {
     private TaskProtoConverter() {}
 
-    public static dev.anvil.metadata.v1.Task message(Task task) {
-        return dev.anvil.metadata.v1.Task.newBuilder()
+    public static dev.anvil.admin.v1.Task message(Task task) {
+        return dev.anvil.admin.v1.Task.newBuilder()
                 .setTaskId(task.id())
                 .setTypeValue(task.type().number())
                 .setRegion(task.region().value())
@@ -26,7 +26,7 @@ public final class TaskProtoConverter {
                 .build();
     }
 
-    public static Task task(dev.anvil.metadata.v1.Task message) {
+    public static Task task(dev.anvil.admin.v1.Task message) {
         return new Task(
                 message.getTaskId(),
                 type(message.getType()),
@@ -41,7 +41,7 @@ public final class TaskProtoConverter {
     }
 
     /** The switch has no default, so that the compiler reports types of the contract that are missing here. */
-    public static TaskType type(dev.anvil.metadata.v1.TaskType type) {
+    public static TaskType type(dev.anvil.admin.v1.TaskType type) {
         return switch (type) {
             case TASK_TYPE_RECLAIM_BLOB -> TaskType.RECLAIM_BLOB;
             case TASK_TYPE_REPAIR_BLOB -> TaskType.REPAIR_BLOB;
@@ -53,15 +53,15 @@ public final class TaskProtoConverter {
         };
     }
 
-    public static dev.anvil.metadata.v1.TaskState message(TaskState state) {
+    public static dev.anvil.admin.v1.TaskState message(TaskState state) {
         return switch (state) {
-            case PENDING -> dev.anvil.metadata.v1.TaskState.TASK_STATE_PENDING;
-            case RUNNING -> dev.anvil.metadata.v1.TaskState.TASK_STATE_RUNNING;
-            case DEAD_LETTER -> dev.anvil.metadata.v1.TaskState.TASK_STATE_DEAD_LETTER;
+            case PENDING -> dev.anvil.admin.v1.TaskState.TASK_STATE_PENDING;
+            case RUNNING -> dev.anvil.admin.v1.TaskState.TASK_STATE_RUNNING;
+            case DEAD_LETTER -> dev.anvil.admin.v1.TaskState.TASK_STATE_DEAD_LETTER;
         };
     }
 
-    public static TaskState state(dev.anvil.metadata.v1.TaskState state) {
+    public static TaskState state(dev.anvil.admin.v1.TaskState state) {
         return switch (state) {
             case TASK_STATE_PENDING -> TaskState.PENDING;
             case TASK_STATE_RUNNING -> TaskState.RUNNING;

@@ -10,7 +10,7 @@ class TaskProtoConverterTest {
     @ParameterizedTest
     @EnumSource
     void typesHaveTheNumbersOfTheContract(TaskType type) {
-        assertThat(TaskProtoConverter.type(dev.anvil.metadata.v1.TaskType.forNumber(type.number())))
+        assertThat(TaskProtoConverter.type(dev.anvil.admin.v1.TaskType.forNumber(type.number())))
                 .isEqualTo(type);
     }
 }

@@ -67,7 +67,7 @@ final class GrpcMemberStream implements MemberStream {
 
     /** Contains only the latest view and the latest announcement, so that a slow reader skips the others. */
     private static final class Registration
-            implements ClientResponseObserver<Announcement, dev.anvil.membership.v1.ClusterView> {
+            implements ClientResponseObserver<Announcement, dev.anvil.admin.v1.ClusterView> {
         private final ReentrantLock lock = new ReentrantLock();
         private final Condition changed = lock.newCondition();
         private final ViewAssembler assembler = new ViewAssembler();
@@ -83,7 +83,7 @@ final class GrpcMemberStream implements MemberStream {
         }
 
         @Override
-        public void onNext(dev.anvil.membership.v1.ClusterView message) {
+        public void onNext(dev.anvil.admin.v1.ClusterView message) {
             ClusterView converted = assembler.apply(message);
             signal(() -> view = converted);
         }

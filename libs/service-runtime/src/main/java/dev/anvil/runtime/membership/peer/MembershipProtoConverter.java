@@ -1,9 +1,9 @@
 package dev.anvil.runtime.membership.peer;
 
+import dev.anvil.admin.v1.Drive;
+import dev.anvil.admin.v1.Node;
+import dev.anvil.admin.v1.Role;
 import dev.anvil.membership.v1.Announcement;
-import dev.anvil.membership.v1.Drive;
-import dev.anvil.membership.v1.Node;
-import dev.anvil.membership.v1.Role;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
 import dev.anvil.runtime.membership.ClusterView;
@@ -39,7 +39,7 @@ public final class MembershipProtoConverter {
                 .build();
     }
 
-    public static ClusterView view(dev.anvil.membership.v1.ClusterView view) {
+    public static ClusterView view(dev.anvil.admin.v1.ClusterView view) {
         return ClusterView.of(
                         view.getVersion(),
                         view.getSettling(),
@@ -56,7 +56,7 @@ public final class MembershipProtoConverter {
     private static Map<DriveId, Instant> lostSince(List<Node> nodes) {
         Map<DriveId, Instant> lostSince = new HashMap<>();
         for (Node node : nodes) {
-            if (node.getState() == dev.anvil.membership.v1.NodeState.NODE_STATE_LOST) {
+            if (node.getState() == dev.anvil.admin.v1.NodeState.NODE_STATE_LOST) {
                 Instant since = Instant.ofEpochMilli(node.getSinceMillis());
                 node.getDrivesList().forEach(drive -> lostSince.put(DriveId.parse(drive.getDriveId()), since));
             }
@@ -147,7 +147,7 @@ public final class MembershipProtoConverter {
         };
     }
 
-    public static Optional<NodeState> state(dev.anvil.membership.v1.NodeState state) {
+    public static Optional<NodeState> state(dev.anvil.admin.v1.NodeState state) {
         return switch (state) {
             case NODE_STATE_JOINING -> Optional.of(NodeState.JOINING);
             case NODE_STATE_UP -> Optional.of(NodeState.UP);

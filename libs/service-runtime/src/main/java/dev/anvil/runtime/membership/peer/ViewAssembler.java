@@ -1,6 +1,6 @@
 package dev.anvil.runtime.membership.peer;
 
-import dev.anvil.membership.v1.Node;
+import dev.anvil.admin.v1.Node;
 import dev.anvil.runtime.membership.ClusterView;
 import java.util.Map;
 import java.util.TreeMap;
@@ -10,7 +10,7 @@ final class ViewAssembler {
     private final Map<String, Node> nodes = new TreeMap<>();
     private ClusterView view = ClusterView.EMPTY;
 
-    ClusterView apply(dev.anvil.membership.v1.ClusterView message) {
+    ClusterView apply(dev.anvil.admin.v1.ClusterView message) {
         if (!message.getChangesOnly()) {
             nodes.clear();
         } else if (message.getVersion() == view.version()) {

@@ -2,11 +2,11 @@ package dev.anvil.runtime.membership.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.membership.v1.ClusterView;
-import dev.anvil.membership.v1.Drive;
-import dev.anvil.membership.v1.Node;
-import dev.anvil.membership.v1.NodeState;
-import dev.anvil.membership.v1.Role;
+import dev.anvil.admin.v1.ClusterView;
+import dev.anvil.admin.v1.Drive;
+import dev.anvil.admin.v1.Node;
+import dev.anvil.admin.v1.NodeState;
+import dev.anvil.admin.v1.Role;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
 import java.time.Instant;

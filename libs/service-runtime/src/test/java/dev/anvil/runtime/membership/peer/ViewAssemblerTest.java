@@ -2,10 +2,10 @@ package dev.anvil.runtime.membership.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.membership.v1.ClusterView;
-import dev.anvil.membership.v1.Node;
-import dev.anvil.membership.v1.NodeState;
-import dev.anvil.membership.v1.Role;
+import dev.anvil.admin.v1.ClusterView;
+import dev.anvil.admin.v1.Node;
+import dev.anvil.admin.v1.NodeState;
+import dev.anvil.admin.v1.Role;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
