@@ -45,6 +45,7 @@
     <module>libs/placement</module>
     <module>libs/failover</module>
     <module>libs/s3-protocol</module>
+    <module>libs/status</module>
     <module>libs/signatures</module>
     <module>libs/s3-select</module>
     <module>libs/client</module>
@@ -239,6 +240,11 @@
       <dependency>
         <groupId>dev.anvil</groupId>
         <artifactId>gateway-service</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.anvil</groupId>
+        <artifactId>status</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
