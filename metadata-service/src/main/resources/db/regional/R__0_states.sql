@@ -1,0 +1,21 @@
+-- The names of the numbers in the tables. The planner replaces each call by its value, so partial indexes remain usable,
+-- and a misspelled name is an error. Flyway executes this file first.
+
+-- bucket.versioning
+create or replace function versioning_off() returns smallint immutable parallel safe return 0;
+create or replace function versioning_enabled() returns smallint immutable parallel safe return 1;
+create or replace function versioning_suspended() returns smallint immutable parallel safe return 2;
+
+-- blob.state
+create or replace function blob_live() returns smallint immutable parallel safe return 1;
+create or replace function blob_dead() returns smallint immutable parallel safe return 2;
+create or replace function blob_forgotten() returns smallint immutable parallel safe return 3;
+
+-- object_version.retention_mode
+create or replace function retention_governance() returns smallint immutable parallel safe return 1;
+create or replace function retention_compliance() returns smallint immutable parallel safe return 2;
+
+-- The kind of a row of a listing. A continuation is the last row of a truncated page.
+create or replace function listed_entry() returns integer immutable parallel safe return 0;
+create or replace function listed_prefix() returns integer immutable parallel safe return 1;
+create or replace function listed_continuation() returns integer immutable parallel safe return 2;
