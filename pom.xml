@@ -103,13 +103,17 @@
     <helm-java.version>0.0.21</helm-java.version>
     <htmx.version>2.0.8</htmx.version>
     <jacoco.version>0.8.14</jacoco.version>
+    <java-diff-utils.version>4.18</java-diff-utils.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jmdns.version>3.6.5</jmdns.version>
     <jspecify.version>1.0.0</jspecify.version>
+    <marked.version>18.1.3</marked.version>
     <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
     <nullaway.version>0.14.3</nullaway.version>
+    <oauth2-oidc-sdk.version>11.39</oauth2-oidc-sdk.version>
     <opentelemetry-proto.version>1.10.0-alpha</opentelemetry-proto.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
+    <parquet.version>1.18.2</parquet.version>
     <picocli.version>4.7.7</picocli.version>
     <protobuf-maven-plugin.version>3.10.1</protobuf-maven-plugin.version>
     <ratis.version>3.2.2</ratis.version>
@@ -284,6 +288,11 @@
         <version>${nimbus-jose-jwt.version}</version>
       </dependency>
       <dependency>
+        <groupId>com.nimbusds</groupId>
+        <artifactId>oauth2-oidc-sdk</artifactId>
+        <version>${oauth2-oidc-sdk.version}</version>
+      </dependency>
+      <dependency>
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
@@ -351,6 +360,16 @@
         <version>${commonmark.version}</version>
       </dependency>
       <dependency>
+        <groupId>io.github.java-diff-utils</groupId>
+        <artifactId>java-diff-utils</artifactId>
+        <version>${java-diff-utils.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.parquet</groupId>
+        <artifactId>parquet-format-structures</artifactId>
+        <version>${parquet.version}</version>
+      </dependency>
+      <dependency>
         <groupId>io.nayuki</groupId>
         <artifactId>qrcodegen</artifactId>
         <version>${qrcodegen.version}</version>
@@ -379,6 +398,11 @@
         <groupId>org.jspecify</groupId>
         <artifactId>jspecify</artifactId>
         <version>${jspecify.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>marked</artifactId>
+        <version>${marked.version}</version>
       </dependency>
       <dependency>
         <groupId>org.webjars.npm</groupId>
