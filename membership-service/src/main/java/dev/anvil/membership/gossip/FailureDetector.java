@@ -82,6 +82,9 @@ public final class FailureDetector {
     /** The peers that every tick checks. The others are checked only by {@link #review}. */
     private List<TrackedPeer> checked = List.of();
 
+    /** Whether the failure of an unknown member was reported since the last fetch. */
+    private boolean missesMember;
+
     private Duration fetchPause = Duration.ZERO;
     private Instant fetchedAt;
     private Instant reviewedAt;
@@ -120,25 +123,33 @@ public final class FailureDetector {
         return Optional.empty();
     }
 
-    /** Processes a heartbeat from {@link #heartbeatsAfter} of another member, which may be minutes old. */
-    public void receiveFetched(MemberHeartbeat heartbeat, Instant now) {
+    /** Processes an entry from {@link #membersAfter} of another member. Its heartbeat may be minutes old. */
+    public void receiveFetched(FetchedMember member, Instant now) {
+        MemberHeartbeat heartbeat = member.heartbeat();
         if (heartbeat.peer().equals(self) && heartbeat.instance() != instance) {
             // The clock may have been set back since the last start.
             refute(heartbeat.incarnation());
         } else if (validateSender(heartbeat, now).isEmpty()) {
-            accept(heartbeat, now);
+            member.silence()
+                    .ifPresentOrElse(silence -> addFailed(heartbeat, silence, now), () -> accept(heartbeat, now));
         }
     }
 
-    /** Returns the last heartbeats of the healthy members with a greater id, including this one, ordered by id. */
-    public List<MemberHeartbeat> heartbeatsAfter(String id) {
+    /** The silence is taken over, so that members do not keep reminding each other of one that they should forget. */
+    private void addFailed(MemberHeartbeat last, Duration silence, Instant now) {
+        if (!peers.containsKey(last.peer()) && silence.plus(timings.downAfter()).compareTo(timings.pruneAfter()) < 0) {
+            peers.put(last.peer(), TrackedPeer.failed(last, silence, timings, now));
+            revision++;
+        }
+    }
+
+    /** Returns the members with a greater id, including this one, ordered by id. */
+    public List<FetchedMember> membersAfter(String id, Instant now) {
         return Stream.concat(
-                        peers.values().stream()
-                                .filter(peer -> !peer.isUnhealthy())
-                                .map(TrackedPeer::lastHeartbeat),
-                        Stream.ofNullable(ownHeartbeat))
-                .filter(heartbeat -> heartbeat.peer().value().compareTo(id) > 0)
-                .sorted(Comparator.comparing(MemberHeartbeat::peer))
+                        peers.values().stream().map(peer -> peer.describe(now)),
+                        Stream.ofNullable(ownHeartbeat).map(own -> new FetchedMember(own, Optional.empty())))
+                .filter(member -> member.heartbeat().peer().value().compareTo(id) > 0)
+                .sorted(Comparator.comparing(member -> member.heartbeat().peer()))
                 .toList();
     }
 
@@ -216,6 +227,7 @@ public final class FailureDetector {
             return;
         }
         TrackedPeer peer = peers.get(report.peer());
+        missesMember |= peer == null;
         if (peer == null || report.incarnation() < peer.lastHeartbeat().incarnation()) {
             return;
         }
@@ -283,6 +295,7 @@ public final class FailureDetector {
         } else {
             fetchPause = Duration.ZERO;
             pingHealthyPeer(now, actions);
+            fetchIfMemberIsMissing(now, actions);
         }
         if (status == SelfReportedStatus.JOINING && !peers.isEmpty()) {
             completeJoin();
@@ -348,6 +361,15 @@ public final class FailureDetector {
         long limit = timings.suspectAfter().toMillis() * intervalFactorOf(peer)
                 + timings.downAfter().toMillis();
         return !peer.isUnhealthy() && peer.heartbeatAge(now).toMillis() >= limit;
+    }
+
+    /** A member that failed before this one started sends no heartbeat, but its drives count and must be removable. */
+    private void fetchIfMemberIsMissing(Instant now, List<FailureDetectorAction> actions) {
+        if (missesMember && !now.isBefore(fetchedAt.plus(timings.gossipEvery()))) {
+            missesMember = false;
+            fetchedAt = now;
+            actions.add(new FailureDetectorAction.FetchMembers());
+        }
     }
 
     /** A fetch may fail, or reach a member that has just started too, so it is repeated after growing pauses. */

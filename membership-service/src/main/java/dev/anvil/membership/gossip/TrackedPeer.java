@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The state of one other member. */
 final class TrackedPeer {
@@ -41,6 +42,24 @@ final class TrackedPeer {
         this.since = now;
         this.receivedAt = now;
         this.answeredAt = now;
+    }
+
+    /** Returns a peer whose failure only another member has seen. */
+    static TrackedPeer failed(MemberHeartbeat last, Duration silence, GossipTimings timings, Instant now) {
+        Instant heardAt = now.minus(silence);
+        TrackedPeer peer = new TrackedPeer(last, heardAt);
+        peer.hearsay = true;
+        peer.left = last.status() == SelfReportedStatus.LEAVING;
+        if (peer.left || silence.compareTo(timings.downAfter()) >= 0) {
+            peer.markUnhealthy(NodeState.DOWN, heardAt);
+        } else {
+            peer.markUnhealthy(NodeState.SUSPECT, now);
+        }
+        return peer;
+    }
+
+    FetchedMember describe(Instant now) {
+        return new FetchedMember(lastHeartbeat, isUnhealthy() ? Optional.of(heartbeatAge(now)) : Optional.empty());
     }
 
     private static NodeState healthyState(MemberHeartbeat heartbeat) {

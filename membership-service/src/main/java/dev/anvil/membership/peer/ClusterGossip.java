@@ -11,6 +11,7 @@ import dev.anvil.libp2p.gossip.ValidationResult;
 import dev.anvil.libp2p.host.Host;
 import dev.anvil.membership.gossip.FailureDetector;
 import dev.anvil.membership.gossip.FailureDetectorAction;
+import dev.anvil.membership.gossip.FetchedMember;
 import dev.anvil.membership.gossip.MemberHeartbeat;
 import dev.anvil.membership.gossip.MemberId;
 import dev.anvil.membership.gossip.MessageDropReason;
@@ -133,7 +134,10 @@ public final class ClusterGossip implements AutoCloseable {
                 RandomGenerator.getDefault());
         this.pings = new MemberPinger(host, admission::isMember, this::recordPingResponse, meters);
         this.fetcher = new MemberFetcher(
-                host, admission::isMember, codec, id -> locked(() -> failureDetector.heartbeatsAfter(id)));
+                host,
+                admission::isMember,
+                codec,
+                id -> locked(() -> failureDetector.membersAfter(id, clock.instant())));
         this.reachability = new AnnouncedAddressMonitor(
                 this::servedAddresses,
                 () -> host.peers().stream().filter(admission::isMember).toList(),
@@ -271,8 +275,8 @@ public final class ClusterGossip implements AutoCloseable {
         }
     }
 
-    private void receiveFetched(List<MemberHeartbeat> heartbeats) {
-        withLock(() -> heartbeats.forEach(heartbeat -> failureDetector.receiveFetched(heartbeat, clock.instant())));
+    private void receiveFetched(List<FetchedMember> members) {
+        withLock(() -> members.forEach(member -> failureDetector.receiveFetched(member, clock.instant())));
     }
 
     /** Waits for the next step. Steps are less frequent while no other member is known. */

@@ -7,7 +7,7 @@ import dev.anvil.libp2p.gossip.GossipLimits;
 import dev.anvil.libp2p.host.Host;
 import dev.anvil.libp2p.hostkey.PeerId;
 import dev.anvil.membership.gossip.FailureDetector;
-import dev.anvil.membership.gossip.MemberHeartbeat;
+import dev.anvil.membership.gossip.FetchedMember;
 import dev.anvil.membership.gossip.MemberId;
 import dev.anvil.membership.v1.ClusterStatement;
 import dev.anvil.membership.v1.MemberPage;
@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -38,25 +39,25 @@ final class MemberFetcher {
     private final Host host;
     private final Predicate<PeerId> isMember;
     private final MemberHeartbeatCodec codec;
-    private final Function<String, List<MemberHeartbeat>> heartbeatsAfter;
+    private final Function<String, List<FetchedMember>> membersAfter;
     private final RequestReplyEndpoint endpoint;
 
     MemberFetcher(
             Host host,
             Predicate<PeerId> isMember,
             MemberHeartbeatCodec codec,
-            Function<String, List<MemberHeartbeat>> heartbeatsAfter) {
+            Function<String, List<FetchedMember>> membersAfter) {
         this.host = host;
         this.isMember = isMember;
         this.codec = codec;
-        this.heartbeatsAfter = heartbeatsAfter;
+        this.membersAfter = membersAfter;
         this.endpoint = new RequestReplyEndpoint(
-                host, PROTOCOL, MAX_REQUEST_BYTES, PAGE_BYTES + GossipLimits.DEFAULT.maxFrameBytes());
+                host, PROTOCOL, MAX_REQUEST_BYTES, 2 * PAGE_BYTES + GossipLimits.DEFAULT.maxFrameBytes());
         endpoint.serve(this::page);
     }
 
     /** Asks a random connected member, in the background. */
-    void fetch(Consumer<List<MemberHeartbeat>> receiver) {
+    void fetch(Consumer<List<FetchedMember>> receiver) {
         List<PeerId> members = host.peers().stream().filter(isMember).toList();
         if (members.isEmpty()) {
             return;
@@ -73,11 +74,12 @@ final class MemberFetcher {
         });
     }
 
-    List<MemberHeartbeat> fetchFrom(PeerId source)
+    List<FetchedMember> fetchFrom(PeerId source)
             throws ExchangeException, InvalidProtocolBufferException, InterruptedException {
-        List<MemberHeartbeat> all = new ArrayList<>();
+        List<FetchedMember> all = new ArrayList<>();
         while (all.size() <= FailureDetector.MAX_PEERS) {
-            String after = all.isEmpty() ? START : all.getLast().peer().value();
+            String after =
+                    all.isEmpty() ? START : all.getLast().heartbeat().peer().value();
             MemberPage page =
                     MemberPage.parseFrom(endpoint.request(source, after.getBytes(StandardCharsets.US_ASCII), TIMEOUT));
             if (page.getStatementsCount() == 0) {
@@ -86,7 +88,10 @@ final class MemberFetcher {
             for (ClusterStatement statement : page.getStatementsList()) {
                 MemberId author =
                         new MemberId(PeerId.parse(statement.getPeerId()).toString());
-                all.add(MemberHeartbeatCodec.heartbeat(statement, author));
+                Long silentMillis = page.getSilentMillisMap().get(statement.getPeerId());
+                all.add(new FetchedMember(
+                        MemberHeartbeatCodec.heartbeat(statement, author),
+                        Optional.ofNullable(silentMillis).map(Duration::ofMillis)));
             }
         }
         return all;
@@ -98,8 +103,9 @@ final class MemberFetcher {
         }
         MemberPage.Builder page = MemberPage.newBuilder();
         int bytes = 0;
-        for (MemberHeartbeat heartbeat : heartbeatsAfter.apply(new String(after, StandardCharsets.US_ASCII))) {
-            ClusterStatement statement = codec.statement(heartbeat);
+        for (FetchedMember member : membersAfter.apply(new String(after, StandardCharsets.US_ASCII))) {
+            ClusterStatement statement = codec.statement(member.heartbeat());
+            member.silence().ifPresent(silence -> page.putSilentMillis(statement.getPeerId(), silence.toMillis()));
             page.addStatements(statement);
             bytes += statement.getSerializedSize();
             if (bytes >= PAGE_BYTES) {

@@ -3,6 +3,7 @@ package dev.anvil.membership.gossip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.membership.gossip.SimulatedCluster.Machine;
+import dev.anvil.runtime.membership.NodeState;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Seed;
@@ -51,6 +52,25 @@ class ClusterSimulationTest {
             assertThat(cluster.runUntil(TO_HEAL, SimulatedCluster::agrees)).isLessThan(TO_HEAL);
             assertOthersWereNeverDown(cluster, dead);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3", "34"})
+    void memberThatStartsAfterAFailureKnowsTheFailedOneAsLongAsTheOthers(int size) {
+        SimulatedCluster cluster = settled(size);
+        Machine dead = cluster.machine(0);
+        dead.stopped = true;
+        cluster.run(Duration.ofMinutes(1));
+
+        for (Machine survivor : cluster.machines().subList(1, 3)) {
+            cluster.restart(survivor);
+            cluster.run(TO_MEET);
+            assertThat(survivor.cluster.states()).containsEntry(dead.name, NodeState.DOWN);
+        }
+
+        cluster.run(SimulatedCluster.TIMINGS.pruneAfter().minusMinutes(1));
+        assertThat(cluster.machines())
+                .noneMatch(machine -> machine.cluster.states().containsKey(dead.name));
     }
 
     @RunsIn(Level.MODELS)

@@ -184,8 +184,8 @@ final class SimulatedCluster {
         }
         Machine source = connected.get(random.nextInt(connected.size()));
         if (!source.earlierRelease && answers(asking, source)) {
-            List<MemberHeartbeat> all = source.cluster.heartbeatsAfter("");
-            later(asking, () -> all.forEach(heartbeat -> asking.cluster.receiveFetched(heartbeat, clockOf(asking))));
+            List<FetchedMember> all = source.cluster.membersAfter("", clockOf(source));
+            later(asking, () -> all.forEach(member -> asking.cluster.receiveFetched(member, clockOf(asking))));
         }
     }
 

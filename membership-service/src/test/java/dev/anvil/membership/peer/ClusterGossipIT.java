@@ -17,6 +17,7 @@ import dev.anvil.libp2p.host.HostSettings;
 import dev.anvil.libp2p.host.PeerListener;
 import dev.anvil.libp2p.hostkey.HostKey;
 import dev.anvil.libp2p.hostkey.PeerId;
+import dev.anvil.membership.gossip.FetchedMember;
 import dev.anvil.membership.gossip.MemberHeartbeat;
 import dev.anvil.membership.gossip.MemberId;
 import dev.anvil.membership.gossip.SelfReportedStatus;
@@ -54,6 +55,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -227,7 +229,7 @@ class ClusterGossipIT {
 
     @Test
     void onlyMembersCanFetchTheHeartbeatsOfALargeCluster() throws Exception {
-        List<MemberHeartbeat> known = Stream.generate(
+        List<FetchedMember> known = Stream.generate(
                         () -> new MemberId(HostKey.generate().peerId().toString()))
                 .limit(300)
                 .sorted()
@@ -245,6 +247,9 @@ class ClusterGossipIT {
                         List.of(),
                         List.of(),
                         19))
+                .map(heartbeat -> new FetchedMember(
+                        heartbeat,
+                        heartbeat.peer().hashCode() % 2 == 0 ? Optional.empty() : Optional.of(Duration.ofMinutes(1))))
                 .toList();
         Host source = host(List.of(Multiaddr.parse("/ip4/127.0.0.1/udp/0/quic-v1")));
         Host asking = host(List.of(Multiaddr.parse("/ip4/127.0.0.1/udp/0/quic-v1")));
@@ -256,7 +261,7 @@ class ClusterGossipIT {
                 members::contains,
                 codec,
                 after -> known.stream()
-                        .filter(heartbeat -> heartbeat.peer().value().compareTo(after) > 0)
+                        .filter(member -> member.heartbeat().peer().value().compareTo(after) > 0)
                         .toList());
         MemberFetcher fetcher = new MemberFetcher(asking, _ -> true, codec, _ -> List.of());
         asking.start().dial(source.start().addresses().getFirst());

@@ -108,8 +108,8 @@ enum MachineFault {
                 LoopDisk.destroy(victim.disks());
                 yield () -> {
                     cluster.remove(victim);
-                    cluster.add();
-                    cluster.nextNode()
+                    cluster.add()
+                            .node()
                             .run("admin", "nodes", "decommission", victim.name(), "--accept-loss")
                             .succeeded();
                 };
