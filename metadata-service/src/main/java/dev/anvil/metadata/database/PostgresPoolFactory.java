@@ -167,6 +167,8 @@ final class PostgresPoolFactory implements SmartInitializingSingleton {
     private static Properties properties(Duration connectTimeout) {
         Properties properties = new Properties();
         PGProperty.CONNECT_TIMEOUT.set(properties, seconds(connectTimeout));
+        // The driver then sends the name of the application with its first message, which saves a round trip.
+        PGProperty.ASSUME_MIN_SERVER_VERSION.set(properties, "12");
         PGProperty.TCP_KEEP_ALIVE.set(properties, true);
         // With several hosts, a former standby may be the primary a moment later.
         PGProperty.HOST_RECHECK_SECONDS.set(properties, HOST_RECHECK_SECONDS);

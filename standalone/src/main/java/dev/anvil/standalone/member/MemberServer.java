@@ -37,6 +37,7 @@ final class MemberServer {
     private static final Duration REPLAY_TIMEOUT = Duration.ofHours(1);
     private static final Duration PROBE_INTERVAL = Duration.ofSeconds(2);
     private static final Duration HANDOVER_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration TIME_FOR_DELAYED_REQUESTS = Duration.ofSeconds(1);
     private static final long HEADROOM_BYTES = 128L << 20;
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
 
@@ -240,7 +241,21 @@ final class MemberServer {
                 .toList();
     }
 
-    void checkpoint() throws SQLException {
+    /**
+     * Does the slow parts of a handover while the primary still serves. A standby that changes to another primary
+     * receives the current segment of the log twice more, so that segment should be nearly empty.
+     */
+    void checkpoint() throws SQLException, InterruptedException {
+        session().checkpoint();
+        session().beginSegment();
+        long end = session().flushed();
+        long deadline = System.nanoTime() + HANDOVER_TIMEOUT.toNanos();
+        while (session().standbys().values().stream().anyMatch(flushed -> flushed < end)
+                && System.nanoTime() - deadline < 0) {
+            Thread.sleep(POLL_INTERVAL);
+        }
+        // The requests that have waited for the rest of the segment should not wait for the handover too.
+        Thread.sleep(TIME_FOR_DELAYED_REQUESTS);
         session().checkpoint();
     }
 

@@ -93,6 +93,10 @@ final class MemberSession implements AutoCloseable {
         return jdbc.sql("show synchronous_standby_names").query(String.class).single();
     }
 
+    void beginSegment() {
+        execute("select pg_switch_wal()");
+    }
+
     void checkpoint() {
         jdbc.sql("checkpoint").update();
     }

@@ -28,6 +28,9 @@ final class PrimaryConnections {
     /** Requests wait this long for a failover, counted from its beginning. Later ones are refused at once. */
     private static final Duration MAX_WAIT = Duration.ofSeconds(6);
 
+    /** When the cluster shrinks, the remaining primary first copies the catalogue to its drives. */
+    private static final Duration MAX_WAIT_IN_SHRINKING = Duration.ofSeconds(30);
+
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
     private final Supplier<Failover> current;
@@ -80,7 +83,10 @@ final class PrimaryConnections {
     }
 
     private boolean expectsPrimary() {
-        return System.nanoTime() - routeSeenNanos < MAX_WAIT.toNanos();
+        long waited = System.nanoTime() - routeSeenNanos;
+        return waited < MAX_WAIT.toNanos()
+                || (waited < MAX_WAIT_IN_SHRINKING.toNanos()
+                        && current.get().roster().wasDissolved());
     }
 
     /** Serves a session of a program on this machine. */

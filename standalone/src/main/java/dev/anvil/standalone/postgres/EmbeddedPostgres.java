@@ -184,6 +184,8 @@ public final class EmbeddedPostgres implements AutoCloseable {
                     "-U",
                     USER,
                     "--auth=scram-sha-256",
+                    // A password of 256 random bits needs no stretching, and a failover opens dozens of sessions.
+                    "--set=scram_iterations=1",
                     "--pwfile=" + passwordFile,
                     "--encoding=UTF8",
                     "--no-locale",
@@ -193,7 +195,9 @@ public final class EmbeddedPostgres implements AutoCloseable {
             Files.deleteIfExists(passwordFile);
         }
         Path configuration = temporary.resolve("postgresql.conf");
-        Files.writeString(configuration, Files.readString(configuration) + "\ninclude_if_exists = 'anvil.conf'\n");
+        // Passwords that people choose later get the default number of iterations.
+        String settings = Files.readString(configuration).replaceFirst("(?m)^scram_iterations.*$", "");
+        Files.writeString(configuration, settings + "\ninclude_if_exists = 'anvil.conf'\n");
         tools.run(
                 TIMEOUT,
                 "CREATE DATABASE " + GLOBAL + " STRATEGY = file_copy\nCREATE DATABASE " + REGIONAL

@@ -53,7 +53,7 @@ public record PostgresUrl(String jdbcUrl, String user, String password) {
                 decoded(variable, credentials[0]),
                 credentials.length < 2 ? "" : decoded(variable, credentials[1]));
         boolean isIncluded = INCLUDED_SERVER.matcher(url.group()).matches();
-        return isIncluded ? parsed.withOption("requireAuth", "scram-sha-256") : parsed;
+        return isIncluded ? parsed.withOption("requireAuth", "scram-sha-256").withOption("sslmode", "disable") : parsed;
     }
 
     /** Returns the URL with an option that replaces one of the same name. Neither part may need URL encoding. */
