@@ -1,9 +1,23 @@
 # shellcheck shell=sh
 # Included by the script anvil of the repository and by that of releases.
 
+# program_for ARGUMENT...: prints the program that has this command. The server has those that need the data folder or
+# the secrets of a node.
+program_for() {
+    case ${1:-} in
+        bench | test | package) echo "$1" && return ;;
+        help) shift ;;
+    esac
+    case "$* " in
+        "up "* | "join "* | "server "* | "--init-cluster "* | "config "* | "backup "* | "recover "* | "rotate "*) echo server ;;
+        "admin bootstrap "* | "admin node invite "* | "admin nodes invite "* | "admin database"*) echo server ;;
+        *) echo client ;;
+    esac
+}
+
 # stored_java_options COMMAND ARGUMENT...: prints the ANVIL_JAVA_OPTS of settings.env if the command starts a node.
 stored_java_options() {
-    case $1 in up | join | server) ;; *) return 0 ;; esac
+    case $1 in up | join | server | --init-cluster) ;; *) return 0 ;; esac
     data=${ANVIL_DATA:-anvil-data} previous=
     for argument; do
         case "$previous $argument" in
@@ -17,6 +31,12 @@ stored_java_options() {
     if [ -O "$data" ] && [ -r "$data/settings.env" ]; then
         sed -nE 's/[[:space:]]+(#.*)?$//; s/^[[:space:]]*(export +)?ANVIL_JAVA_OPTS *=//p' "$data/settings.env" | tail -n 1 | tr -d "\"'"
     fi
+}
+
+# cache_key JAR: an AOT cache is only valid for a jar with the same path and time of modification.
+cache_key() {
+    key=$(stat -c '%n %Y' "$1" | cksum)
+    echo "${key% *}"
 }
 
 # exec_client JAVA OPTIONS_FILE JAR CACHE_FOLDER ARGUMENT...

@@ -9,7 +9,7 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>standalone</artifactId>
-  <description>All services in one process</description>
+  <description>The server that most people run: all services in one process, alone or as a node of a cluster</description>
 
   <dependencies>
     <dependency>

@@ -17,7 +17,11 @@ class LauncherScriptIT {
     @ParameterizedTest
     @ValueSource(strings = {"", "help", "--help", "up --help", "help join", "cp -h", "admin tenants --help"})
     void helpNeedsNoBuild(String arguments, @TempDir Path tree) throws Exception {
-        Path script = Files.copy(Path.of("../anvil"), tree.resolve("anvil"));
+        Files.copy(Path.of("../anvil"), tree.resolve("anvil"));
+        Files.createSymbolicLink(tree.resolve("deploy"), Path.of("../deploy").toRealPath());
+        Files.copy(
+                Path.of("run-client.sh"),
+                Files.createDirectory(tree.resolve("anvil-cli")).resolve("run-client.sh"));
         Process process = new ProcessBuilder("bash", "-c", "bash anvil " + arguments)
                 .directory(tree.toFile())
                 .redirectErrorStream(true)
@@ -25,6 +29,6 @@ class LauncherScriptIT {
         assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
                 .startsWith("Usage: ");
         assertThat(process.waitFor()).isZero();
-        assertThat(tree.toFile().listFiles()).containsExactly(script.toFile());
+        assertThat(tree.toFile().list()).containsExactlyInAnyOrder("anvil", "deploy", "anvil-cli");
     }
 }

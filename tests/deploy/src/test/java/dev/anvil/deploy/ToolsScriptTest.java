@@ -26,8 +26,8 @@ class ToolsScriptTest {
             exec 2>&1
             trap 'echo "status $?"; exit 0' EXIT
             fail() { echo "failed: $*"; exit 1; }
-            find_jdk() { [ -e "$tools/jdk/release" ]; }
             . "$1"
+            find_jdk() { [ -e "$tools/jdk/release" ]; }
             has_maven() { [ -e "$tools/maven/release" ]; }
             maven=$SERVER/tool.tar.gz maven_sha512=$(sha512sum <"$2" | cut -d' ' -f1)
             get_jdk
@@ -95,7 +95,7 @@ class ToolsScriptTest {
                 "-c",
                 SCRIPT,
                 "anvil",
-                DeployFolder.root().resolve("tools.sh").toString(),
+                DeployFolder.root().resolve("launcher/tools.sh").toString(),
                 archive.toString());
     }
 }

@@ -1,10 +1,33 @@
 # shellcheck shell=bash
-# For the script `anvil`: downloads Eclipse Temurin and Apache Maven into the folder $tools if the machine lacks them. This
-# needs no root. Messages go to standard error, because standard output belongs to the command that the user has called.
+# For the script `anvil`: finds a JDK 25 and Maven, or downloads Eclipse Temurin and Apache Maven into the folder $tools.
+# This needs no root. Messages go to standard error, because standard output belongs to the command that the user has called.
 temurin=${ANVIL_TEMURIN_API:-https://api.adoptium.net}/v3/assets/latest/25/hotspot
 maven_version=3.9.12
 maven=${ANVIL_MAVEN_DOWNLOADS:-https://archive.apache.org/dist/maven}/maven-3/$maven_version/binaries/apache-maven-$maven_version-bin.tar.gz
 maven_sha512=0a1be79f02466533fc1a80abbef8796e4f737c46c6574ede5658b110899942a94db634477dfd3745501c80aef9aac0d4f841d38574373f7e2d24cce89d694f70
+
+is_jdk_25() {
+    local line
+    [ -x "$1/bin/java" ] && [ -r "$1/release" ] || return 1
+    while read -r line; do
+        if [[ $line == 'JAVA_VERSION="25'* ]]; then return 0; fi
+    done <"$1/release"
+    return 1
+}
+
+find_jdk() {
+    local on_path candidate
+    on_path=$(command -v java || true)
+    if [ -n "$on_path" ]; then on_path=$(readlink -f "$on_path"); fi
+    for candidate in "${JAVA_HOME:-}" "${on_path%/bin/java}" /usr/lib/jvm/* "$tools"/jdk "$HOME"/.sdkman/candidates/java/* "$HOME"/.jdks/* \
+        /Library/Java/JavaVirtualMachines/*/Contents/Home; do
+        if [ -n "$candidate" ] && is_jdk_25 "$candidate"; then
+            jdk=$candidate
+            return
+        fi
+    done
+    return 1
+}
 
 has_maven() {
     command -v mvn >/dev/null
