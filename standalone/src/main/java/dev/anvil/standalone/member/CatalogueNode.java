@@ -163,7 +163,10 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
         }
         boolean isRoutine = step.get() instanceof FailoverStep.Supervise || step.get() instanceof FailoverStep.Follow;
         try {
-            connections.check();
+            // Closing all sessions would delay a handover. They forward nothing any more, and end with the server.
+            if (!(step.get() instanceof FailoverStep.StopPrimary)) {
+                connections.check();
+            }
             take(step.get(), current);
         } catch (IOException | SQLException | RuntimeException e) {
             String reason = FailureMessage.of(e);
