@@ -177,7 +177,7 @@ end:
     od
 }
 
-/* differences_of and stage_differences */
+/* differences_of and stage_change */
 inline stage(ky) {
     read(BASE, ky, base_at); former = seen;
     read(BRANCH, ky, source_at); wanted = seen;

@@ -65,7 +65,7 @@ begin
         select bucket_id, greatest(more_objects, 0) * reserves, 0, 0, greatest(more_bytes, 0) * reserves, 0, 0,
             greatest(metadata_bytes, 0), 0
         from bucket_change, lateral (
-            select (state = 'APPLYING' or from_key is null and kind <> 'EXTRACT')::integer as reserves) as known
+            select (phase = 'APPLYING' or phase = 'PUBLISHING' and kind <> 'EXTRACT')::integer as reserves) as known
         where p_with_change and bucket_id = any (p_buckets) and state in ('PREPARING', 'APPLYING')) as counted
     group by bucket_id;
 end $$;

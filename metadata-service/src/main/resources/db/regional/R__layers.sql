@@ -26,7 +26,12 @@ $$;
 create or replace function time_text(p_time timestamptz) returns text language sql stable
 as $$ select to_char(p_time at time zone 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS"Z"') $$;
 
--- The time of a snapshot, or a time that the history covers. Names begin with a letter. Null is the present.
+-- A point in time is passed in the syntax of PointInTime: the name of a snapshot, or a time such as
+-- 2026-12-25T18:00:00Z. Null is the present.
+create or replace function is_snapshot_name(p_at text) returns boolean language sql immutable parallel safe
+as $$ select p_at ~ '^[a-z][a-z0-9-]*$' $$;
+
+-- The time of a snapshot, or a time that the history covers.
 create or replace function resolve_time(p_bucket uuid, p_at text) returns timestamptz
 language plpgsql stable as $$
 declare
@@ -34,7 +39,7 @@ declare
 begin
     if p_at is null then
         return 'infinity';
-    elsif p_at collate "C" >= 'a' then
+    elsif is_snapshot_name(p_at) then
         select at into resolved from snapshot where bucket_id = p_bucket and name = p_at;
         if not found then
             perform refuse('NO_SUCH_BUCKET', format('the bucket has no snapshot with the name "%s"', p_at));
@@ -63,7 +68,7 @@ begin
         if b.published <= p_at then
             layers := layers || (b.change_id, 'infinity', false, date_trunc('milliseconds', b.published))::layer;
         end if;
-        layers := layers || (p_bucket, p_at, b.versioning <> 0, null)::layer;
+        layers := layers || (p_bucket, p_at, b.versioning <> versioning_off(), null)::layer;
         p_bucket := b.base_id;
         p_at := b.base_at;
     end loop;
@@ -153,7 +158,7 @@ begin
         return find_version(p_bucket, p_key, p_version);
     end if;
     current_row := version_in(layers_of(p_bucket, resolve_time(p_bucket, p_at)), p_key);
-    if p_at is not null or b.versioning = 0 then
+    if p_at is not null or b.versioning = versioning_off() then
         return case when is_object(current_row) and coalesce(p_version = null_version(), true)
             then without_versioning(current_row) end;
     elsif p_version is null or p_version = current_row.version_id then
@@ -224,8 +229,7 @@ declare
     look integer := case when p_delimiter = '' then p_limit + 1 else first_look end;
     candidates record;
     v object_version;
-    common text;
-    listed_prefix text;
+    last_prefix text;
     last text;
     found_entries integer := 0;
     passed_over integer := 0;
@@ -237,17 +241,16 @@ begin
         candidates := candidate_keys('{}', layers, start, beyond, look);
         passed_over := passed_over + cardinality(candidates.keys);
         foreach v in array versions_in(layers, candidates.keys) loop
-            continue when not is_object(v) or starts_with(v.key, listed_prefix);
+            continue when not is_object(v) or starts_with(v.key, last_prefix);
             if found_entries = p_limit then
-                kind := 2;
+                kind := listed_continuation();
                 key := last;
                 return next;
                 return;
             end if;
-            common := common_prefix(v.key, p_prefix, p_delimiter);
-            listed_prefix := common;
-            kind := (common is not null)::integer;
-            key := coalesce(common, v.key);
+            last_prefix := common_prefix(v.key, p_prefix, p_delimiter);
+            kind := case when last_prefix is null then listed_entry() else listed_prefix() end;
+            key := coalesce(last_prefix, v.key);
             version_id := null_version();
             size := v.size;
             etag := v.etag;
@@ -260,11 +263,11 @@ begin
             passed_over := passed_over - 1;
         end loop;
         start := candidates.next;
-        if starts_with(start, listed_prefix) then
-            start := after_prefix(listed_prefix);
+        if starts_with(start, last_prefix) then
+            start := after_prefix(last_prefix);
             look := first_look;
         elsif start is not null and passed_over >= p_scan then
-            kind := 2;
+            kind := listed_continuation();
             key := continuation_after(left(start, -1), common_prefix(start, p_prefix, p_delimiter) is not null);
             return next;
             return;

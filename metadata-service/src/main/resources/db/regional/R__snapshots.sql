@@ -99,8 +99,6 @@ begin
     end if;
 end $$;
 
-drop function if exists create_staging_bucket(uuid);
-
 -- A bucket without a name, for objects that are to become visible together in p_target, for which they count. It is
 -- deleted when its lease ends.
 create or replace function create_staging_bucket(
@@ -108,7 +106,7 @@ create or replace function create_staging_bucket(
 ) returns void language sql
 as $$
     insert into bucket (bucket_id, versioning, history_retention, expires, target_id)
-    values (p_bucket, 0, '0', now() + p_lease, p_target)
+    values (p_bucket, versioning_off(), '0', now() + p_lease, p_target)
 $$;
 
 -- The branch expires soon, unless the caller confirms it after the global database has stored its name.
@@ -126,11 +124,11 @@ begin
         perform refuse('LIMIT_EXCEEDED', format('a bucket can have %s branches: delete some first', most));
     end if;
     insert into bucket (bucket_id, versioning, history_retention, history_from, cut, base_id, base_at, expires)
-    select p_branch, 0, b.history_retention, b.cut, b.cut, p_base, least(resolve_time(p_base, p_at), b.cut),
-        now() + interval '10 minutes'
+    select p_branch, versioning_off(), b.history_retention, b.cut, b.cut, p_base,
+        least(resolve_time(p_base, p_at), b.cut), now() + interval '10 minutes'
     from bucket b where b.bucket_id = p_base;
-    -- The rows of a snapshot, whose name begins with a letter, are marked already.
-    if p_at collate "C" < 'a' then
+    -- The rows of a snapshot are marked already.
+    if p_at is not null and not is_snapshot_name(p_at) then
         perform start_hold_search(p_base);
     end if;
 end $$;

@@ -35,7 +35,7 @@ class HistoryConfiguration {
     }
 
     @Bean
-    BackgroundTask runningChanges(RestoreAndMergeExecutor changes, HistorySettings settings) {
+    BackgroundTask runningChanges(ChangeExecutor changes, HistorySettings settings) {
         return whileWorkRemains("restores-and-merges", settings, changes::continueRunning);
     }
 

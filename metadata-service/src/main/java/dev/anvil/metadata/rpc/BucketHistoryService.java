@@ -44,10 +44,10 @@ import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.history.BranchStore;
 import dev.anvil.metadata.history.BucketHistoryStore;
 import dev.anvil.metadata.history.BucketSnapshotStore;
+import dev.anvil.metadata.history.ChangeExecutor;
+import dev.anvil.metadata.history.ChangeRequest;
 import dev.anvil.metadata.history.HistoryExpiry;
 import dev.anvil.metadata.history.HistoryQuotaEnforcer;
-import dev.anvil.metadata.history.RestoreAndMergeExecutor;
-import dev.anvil.metadata.history.RestoreOrMergeRequest;
 import dev.anvil.metadata.usage.RegionalUsageStore;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
@@ -73,7 +73,7 @@ final class BucketHistoryService extends UnaryGrpcService {
 
     private final BucketStore buckets;
     private final BucketHistoryStore histories;
-    private final RestoreAndMergeExecutor changes;
+    private final ChangeExecutor changes;
     private final BucketSnapshotStore snapshots;
     private final BranchStore branches;
     private final RegionalUsageStore usage;
@@ -86,7 +86,7 @@ final class BucketHistoryService extends UnaryGrpcService {
     BucketHistoryService(
             BucketStore buckets,
             BucketHistoryStore histories,
-            RestoreAndMergeExecutor changes,
+            ChangeExecutor changes,
             BucketSnapshotStore snapshots,
             BranchStore branches,
             RegionalUsageStore usage,
@@ -165,14 +165,14 @@ final class BucketHistoryService extends UnaryGrpcService {
         if (at == null && source.id().equals(target.id())) {
             throw ServiceFailure.invalid("a restore needs a time or a snapshot");
         }
-        RestoreOrMergeRequest change = RestoreOrMergeRequest.restore(
+        ChangeRequest change = ChangeRequest.restore(
                 target.id(),
                 new BucketId(source.id().value(), at),
                 prefix(request.getPrefix()),
                 request.getSingleKey());
         String detail = source.name() + "/" + change.prefix() + " as it was at " + (at == null ? "the present" : at);
         if (request.getKeepNew()) {
-            change = change.with(List.of(RestoreOrMergeRequest.Restriction.NO_DELETIONS));
+            change = change.with(List.of(ChangeRequest.Restriction.NO_DELETIONS));
             detail += ", keeping new objects";
         }
         return execute(change, request.getOptions(), "bucket.restore", target, detail);
@@ -180,7 +180,7 @@ final class BucketHistoryService extends UnaryGrpcService {
 
     ChangeResponse undelete(UndeleteRequest request) {
         Bucket bucket = bucket(request.getBucket(), request.getTenantId());
-        RestoreOrMergeRequest change = RestoreOrMergeRequest.undelete(
+        ChangeRequest change = ChangeRequest.undelete(
                 bucket.id(),
                 pointInTime(request.getDeletedAfter()),
                 prefix(request.getPrefix()),
@@ -192,14 +192,14 @@ final class BucketHistoryService extends UnaryGrpcService {
     ChangeResponse merge(MergeRequest request) {
         Bucket branch = bucket(request.getBucket(), request.getTenantId());
         Bucket target = bucket(request.getTargetBucket(), request.getTenantId());
-        RestoreOrMergeRequest change = RestoreOrMergeRequest.merge(target.id(), branch.id(), request.getOverwrite());
+        ChangeRequest change = ChangeRequest.merge(target.id(), branch.id(), request.getOverwrite());
         String detail = "started from " + branch.name() + (change.overwrite() ? ", overwriting conflicts" : "");
         return execute(change, request.getOptions(), "branch.merge", target, detail);
     }
 
     private ChangeResponse execute(
-            RestoreOrMergeRequest request, ChangeOptions options, String action, Bucket target, String detail) {
-        RestoreOrMergeRequest change = request.with(read(options, HistoryProtoConverter::restrictions));
+            ChangeRequest request, ChangeOptions options, String action, Bucket target, String detail) {
+        ChangeRequest change = request.with(read(options, HistoryProtoConverter::restrictions));
         if (options.getDryRun()) {
             return ChangeResponse.newBuilder()
                     .setDryRun(preview(change, options.getPageToken()))
@@ -216,7 +216,7 @@ final class BucketHistoryService extends UnaryGrpcService {
                 .build();
     }
 
-    private Differences preview(RestoreOrMergeRequest change, String pageToken) {
+    private Differences preview(ChangeRequest change, String pageToken) {
         return HistoryProtoConverter.message(
                 changes.preview(change, read(pageToken, HistoryProtoConverter::pageStart)));
     }
@@ -239,7 +239,7 @@ final class BucketHistoryService extends UnaryGrpcService {
         Bucket first = bucket(request.getBucket(), request.getTenantId());
         Bucket second =
                 request.getOtherBucket().isEmpty() ? first : bucket(request.getOtherBucket(), request.getTenantId());
-        RestoreOrMergeRequest change = RestoreOrMergeRequest.restore(
+        ChangeRequest change = ChangeRequest.restore(
                 new BucketId(first.id().value(), pointInTime(request.getAt())),
                 new BucketId(second.id().value(), pointInTime(request.getOtherAt())),
                 prefix(request.getPrefix()),

@@ -8,9 +8,9 @@ import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.DatabaseSpaceGuard;
 import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.history.BranchStore;
+import dev.anvil.metadata.history.ChangeExecutor;
+import dev.anvil.metadata.history.ChangeRequest;
 import dev.anvil.metadata.history.HistoryEviction;
-import dev.anvil.metadata.history.RestoreAndMergeExecutor;
-import dev.anvil.metadata.history.RestoreOrMergeRequest;
 import dev.anvil.metadata.v1.CreateStagingBucketRequest;
 import dev.anvil.metadata.v1.DeleteStagingBucketResponse;
 import dev.anvil.metadata.v1.DropOldestHistoryRequest;
@@ -26,12 +26,12 @@ import java.util.UUID;
 @ConditionalOnRegionalDatabase
 final class HistoryCatalogueService extends UnaryGrpcService {
     private final BranchStore branches;
-    private final RestoreAndMergeExecutor changes;
+    private final ChangeExecutor changes;
     private final HistoryEviction eviction;
     private final DatabaseSpaceGuard space;
 
     HistoryCatalogueService(
-            BranchStore branches, RestoreAndMergeExecutor changes, HistoryEviction eviction, DatabaseSpaceGuard space) {
+            BranchStore branches, ChangeExecutor changes, HistoryEviction eviction, DatabaseSpaceGuard space) {
         super(HistoryCatalogueGrpc.getServiceDescriptor());
         this.branches = branches;
         this.changes = changes;
@@ -58,7 +58,7 @@ final class HistoryCatalogueService extends UnaryGrpcService {
         space.requireForAddition();
         BucketId target = read(request.getTargetBucketId(), IdBytesConverter::bucket);
         UUID id = changes.start(
-                RestoreOrMergeRequest.extract(target, read(request.getStagingBucketId(), IdBytesConverter::bucket)),
+                ChangeRequest.extract(target, read(request.getStagingBucketId(), IdBytesConverter::bucket)),
                 HistoryProtoConverter.retention(request.getOptions()));
         return HistoryProtoConverter.message(changes.await(target, id, BucketHistoryService.CHANGE_WAIT));
     }

@@ -18,8 +18,9 @@ import dev.anvil.metadata.bucket.DeletedBucket;
 import dev.anvil.metadata.history.BranchStore;
 import dev.anvil.metadata.history.BucketHistoryStore;
 import dev.anvil.metadata.history.BucketSnapshotStore;
+import dev.anvil.metadata.history.Change;
+import dev.anvil.metadata.history.ChangeRequest;
 import dev.anvil.metadata.history.DifferencePage;
-import dev.anvil.metadata.history.RestoreOrMergeRequest;
 import dev.anvil.metadata.usage.BucketUsage;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.PointInTime;
@@ -53,7 +54,7 @@ final class HistoryProtoConverter {
         return message;
     }
 
-    static BucketChange message(dev.anvil.metadata.history.RestoreOrMergeJob change) {
+    static BucketChange message(Change change) {
         Instant published = change.published();
         return BucketChange.newBuilder()
                 .setChangeId(change.id().toString())
@@ -146,9 +147,9 @@ final class HistoryProtoConverter {
     }
 
     /** Throws for a restriction of a later release, which must not be ignored. */
-    static List<RestoreOrMergeRequest.Restriction> restrictions(ChangeOptions options) {
+    static List<ChangeRequest.Restriction> restrictions(ChangeOptions options) {
         return options.getRestrictionsList().stream()
-                .map(restriction -> RestoreOrMergeRequest.Restriction.valueOf(restriction.name()))
+                .map(restriction -> ChangeRequest.Restriction.valueOf(restriction.name()))
                 .toList();
     }
 

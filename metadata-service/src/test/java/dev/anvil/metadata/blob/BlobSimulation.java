@@ -1,8 +1,8 @@
 package dev.anvil.metadata.blob;
 
 import dev.anvil.metadata.RegionalCatalogue;
-import dev.anvil.metadata.history.RestoreAndMergeExecutor;
-import dev.anvil.metadata.history.RestoreOrMergeRequest;
+import dev.anvil.metadata.history.ChangeExecutor;
+import dev.anvil.metadata.history.ChangeRequest;
 import dev.anvil.model.BucketId;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -83,10 +83,9 @@ final class BlobSimulation {
 
     /** Takes references to the blobs of deleted objects, while the history may expire between its steps. */
     private void undelete(Deque<Step> rest) {
-        RestoreAndMergeExecutor changes =
-                new RestoreAndMergeExecutor(catalogue.database, RegionalCatalogue.RULES, Optional.empty());
+        ChangeExecutor changes = new ChangeExecutor(catalogue.database, RegionalCatalogue.RULES, Optional.empty());
         BucketId bucket = state.bucket();
-        UUID change = changes.start(RestoreOrMergeRequest.undelete(bucket, null, "", false), null);
+        UUID change = changes.start(ChangeRequest.undelete(bucket, null, "", false), null);
         rest.add(_ -> changes.await(bucket, change, Duration.ofMillis(1)));
         rest.add(_ -> changes.await(bucket, change, Duration.ofSeconds(10)));
     }

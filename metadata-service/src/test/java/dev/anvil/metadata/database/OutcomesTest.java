@@ -22,6 +22,9 @@ class OutcomesTest {
     /** Outcomes that are not refusals. The Java code that calls the function handles them. */
     private static final Set<String> NO_REFUSALS = Set.of("OK", "BUSY", "LOST", "ADDED", "REPLACED", "DELETED");
 
+    /** The phases of a change, which the pattern finds too. */
+    private static final Set<String> PHASES = Set.of("STAGING", "PUBLISHING", "APPLYING", "DISCARDING", "ENDED");
+
     @Test
     void everyOutcomeOfAnSqlFunctionIsARefusal() throws IOException {
         Set<String> outcomes = new TreeSet<>();
@@ -32,6 +35,7 @@ class OutcomesTest {
         }
         assertThat(outcomes).contains("NO_SUCH_BUCKET", "SHARD_TOO_OLD").containsAll(NO_REFUSALS);
         outcomes.removeAll(NO_REFUSALS);
+        outcomes.removeAll(PHASES);
         assertThat(Stream.of(RefusalReason.values()).map(RefusalReason::name).collect(Collectors.toSet()))
                 .containsAll(outcomes);
     }

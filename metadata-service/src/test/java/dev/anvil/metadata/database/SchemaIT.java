@@ -222,6 +222,31 @@ class SchemaIT {
                 .containsExactlyInAnyOrder("http://c/a", "http://c/b", "http://c/c");
     }
 
+    @Test
+    void changesOfAnEarlierSchemaContinueInTheirPhases() {
+        TestPostgres database = TestPostgres.empty();
+        assertThat(Schema.REGIONAL.createTables(database.dataSource(), "25")).isTrue();
+        JdbcClient jdbc = JdbcClient.create(database.dataSource());
+        jdbc.sql("""
+                insert into bucket_change (
+                    bucket_id, source_id, kind, below_key, cut, source_at, overwrite,
+                    prefix, state, from_key, conflicts, refusal)
+                select md5(column1)::uuid, md5(column1)::uuid, 'RESTORE', 'z', now(), now(), true, * from (values
+                    ('a', 'PREPARING', 'key', '{}'::text[], null), ('b', 'PREPARING', null, '{}', null),
+                    ('c', 'APPLYING', '', '{}', null), ('d', 'PREPARING', 'key', '{key}', null),
+                    ('e', 'PREPARING', null, '{}', 'full'), ('f', 'CANCELLED', 'key', '{}', null)) as progress;
+                insert into bucket (bucket_id, versioning) select bucket_id, 0 from bucket_change""").update();
+
+        Schema.REGIONAL.migrate(database.dataSource());
+
+        assertThat(texts(jdbc, "select phase from bucket_change order by prefix"))
+                .containsExactly("STAGING", "PUBLISHING", "APPLYING", "DISCARDING", "DISCARDING", "ENDED");
+        assertThat(texts(jdbc, "select prefix from bucket_change where advance_change(change_id, 1, '0', '0')"))
+                .hasSize(5);
+        assertThat(texts(jdbc, "select phase from bucket_change order by prefix"))
+                .containsExactly("PUBLISHING", "APPLYING", "ENDED", "ENDED", "ENDED", "ENDED");
+    }
+
     private static List<String> texts(JdbcClient jdbc, String query, Object... parameters) {
         return jdbc.sql(query)
                 .params(parameters)

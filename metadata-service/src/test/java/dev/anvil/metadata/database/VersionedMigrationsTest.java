@@ -62,6 +62,9 @@ class VersionedMigrationsTest {
                     "cdf050995fe137978e8acd37ccb9611ddc01c49a37d2adee4eea1a521d5b1b51"),
             entry("regional/V25__alerts.sql", "0492e3e1a80d1d52333fafdf23102fb448c9fb270c3d0d7a15dfc2861ca5aa52"),
             entry("regional/V23__audit_rounds.sql", "283881585a88d2043ad234285695fb7a2620afb25642b22f836251155b4fbbe4"),
+            entry(
+                    "regional/V26__phases_of_changes.sql",
+                    "8bb4fcf36736889af451eb1fb04225a6715333dcad0e25ae2daa82d5ad8eefa6"),
             entry("regional/V8__rebalancing.sql", "0b87b535e8ebb4ad8130b6ba437d4acec1391ec5125bb8f9d450084cea614261"),
             entry(
                     "regional/V9__quotas_of_changes.sql",

@@ -236,13 +236,12 @@ class AccountingIT {
     void simultaneousRestoresCannotUseTheSameFreeSpace() {
         put(bucket.id(), "k", 4 * MB);
         setQuota(10 * MB);
-        RestoreAndMergeExecutor changes = service.bean(RestoreAndMergeExecutor.class);
+        ChangeExecutor changes = service.bean(ChangeExecutor.class);
         List<BucketId> targets =
                 List.of(newBucket(tenant).id(), newBucket(tenant).id());
         Quota free = service.bean(HistoryQuotaEnforcer.class).limitOf(targets.getFirst());
 
-        targets.forEach(
-                target -> changes.start(RestoreOrMergeRequest.restore(target, bucket.id(), "", false), null, free));
+        targets.forEach(target -> changes.start(ChangeRequest.restore(target, bucket.id(), "", false), null, free));
         await().until(() -> !changes.continueRunning());
 
         assertThat(targets).flatMap(changes::list).anyMatch(change -> change.refusal() != null);
@@ -260,10 +259,10 @@ class AccountingIT {
         long quota = 4 * (MB + ROW);
         setQuota(quota);
         buckets.setQuota(bucket.name(), new QuotaChange(quota, null));
-        RestoreAndMergeExecutor changes = service.bean(RestoreAndMergeExecutor.class);
-        RestoreOrMergeRequest request = undeletion
-                ? RestoreOrMergeRequest.undelete(bucket.id(), null, "", false)
-                : RestoreOrMergeRequest.restore(bucket.id(), past, "", false);
+        ChangeExecutor changes = service.bean(ChangeExecutor.class);
+        ChangeRequest request = undeletion
+                ? ChangeRequest.undelete(bucket.id(), null, "", false)
+                : ChangeRequest.restore(bucket.id(), past, "", false);
 
         UUID change = changes.start(request, null, new Quota(quota, null));
         finishDuringBackgroundWork(changes, change);
@@ -281,9 +280,8 @@ class AccountingIT {
         put(bucket.id(), "unwanted", MB);
         long quota = 5 * MB + MB / 10;
         setQuota(quota);
-        RestoreAndMergeExecutor changes = service.bean(RestoreAndMergeExecutor.class);
-        UUID change = changes.start(
-                RestoreOrMergeRequest.restore(bucket.id(), past, "", false), null, new Quota(quota, null));
+        ChangeExecutor changes = service.bean(ChangeExecutor.class);
+        UUID change = changes.start(ChangeRequest.restore(bucket.id(), past, "", false), null, new Quota(quota, null));
         put(bucket.id(), "new", MB / 5);
         runBackgroundWork();
         finishDuringBackgroundWork(changes, change);
@@ -348,7 +346,7 @@ class AccountingIT {
         assertThat(snapshots.list(bucket.id()).getLast().lockedUntil()).isAfter(now.plus(Duration.ofDays(29)));
     }
 
-    private void finishDuringBackgroundWork(RestoreAndMergeExecutor changes, UUID change) {
+    private void finishDuringBackgroundWork(ChangeExecutor changes, UUID change) {
         while (changes.list(bucket.id()).getFirst().isRunning()) {
             changes.advance(change, 1, Duration.ZERO);
             runBackgroundWork();
@@ -410,8 +408,7 @@ class AccountingIT {
     }
 
     private void startUndeletion(Bucket in) {
-        service.bean(RestoreAndMergeExecutor.class)
-                .start(RestoreOrMergeRequest.undelete(in.id(), null, "", false), null);
+        service.bean(ChangeExecutor.class).start(ChangeRequest.undelete(in.id(), null, "", false), null);
     }
 
     private VersionId put(BucketId into, String key, long size) {

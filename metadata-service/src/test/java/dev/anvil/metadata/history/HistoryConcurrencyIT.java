@@ -115,10 +115,10 @@ class HistoryConcurrencyIT {
                 // The states of later rounds are those of a bucket with a published restore.
                 history.changes.list(bucket).forEach(change -> finish(bucket, change.id()));
                 UUID change = history.changes.start(
-                        RestoreOrMergeRequest.restore(
+                        ChangeRequest.restore(
                                 bucket, bucket.at(anySnapshot(bucket).name()), "k", false),
                         null);
-                history.advanceWhile(RestoreOrMergeJob.State.PREPARING, bucket, change);
+                history.advanceWhile(Change.State.PREPARING, bucket, change);
             }
             history.changes.list(bucket).forEach(change -> finish(bucket, change.id()));
         }
@@ -139,14 +139,12 @@ class HistoryConcurrencyIT {
             putGeneration(bucket, generation);
             generations.add(history.snapshot(bucket, "s" + generation));
         }
-        history.run(RestoreOrMergeRequest.restore(bucket, generations.removeFirst(), "k", false));
+        history.run(ChangeRequest.restore(bucket, generations.removeFirst(), "k", false));
 
         try (Clients clients = new Clients()) {
             readGenerations(clients, bucket);
             for (BucketId generation : generations) {
-                finish(
-                        bucket,
-                        history.changes.start(RestoreOrMergeRequest.restore(bucket, generation, "k", false), null));
+                finish(bucket, history.changes.start(ChangeRequest.restore(bucket, generation, "k", false), null));
             }
         }
 
@@ -164,7 +162,7 @@ class HistoryConcurrencyIT {
             readGenerations(clients, bucket);
             for (int generation = 2; generation <= ROUNDS; generation++) {
                 putGeneration(branch, generation);
-                finish(bucket, history.changes.start(RestoreOrMergeRequest.merge(bucket, branch, false), null));
+                finish(bucket, history.changes.start(ChangeRequest.merge(bucket, branch, false), null));
             }
         }
 
@@ -178,7 +176,7 @@ class HistoryConcurrencyIT {
         BucketId snapshot = history.snapshot(bucket, "start");
         for (int round = 0; round < ROUNDS; round++) {
             KEYS.forEach(key -> catalogue.put(bucket, key, 2));
-            UUID change = history.changes.start(RestoreOrMergeRequest.restore(bucket, snapshot, "", false), null);
+            UUID change = history.changes.start(ChangeRequest.restore(bucket, snapshot, "", false), null);
             Map<String, Long> expected = new ConcurrentHashMap<>(generation(1));
 
             try (Clients clients = new Clients()) {
@@ -206,8 +204,8 @@ class HistoryConcurrencyIT {
         BucketId first = history.snapshot(bucket, "first");
         putGeneration(bucket, 2);
         BucketId second = history.snapshot(bucket, "second");
-        UUID change = history.changes.start(RestoreOrMergeRequest.restore(bucket, first, "", false), null);
-        history.advanceWhile(RestoreOrMergeJob.State.PREPARING, bucket, change);
+        UUID change = history.changes.start(ChangeRequest.restore(bucket, first, "", false), null);
+        history.advanceWhile(Change.State.PREPARING, bucket, change);
 
         for (int applied = 0; applied < 3; applied++) {
             killStepAtKey(change, KEYS.getLast());
@@ -222,7 +220,7 @@ class HistoryConcurrencyIT {
             assertThat(history.sizes(bucket)).isEqualTo(generation(1));
         }
 
-        assertThat(history.state(bucket, change).state()).isEqualTo(RestoreOrMergeJob.State.DONE);
+        assertThat(history.state(bucket, change).state()).isEqualTo(Change.State.DONE);
         assertThat(history.sizes(second)).isEqualTo(generation(2));
     }
 
@@ -234,7 +232,7 @@ class HistoryConcurrencyIT {
         catalogue.put(branch, "a", 1);
         catalogue.put(branch, "b", 2);
         catalogue.put(bucket, "b", 3);
-        UUID change = history.changes.start(RestoreOrMergeRequest.merge(bucket, branch, false), null);
+        UUID change = history.changes.start(ChangeRequest.merge(bucket, branch, false), null);
 
         CompletableFuture<Void> step = catalogue.database.transaction(_ -> {
             catalogue.database.call("select lock_bucket(?)", bucket.value());
@@ -357,10 +355,9 @@ class HistoryConcurrencyIT {
     }
 
     private void finish(BucketId bucket, UUID change) {
-        history.advanceWhile(RestoreOrMergeJob.State.PREPARING, bucket, change);
-        assertThat(history.advanceWhile(RestoreOrMergeJob.State.APPLYING, bucket, change)
-                        .state())
-                .isEqualTo(RestoreOrMergeJob.State.DONE);
+        history.advanceWhile(Change.State.PREPARING, bucket, change);
+        assertThat(history.advanceWhile(Change.State.APPLYING, bucket, change).state())
+                .isEqualTo(Change.State.DONE);
     }
 
     private long storedBytes(BucketId bucket, String key) {

@@ -41,7 +41,7 @@ import java.util.UUID;
 /** A catalogue with short methods for its history. Tests tell objects apart by their sizes. */
 final class HistoryFixture implements AutoCloseable {
     final RegionalCatalogue catalogue;
-    final RestoreAndMergeExecutor changes;
+    final ChangeExecutor changes;
     final BucketSnapshotStore snapshots;
     final BucketHistoryStore histories;
 
@@ -51,7 +51,7 @@ final class HistoryFixture implements AutoCloseable {
 
     HistoryFixture(RegionalCatalogue catalogue) {
         this.catalogue = catalogue;
-        changes = new RestoreAndMergeExecutor(catalogue.database, RegionalCatalogue.RULES, Optional.empty());
+        changes = new ChangeExecutor(catalogue.database, RegionalCatalogue.RULES, Optional.empty());
         snapshots = new BucketSnapshotStore(catalogue.database, InstantSource.system());
         histories =
                 new BucketHistoryStore(catalogue.database, RegionalCatalogue.WITHOUT_HISTORY, RegionalCatalogue.RULES);
@@ -117,19 +117,18 @@ final class HistoryFixture implements AutoCloseable {
         catalogue.updates.putTags(bucket, new ObjectKey(key), null, null, List.of(new Tag("t", value)));
     }
 
-    RestoreOrMergeJob run(RestoreOrMergeRequest request) {
-        RestoreOrMergeJob change =
-                changes.await(request.target(), changes.start(request, null), Duration.ofMinutes(20));
+    Change run(ChangeRequest request) {
+        Change change = changes.await(request.target(), changes.start(request, null), Duration.ofMinutes(20));
         assertThat(change.isRunning()).as("the change has ended").isFalse();
         return change;
     }
 
-    RestoreOrMergeJob state(BucketId bucket, UUID change) {
+    Change state(BucketId bucket, UUID change) {
         return changes.await(bucket, change, Duration.ZERO);
     }
 
     /** Executes steps of one key until the change has left this state. */
-    RestoreOrMergeJob advanceWhile(RestoreOrMergeJob.State state, BucketId bucket, UUID change) {
+    Change advanceWhile(Change.State state, BucketId bucket, UUID change) {
         while (state(bucket, change).state() == state) {
             changes.advance(change, 1, Duration.ZERO);
         }

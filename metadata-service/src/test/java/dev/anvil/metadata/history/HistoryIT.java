@@ -75,11 +75,11 @@ class HistoryIT {
         CATALOGUE.delete(bucket, "a/deleted");
         CATALOGUE.delete(bucket, "b");
 
-        RestoreOrMergeJob change = HISTORY.run(RestoreOrMergeRequest.undelete(bucket, since, "a/", false));
+        Change change = HISTORY.run(ChangeRequest.undelete(bucket, since, "a/", false));
 
         assertThat(HISTORY.sizes(bucket)).isEqualTo(Map.of("a/deleted", 3L, "a/kept", 3L));
         assertThat(change).extracting("added", "replaced", "deleted", "bytes").containsExactly(1L, 0L, 0L, 3L);
-        HISTORY.run(RestoreOrMergeRequest.undelete(bucket, null, "", false));
+        HISTORY.run(ChangeRequest.undelete(bucket, null, "", false));
         assertThat(HISTORY.sizes(bucket)).containsOnlyKeys("a/earlier", "a/deleted", "a/kept", "b");
     }
 
@@ -89,10 +89,10 @@ class HistoryIT {
         BucketId branch = HISTORY.branch(bucket);
         BucketId inner = HISTORY.branch(branch);
         CATALOGUE.delete(inner, "k");
-        HISTORY.run(RestoreOrMergeRequest.merge(branch, inner, false));
+        HISTORY.run(ChangeRequest.merge(branch, inner, false));
 
-        HISTORY.run(RestoreOrMergeRequest.undelete(branch, null, "k", true));
-        HISTORY.run(RestoreOrMergeRequest.undelete(inner, null, "k", true));
+        HISTORY.run(ChangeRequest.undelete(branch, null, "k", true));
+        HISTORY.run(ChangeRequest.undelete(inner, null, "k", true));
 
         assertThat(HISTORY.sizes(branch)).isEqualTo(Map.of("k", 1L)).isEqualTo(HISTORY.sizes(inner));
     }
@@ -105,13 +105,13 @@ class HistoryIT {
         CATALOGUE.put(bucket, "k", 2);
         CATALOGUE.put(bucket, "new", 3);
         Retention retention = new Retention(RetentionMode.COMPLIANCE, tomorrow);
-        UUID change = HISTORY.changes.start(RestoreOrMergeRequest.restore(bucket, past, "", false), retention);
+        UUID change = HISTORY.changes.start(ChangeRequest.restore(bucket, past, "", false), retention);
 
-        HISTORY.advanceWhile(RestoreOrMergeJob.State.PREPARING, bucket, change);
+        HISTORY.advanceWhile(Change.State.PREPARING, bucket, change);
         ObjectVersion published = CATALOGUE.get(bucket, "k");
         assertThat(CATALOGUE.get(bucket, "k", published.version())).isEqualTo(published);
         refused(RefusalReason.CATALOGUE_AWAY, () -> versions(bucket));
-        HISTORY.advanceWhile(RestoreOrMergeJob.State.APPLYING, bucket, change);
+        HISTORY.advanceWhile(Change.State.APPLYING, bucket, change);
 
         assertThat(CATALOGUE.get(bucket, "k").version()).isEqualTo(published.version());
         assertThat(versions(bucket)).containsExactly("k 1", "k 2", "k 1", "new 0", "new 3");
@@ -126,10 +126,8 @@ class HistoryIT {
         BucketId target = HISTORY.bucket(Versioning.OFF);
         CATALOGUE.put(target, "other", 2);
 
-        refused(
-                RefusalReason.BUCKET_NOT_EMPTY,
-                () -> HISTORY.run(RestoreOrMergeRequest.restore(target, bucket, "", false)));
-        HISTORY.run(RestoreOrMergeRequest.restore(target, bucket, "a/", false));
+        refused(RefusalReason.BUCKET_NOT_EMPTY, () -> HISTORY.run(ChangeRequest.restore(target, bucket, "", false)));
+        HISTORY.run(ChangeRequest.restore(target, bucket, "a/", false));
 
         assertThat(HISTORY.sizes(target)).isEqualTo(Map.of("a/k", 1L, "other", 2L));
         assertThat(CATALOGUE.get(target, "a/k").attributes()).isEqualTo(ObjectAttributes.NONE);
@@ -141,15 +139,14 @@ class HistoryIT {
         CATALOGUE.put(bucket, "a", 1);
         CATALOGUE.put(bucket, "b/k", 1);
 
-        DifferencePage page = HISTORY.changes.preview(RestoreOrMergeRequest.restore(bucket, empty, "b/", false), "a");
+        DifferencePage page = HISTORY.changes.preview(ChangeRequest.restore(bucket, empty, "b/", false), "a");
 
         assertThat(page.differences()).map(DifferencePage.Difference::key).containsExactly("b/k");
     }
 
     @Test
     void aPageOfDifferencesEndsAtASize() {
-        RestoreOrMergeRequest restore =
-                RestoreOrMergeRequest.restore(bucket, HISTORY.snapshot(bucket, "empty"), "", false);
+        ChangeRequest restore = ChangeRequest.restore(bucket, HISTORY.snapshot(bucket, "empty"), "", false);
         List<String> keys = IntStream.range(1_000, 1_520)
                 .mapToObj(number -> number + "k".repeat(1_020))
                 .toList();
@@ -222,15 +219,15 @@ class HistoryIT {
         CATALOGUE.put(bucket, "new", 3);
         CATALOGUE.buckets.setNotifications(bucket, new BucketName("photos"), "<rules/>");
 
-        HISTORY.run(RestoreOrMergeRequest.restore(bucket, past, "", false));
+        HISTORY.run(ChangeRequest.restore(bucket, past, "", false));
         BucketId branch = HISTORY.branch(bucket);
         HISTORY.putMultipart(branch, "added", 4);
         CATALOGUE.delete(branch, "same");
-        HISTORY.run(RestoreOrMergeRequest.merge(bucket, branch, false));
+        HISTORY.run(ChangeRequest.merge(bucket, branch, false));
         CATALOGUE.put(branch, "conflict", 5);
         CATALOGUE.put(branch, "refused", 5);
         CATALOGUE.put(bucket, "conflict", 6);
-        HISTORY.run(RestoreOrMergeRequest.merge(bucket, branch, false));
+        HISTORY.run(ChangeRequest.merge(bucket, branch, false));
 
         assertThat(column("select type || ' ' || key from event where bucket_id = ? order by event_id", bucket))
                 .containsExactly(
@@ -251,14 +248,14 @@ class HistoryIT {
         CATALOGUE.put(bucket, "k", 2);
         CATALOGUE.put(bucket, "new", 3);
 
-        UUID change = HISTORY.changes.start(RestoreOrMergeRequest.restore(bucket, past, "", false), null);
-        HISTORY.advanceWhile(RestoreOrMergeJob.State.PREPARING, bucket, change);
+        UUID change = HISTORY.changes.start(ChangeRequest.restore(bucket, past, "", false), null);
+        HISTORY.advanceWhile(Change.State.PREPARING, bucket, change);
         // The restore is visible, but its rows are not applied yet.
         CATALOGUE.put(bucket, "k", 4);
-        HISTORY.advanceWhile(RestoreOrMergeJob.State.APPLYING, bucket, change);
+        HISTORY.advanceWhile(Change.State.APPLYING, bucket, change);
         BucketId branch = HISTORY.branch(bucket);
         HISTORY.putMultipart(branch, "k", 5);
-        HISTORY.run(RestoreOrMergeRequest.merge(bucket, branch, false));
+        HISTORY.run(ChangeRequest.merge(bucket, branch, false));
 
         assertThat(column("""
                         select u.key || ' ' || v.size
@@ -276,8 +273,8 @@ class HistoryIT {
         BucketId past = HISTORY.now(bucket);
         CATALOGUE.database.call("select start_replication(?)", bucket.value());
         CATALOGUE.put(bucket, "k", 2);
-        UUID change = HISTORY.changes.start(RestoreOrMergeRequest.restore(bucket, past, "", false), null);
-        HISTORY.advanceWhile(RestoreOrMergeJob.State.PREPARING, bucket, change);
+        UUID change = HISTORY.changes.start(ChangeRequest.restore(bucket, past, "", false), null);
+        HISTORY.advanceWhile(Change.State.PREPARING, bucket, change);
 
         List<@Nullable String> next =
                 CATALOGUE.overlap(() -> HISTORY.changes.advance(change, 1, Duration.ZERO), () -> column("""
@@ -314,10 +311,10 @@ class HistoryIT {
         assertThat(List.of(snapshot, branch))
                 .allSatisfy(state -> assertThat(HISTORY.sizes(state)).isEqualTo(Map.of("k", 7L)));
 
-        UUID change = HISTORY.changes.start(RestoreOrMergeRequest.restore(bucket, snapshot, "", false), null);
-        HISTORY.advanceWhile(RestoreOrMergeJob.State.PREPARING, bucket, change);
+        UUID change = HISTORY.changes.start(ChangeRequest.restore(bucket, snapshot, "", false), null);
+        HISTORY.advanceWhile(Change.State.PREPARING, bucket, change);
         refused(RefusalReason.PRECONDITION_FAILED, () -> CATALOGUE.deletions.delete(bucket, expiration));
-        HISTORY.advanceWhile(RestoreOrMergeJob.State.APPLYING, bucket, change);
+        HISTORY.advanceWhile(Change.State.APPLYING, bucket, change);
         refused(RefusalReason.PRECONDITION_FAILED, () -> CATALOGUE.deletions.delete(bucket, expiration));
         assertThat(HISTORY.sizes(bucket)).isEqualTo(Map.of("k", 7L));
     }
@@ -367,7 +364,7 @@ class HistoryIT {
         CATALOGUE.put(bucket, "k", 1);
         BucketId first = HISTORY.now(bucket);
         CATALOGUE.delete(bucket, "k");
-        HISTORY.run(RestoreOrMergeRequest.restore(bucket, first, "", false));
+        HISTORY.run(ChangeRequest.restore(bucket, first, "", false));
         CATALOGUE
                 .jdbc
                 .sql("update object_version set copied = ? where bucket_id = ?")
@@ -375,7 +372,7 @@ class HistoryIT {
                 .update();
         CATALOGUE.put(bucket, "k", 2);
 
-        HISTORY.run(RestoreOrMergeRequest.restore(bucket, first, "", false));
+        HISTORY.run(ChangeRequest.restore(bucket, first, "", false));
 
         assertThat(HISTORY.sizes(bucket)).isEqualTo(Map.of("k", 1L));
     }
@@ -516,7 +513,7 @@ class HistoryIT {
         BucketHistoryStore.MassDeletion deletion = Objects.requireNonNull(massDeletion());
         assertThat(deletion.objects()).isEqualTo(150);
         BucketId before = bucket.at(PointInTime.Time.justBefore(deletion.started()));
-        HISTORY.run(RestoreOrMergeRequest.restore(bucket, before, "", false));
+        HISTORY.run(ChangeRequest.restore(bucket, before, "", false));
         assertThat(HISTORY.sizes(bucket).values()).hasSize(150).containsOnly(1L);
         assertThat(massDeletion()).isNull();
     }
@@ -529,7 +526,7 @@ class HistoryIT {
             CATALOGUE.put(archive, "k" + (i + 10), 2);
         }
 
-        HISTORY.run(RestoreOrMergeRequest.extract(bucket, archive));
+        HISTORY.run(ChangeRequest.extract(bucket, archive));
 
         BucketHistoryStore.MassDeletion deletion = Objects.requireNonNull(massDeletion());
         assertThat(deletion.objects()).isEqualTo(110);
@@ -562,7 +559,7 @@ class HistoryIT {
                 + String.join("", "replaced", "deleted", "meanwhile", "replaced", "added", "empty", "deleted")
                         .length();
         UUID change = HISTORY.changes.start(
-                RestoreOrMergeRequest.merge(bucket, branch, false),
+                ChangeRequest.merge(bucket, branch, false),
                 null,
                 new Quota(bytes == null ? null : bytes + metadata, objects));
         CATALOGUE.put(bucket, "meanwhile", 10);
@@ -576,8 +573,7 @@ class HistoryIT {
         } else {
             refused(RefusalReason.QUOTA_EXCEEDED, () -> HISTORY.changes.await(bucket, change, Duration.ofMinutes(1)));
             assertThat(HISTORY.sizes(bucket)).isEqualTo(before);
-            assertThat(HISTORY.run(RestoreOrMergeRequest.merge(bucket, branch, false))
-                            .added())
+            assertThat(HISTORY.run(ChangeRequest.merge(bucket, branch, false)).added())
                     .as("a later merge without a quota")
                     .isEqualTo(2);
         }
@@ -589,8 +585,7 @@ class HistoryIT {
         BucketId past = HISTORY.now(bucket);
         CATALOGUE.put(bucket, "k", 11);
 
-        UUID change =
-                HISTORY.changes.start(RestoreOrMergeRequest.restore(bucket, past, "", false), null, new Quota(0L, 0L));
+        UUID change = HISTORY.changes.start(ChangeRequest.restore(bucket, past, "", false), null, new Quota(0L, 0L));
 
         assertThat(HISTORY.changes.await(bucket, change, Duration.ofMinutes(1)).replaced())
                 .isEqualTo(1);

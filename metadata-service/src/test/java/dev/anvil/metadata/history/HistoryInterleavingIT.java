@@ -69,7 +69,7 @@ class HistoryInterleavingIT {
         BucketId bucket = history.bucket(Versioning.OFF);
         catalogue.put(bucket, "key", 1);
         catalogue.delete(bucket, "key");
-        UUID change = history.changes.start(RestoreOrMergeRequest.undelete(bucket, null, "", false), null);
+        UUID change = history.changes.start(ChangeRequest.undelete(bucket, null, "", false), null);
         history.changes.advance(change, 10, Duration.ZERO);
         catalogue.expiry.dropWhile(bucket, () -> true);
 
@@ -88,12 +88,12 @@ class HistoryInterleavingIT {
         catalogue.put(bucket, "key", 2);
         VersionId replaced = catalogue.get(bucket, "key").version();
         catalogue.buckets.setVersioning(bucket, Versioning.ENABLED);
-        UUID change = history.changes.start(RestoreOrMergeRequest.restore(bucket, snapshot, "", false), null);
-        history.advanceWhile(RestoreOrMergeJob.State.PREPARING, bucket, change);
+        UUID change = history.changes.start(ChangeRequest.restore(bucket, snapshot, "", false), null);
+        history.advanceWhile(Change.State.PREPARING, bucket, change);
         VersionId restored = catalogue.get(bucket, "key").version();
 
         catalogue.buckets.setVersioning(bucket, Versioning.SUSPENDED);
-        history.advanceWhile(RestoreOrMergeJob.State.APPLYING, bucket, change);
+        history.advanceWhile(Change.State.APPLYING, bucket, change);
 
         assertThat(catalogue.get(bucket, "key", replaced).size()).isEqualTo(2);
         assertThat(catalogue.get(bucket, "key", restored).size()).isEqualTo(1);
@@ -105,9 +105,9 @@ class HistoryInterleavingIT {
         BucketId bucket = history.bucket(versioning);
         catalogue.put(bucket, "tagged", 1);
         long size = 1;
-        for (RestoreOrMergeRequest request : List.of(
-                RestoreOrMergeRequest.extract(bucket, history.stagingBucket()),
-                RestoreOrMergeRequest.merge(bucket, history.branch(bucket), true))) {
+        for (ChangeRequest request : List.of(
+                ChangeRequest.extract(bucket, history.stagingBucket()),
+                ChangeRequest.merge(bucket, history.branch(bucket), true))) {
             size++;
             catalogue.put(request.source(), "tagged", size);
             catalogue.put(request.source(), "written", size);
@@ -136,7 +136,7 @@ class HistoryInterleavingIT {
         catalogue.delete(bucket, "recent");
         catalogue.delete(bucket, "recent", recent);
 
-        history.run(RestoreOrMergeRequest.undelete(bucket, after, "", false));
+        history.run(ChangeRequest.undelete(bucket, after, "", false));
 
         assertThat(history.sizes(bucket)).isEqualTo(Map.of("recent", 2L));
     }

@@ -249,21 +249,21 @@ class HistoryModelIT {
         String prefix = any(List.of("", "", "a", "a/", "b"));
         boolean singleKey = !prefix.isEmpty() && random.nextInt(4) == 0;
         Predicate<String> selected = key -> singleKey ? key.equals(prefix) : key.startsWith(prefix);
-        RestoreOrMergeRequest request = RestoreOrMergeRequest.restore(bucket.id, source.getKey(), prefix, singleKey);
+        ChangeRequest request = ChangeRequest.restore(bucket.id, source.getKey(), prefix, singleKey);
         start(bucket, request, selected, bucket.state(), source.getValue(), null);
     }
 
     private void startMerge(ModelBucket branch) {
         ModelBucket target = branch.base;
         if (target != null) {
-            RestoreOrMergeRequest request = RestoreOrMergeRequest.merge(target.id, branch.id, random.nextBoolean());
+            ChangeRequest request = ChangeRequest.merge(target.id, branch.id, random.nextBoolean());
             start(target, request, _ -> true, branch.mergeBase, branch.state(), branch);
         }
     }
 
     private void start(
             ModelBucket target,
-            RestoreOrMergeRequest request,
+            ChangeRequest request,
             Predicate<String> selected,
             Map<String, Content> base,
             Map<String, Content> source,
@@ -298,11 +298,11 @@ class HistoryModelIT {
                 .filter(key -> differ(before, change.atStart(), key))
                 .toList();
         history.changes.advance(change.id(), 1 + random.nextInt(4), Duration.ofMillis(random.nextInt(2)));
-        RestoreOrMergeJob actual = history.state(bucket.id, change.id());
+        Change actual = history.state(bucket.id, change.id());
         if (!bucket.published) {
             change.differed().addAll(written);
         }
-        if (actual.state() == RestoreOrMergeJob.State.CONFLICT) {
+        if (actual.state() == Change.State.CONFLICT) {
             assertThat(change.conflict() || !change.differed().isEmpty())
                     .as("a reason for the conflict")
                     .isTrue();
@@ -355,7 +355,7 @@ class HistoryModelIT {
     private void compareUndeletion(ModelBucket bucket) {
         if (bucket.versioning == Versioning.OFF && bucket.change == null) {
             assertThat(history.changes
-                            .preview(RestoreOrMergeRequest.undelete(bucket.id, null, "", false), "")
+                            .preview(ChangeRequest.undelete(bucket.id, null, "", false), "")
                             .differences())
                     .allSatisfy(offered ->
                             assertThat(bucket.lastObjects.get(offered.key())).returns(offered.size(), Content::size));

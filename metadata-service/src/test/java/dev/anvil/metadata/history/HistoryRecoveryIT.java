@@ -95,7 +95,7 @@ class HistoryRecoveryIT {
                 changes.forEach(ObservedChange::awaitRead);
                 await("the pool has no broken connection").until(() -> holdsInvariants(history));
                 for (ObservedChange change : changes) {
-                    assertThat(change.state().state()).isEqualTo(RestoreOrMergeJob.State.APPLYING);
+                    assertThat(change.state().state()).isEqualTo(Change.State.APPLYING);
                 }
                 await("the background has ended both changes").until(() -> !history.changes.continueRunning());
                 changes.forEach(ObservedChange::awaitRead);
@@ -126,7 +126,7 @@ class HistoryRecoveryIT {
         fill(history, bucket, 1);
         BucketId past = history.now(bucket);
         fill(history, bucket, 2);
-        return new ObservedChange(history, RestoreOrMergeRequest.restore(bucket, past, "", false));
+        return new ObservedChange(history, ChangeRequest.restore(bucket, past, "", false));
     }
 
     private static ObservedChange merge(HistoryFixture history) {
@@ -134,7 +134,7 @@ class HistoryRecoveryIT {
         fill(history, bucket, 1);
         BucketId branch = history.branch(bucket);
         fill(history, branch, 2);
-        return new ObservedChange(history, RestoreOrMergeRequest.merge(bucket, branch, false));
+        return new ObservedChange(history, ChangeRequest.merge(bucket, branch, false));
     }
 
     /** Each generation lacks another third of the keys, so a change adds, replaces and deletes objects. */
@@ -167,7 +167,7 @@ class HistoryRecoveryIT {
         private Future<?> reader = CompletableFuture.completedFuture(true);
         private Future<?> interruptedStep = CompletableFuture.completedFuture(true);
 
-        ObservedChange(HistoryFixture history, RestoreOrMergeRequest request) {
+        ObservedChange(HistoryFixture history, ChangeRequest request) {
             this.history = history;
             this.bucket = request.target();
             this.before = history.sizes(bucket);
@@ -175,7 +175,7 @@ class HistoryRecoveryIT {
             this.id = history.changes.start(request, null);
         }
 
-        RestoreOrMergeJob state() {
+        Change state() {
             return history.state(bucket, id);
         }
 
@@ -236,8 +236,8 @@ class HistoryRecoveryIT {
                     .withThrowableThat()
                     .withCauseInstanceOf(DataAccessException.class);
             assertThat(seen).containsExactly(before, after);
-            RestoreOrMergeJob done = state();
-            assertThat(done.state()).isEqualTo(RestoreOrMergeJob.State.DONE);
+            Change done = state();
+            assertThat(done.state()).isEqualTo(Change.State.DONE);
             assertThat(List.of(done.added(), done.replaced(), done.deleted())).containsOnly(KEYS / 3L);
             PointInTime undo = PointInTime.Time.justBefore(Objects.requireNonNull(done.published()));
             assertThat(history.sizes(bucket.at(undo))).isEqualTo(before);

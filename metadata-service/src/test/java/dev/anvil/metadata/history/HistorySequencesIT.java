@@ -81,7 +81,7 @@ class HistorySequencesIT {
         merge(site, branch);
         catalogue.delete(site, "withdrawn");
         List.of("index", "second").forEach(key -> catalogue.put(branch, key, 2));
-        RestoreOrMergeJob last = merge(site, branch);
+        Change last = merge(site, branch);
         for (int i = 0; i < undos; i++) {
             last = undo(site, last);
         }
@@ -127,7 +127,7 @@ class HistorySequencesIT {
         merge(bucket, middle);
         catalogue.put(middle, "key", 2);
         merge(bucket, middle);
-        history.run(RestoreOrMergeRequest.merge(middle, late, true));
+        history.run(ChangeRequest.merge(middle, late, true));
         List.of(bucket, middle).forEach(each -> catalogue.expiry.dropWhile(each, () -> true));
 
         history.histories.purge(bucket, KEY);
@@ -226,7 +226,7 @@ class HistorySequencesIT {
         catalogue.put(inner, "key", 1);
         BucketId snapshot = history.snapshot(inner, "first");
         merge(middle, inner);
-        RestoreOrMergeJob first = merge(bucket, middle);
+        Change first = merge(bucket, middle);
         catalogue.put(inner, "key", 2);
         merge(middle, inner);
         merge(bucket, middle);
@@ -261,7 +261,7 @@ class HistorySequencesIT {
         BucketId branch = history.branch(bucket);
         history.putMultipart(branch, "key", 1);
         catalogue.put(branch, "other", 2);
-        UUID change = history.changes.start(RestoreOrMergeRequest.merge(bucket, branch, false), null);
+        UUID change = history.changes.start(ChangeRequest.merge(bucket, branch, false), null);
         if (staged) {
             history.changes.advance(change, 10, Duration.ZERO);
         }
@@ -283,12 +283,11 @@ class HistorySequencesIT {
         BucketId branch = history.branch(bucket);
         catalogue.put(branch, "key", 10_000);
         catalogue.put(branch, "other", 2);
-        UUID change = history.changes.start(
-                RestoreOrMergeRequest.merge(bucket, branch, false), null, new Quota(2_000L, null));
+        UUID change = history.changes.start(ChangeRequest.merge(bucket, branch, false), null, new Quota(2_000L, null));
         history.changes.advance(change, 10, Duration.ZERO);
 
         history.histories.purge(bucket, KEY);
-        RestoreOrMergeJob merged = history.changes.await(bucket, change, Duration.ofMinutes(1));
+        Change merged = history.changes.await(bucket, change, Duration.ofMinutes(1));
 
         assertThat(List.of(merged.added(), merged.replaced(), merged.bytes())).containsExactly(1L, 0L, 2L);
         assertThat(history.sizes(bucket)).containsOnlyKeys("other");
@@ -301,8 +300,8 @@ class HistorySequencesIT {
         BucketId branch = history.branch(bucket);
         BucketId snapshot = history.snapshot(branch, "inherited");
         catalogue.put(branch, "key", 2);
-        UUID change = history.changes.start(RestoreOrMergeRequest.restore(branch, snapshot, "", false), null);
-        history.advanceWhile(RestoreOrMergeJob.State.PREPARING, branch, change);
+        UUID change = history.changes.start(ChangeRequest.restore(branch, snapshot, "", false), null);
+        history.advanceWhile(Change.State.PREPARING, branch, change);
         assertThat(history.sizes(branch)).isEqualTo(Map.of("key", 1L));
 
         history.histories.purge(bucket, KEY);
@@ -316,7 +315,7 @@ class HistorySequencesIT {
         BucketId bucket = history.bucket(Versioning.OFF);
         BucketId target = history.bucket(Versioning.OFF);
         List.of("key", "other").forEach(key -> catalogue.put(bucket, key, 1));
-        UUID change = history.changes.start(RestoreOrMergeRequest.restore(target, bucket, "", false), null);
+        UUID change = history.changes.start(ChangeRequest.restore(target, bucket, "", false), null);
         history.changes.advance(change, 10, Duration.ZERO);
 
         history.histories.purge(bucket, KEY);
@@ -330,7 +329,7 @@ class HistorySequencesIT {
         BucketId bucket = history.bucket(Versioning.OFF);
         BucketId branch = history.branch(bucket);
         history.putMultipart(branch, "key", 1);
-        RestoreOrMergeRequest request = RestoreOrMergeRequest.merge(bucket, branch, false);
+        ChangeRequest request = ChangeRequest.merge(bucket, branch, false);
         UUID cancelled = history.changes.start(request, null);
         history.changes.advance(cancelled, 10, Duration.ZERO);
         catalogue.put(bucket, "written", 2);
@@ -351,11 +350,11 @@ class HistorySequencesIT {
         UUID next = history.changes.start(request, null);
         // A repeated call does not affect the next change.
         history.changes.cancel(bucket, cancelled);
-        history.advanceWhile(RestoreOrMergeJob.State.PREPARING, bucket, next);
+        history.advanceWhile(Change.State.PREPARING, bucket, next);
         assertThatExceptionOfType(ServiceFailure.class)
                 .isThrownBy(() -> history.changes.cancel(bucket, next))
                 .withMessageContaining("visible already");
-        history.advanceWhile(RestoreOrMergeJob.State.APPLYING, bucket, next);
+        history.advanceWhile(Change.State.APPLYING, bucket, next);
         assertThat(history.sizes(bucket)).containsOnlyKeys("key", "written");
     }
 
@@ -365,10 +364,9 @@ class HistorySequencesIT {
         catalogue.put(bucket, "key", 1);
         BucketId snapshot = history.snapshot(bucket, "first");
         catalogue.put(bucket, "key", 2);
-        UUID change = history.changes.start(RestoreOrMergeRequest.restore(bucket, snapshot, "", false), null);
+        UUID change = history.changes.start(ChangeRequest.restore(bucket, snapshot, "", false), null);
 
-        for (RestoreOrMergeJob.State state :
-                List.of(RestoreOrMergeJob.State.PREPARING, RestoreOrMergeJob.State.APPLYING)) {
+        for (Change.State state : List.of(Change.State.PREPARING, Change.State.APPLYING)) {
             assertThatExceptionOfType(ServiceFailure.class)
                     .isThrownBy(() -> catalogue.buckets.setVersioning(bucket, Versioning.ENABLED))
                     .matches(failure -> failure.is(RefusalReason.CONFLICT));
@@ -434,7 +432,7 @@ class HistorySequencesIT {
         catalogue.delete(bucket, "key");
         catalogue.delete(bucket, "key");
 
-        history.run(RestoreOrMergeRequest.undelete(bucket, null, "", false));
+        history.run(ChangeRequest.undelete(bucket, null, "", false));
 
         assertThat(history.sizes(bucket)).isEqualTo(Map.of("key", 2L));
     }
@@ -449,7 +447,7 @@ class HistorySequencesIT {
             catalogue.delete(bucket, "key");
         }
 
-        history.run(RestoreOrMergeRequest.undelete(bucket, null, "", false));
+        history.run(ChangeRequest.undelete(bucket, null, "", false));
 
         assertThat(history.sizes(bucket)).isEqualTo(Map.of("key", 2L));
     }
@@ -467,7 +465,7 @@ class HistorySequencesIT {
         catalogue.delete(bucket, "key", VersionId.NULL);
         catalogue.delete(bucket, "key");
 
-        history.run(RestoreOrMergeRequest.undelete(bucket, null, "", false));
+        history.run(ChangeRequest.undelete(bucket, null, "", false));
 
         assertThat(history.sizes(bucket)).isEqualTo(Map.of("key", 1L));
     }
@@ -506,7 +504,7 @@ class HistorySequencesIT {
         catalogue.put(bucket, "recent", 3);
         catalogue.delete(bucket, "recent");
 
-        history.run(RestoreOrMergeRequest.undelete(bucket, null, "", false));
+        history.run(ChangeRequest.undelete(bucket, null, "", false));
 
         assertThat(history.sizes(bucket)).isEqualTo(Map.of("recent", 3L));
     }
@@ -527,7 +525,7 @@ class HistorySequencesIT {
         }
 
         history.histories.purge(bucket, KEY);
-        history.run(RestoreOrMergeRequest.undelete(branch, null, "", false));
+        history.run(ChangeRequest.undelete(branch, null, "", false));
 
         assertThat(List.of(branch, after))
                 .allSatisfy(state -> assertThat(history.sizes(state)).isEmpty());
@@ -543,7 +541,7 @@ class HistorySequencesIT {
         catalogue.buckets.setVersioning(bucket, Versioning.SUSPENDED);
         catalogue.put(bucket, "key", 2);
 
-        RestoreOrMergeJob restore = history.run(RestoreOrMergeRequest.restore(bucket, past, "", false));
+        Change restore = history.run(ChangeRequest.restore(bucket, past, "", false));
 
         assertThat(catalogue.get(bucket, "key", VersionId.NULL).size()).isEqualTo(1);
         undo(bucket, restore);
@@ -564,7 +562,7 @@ class HistorySequencesIT {
 
         merge(bucket, branch);
         BlobId merged = blobOf(bucket);
-        history.run(RestoreOrMergeRequest.restore(bucket, snapshot, "", false));
+        history.run(ChangeRequest.restore(bucket, snapshot, "", false));
 
         assertThat(List.of(merged, blobOf(snapshot), blobOf(bucket))).containsOnly(replica);
         assertThat(catalogue.get(snapshot, "key").attributes().tags()).isEmpty();
@@ -684,14 +682,14 @@ class HistorySequencesIT {
         return catalogue.get(bucket, "key").blobs().findFirst().orElseThrow();
     }
 
-    private RestoreOrMergeJob merge(BucketId bucket, BucketId branch) {
-        RestoreOrMergeJob change = history.run(RestoreOrMergeRequest.merge(bucket, branch, false));
-        assertThat(change.state()).isEqualTo(RestoreOrMergeJob.State.DONE);
+    private Change merge(BucketId bucket, BucketId branch) {
+        Change change = history.run(ChangeRequest.merge(bucket, branch, false));
+        assertThat(change.state()).isEqualTo(Change.State.DONE);
         return change;
     }
 
-    private RestoreOrMergeJob undo(BucketId bucket, RestoreOrMergeJob change) {
+    private Change undo(BucketId bucket, Change change) {
         BucketId before = bucket.at(PointInTime.Time.justBefore(Objects.requireNonNull(change.published())));
-        return history.run(RestoreOrMergeRequest.restore(bucket, before, "", false));
+        return history.run(ChangeRequest.restore(bucket, before, "", false));
     }
 }

@@ -167,8 +167,7 @@ class HistorySpeedIT {
         }
         catalogue.usage.aggregate();
 
-        RestoreOrMergeJob restore =
-                observe(RestoreOrMergeRequest.restore(bucket, snapshot, "", false), State.DELETED, State.FILLED);
+        Change restore = observe(ChangeRequest.restore(bucket, snapshot, "", false), State.DELETED, State.FILLED);
 
         assertThat(restore.added()).isEqualTo(CHANGED);
     }
@@ -179,21 +178,19 @@ class HistorySpeedIT {
         insert(CHANGE_BRANCH, branch, 0, CHANGED, 1);
         catalogue.usage.aggregate();
 
-        RestoreOrMergeJob merge =
-                observe(RestoreOrMergeRequest.merge(bucket, branch, false), State.FILLED, State.MERGED);
+        Change merge = observe(ChangeRequest.merge(bucket, branch, false), State.FILLED, State.MERGED);
 
         assertThat(List.of(merge.added(), merge.replaced(), merge.deleted()))
                 .containsExactly(CHANGED / 10L, CHANGED * 8L / 10, CHANGED / 10L);
     }
 
     /** Runs a change while a client writes, and reads the first, the last and any other of the folders that change. */
-    private RestoreOrMergeJob observe(RestoreOrMergeRequest request, State before, State after) throws Exception {
+    private Change observe(ChangeRequest request, State before, State after) throws Exception {
         int folders = CHANGED / KEYS_PER_FOLDER;
         Random random = new Random(1);
         UUID id = history.changes.start(request, null);
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            Future<RestoreOrMergeJob> change =
-                    threads.submit(() -> history.changes.await(bucket, id, Duration.ofHours(1)));
+            Future<Change> change = threads.submit(() -> history.changes.await(bucket, id, Duration.ofHours(1)));
             long longest = 0;
             int puts = 0;
             boolean visible = false;
@@ -210,7 +207,7 @@ class HistorySpeedIT {
                 }
                 LockSupport.parkNanos(PAUSE.toNanos());
             }
-            RestoreOrMergeJob done = change.get();
+            Change done = change.get();
             System.out.printf(
                     "%s of %,d among %,d objects: visible after %d s, stored after %d s; longest of %,d puts %d ms%n",
                     request.kind(),

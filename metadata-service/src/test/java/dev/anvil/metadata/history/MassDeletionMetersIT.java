@@ -53,9 +53,9 @@ class MassDeletionMetersIT {
 
         PointInTime undoAt =
                 PointInTime.parse(Objects.requireNonNull(gauge.getId().getTag("undo_at")));
-        RestoreAndMergeExecutor changes = service.bean(RestoreAndMergeExecutor.class);
-        RestoreOrMergeRequest restore = RestoreOrMergeRequest.restore(bucket, bucket.at(undoAt), "", false);
-        RestoreOrMergeJob restored = changes.await(bucket, changes.start(restore, null), Duration.ofMinutes(1));
+        ChangeExecutor changes = service.bean(ChangeExecutor.class);
+        ChangeRequest restore = ChangeRequest.restore(bucket, bucket.at(undoAt), "", false);
+        Change restored = changes.await(bucket, changes.start(restore, null), Duration.ofMinutes(1));
         meters.update();
 
         assertThat(restored.replaced()).isEqualTo(120);

@@ -69,7 +69,7 @@ class WrongClockIT {
             CATALOGUE.delete(bucket, key);
         }
 
-        HISTORY.run(RestoreOrMergeRequest.undelete(bucket, null, "", false));
+        HISTORY.run(ChangeRequest.undelete(bucket, null, "", false));
 
         assertThat(HISTORY.sizes(bucket)).isEqualTo(Map.of("once", 3L));
     }
@@ -104,8 +104,8 @@ class WrongClockIT {
                 () -> HISTORY.find(past, "key"),
                 () -> HISTORY.sizes(past),
                 () -> HISTORY.branch(past),
-                () -> HISTORY.run(RestoreOrMergeRequest.restore(bucket, past, "", false)),
-                () -> HISTORY.run(RestoreOrMergeRequest.undelete(bucket, past.at(), "", false)));
+                () -> HISTORY.run(ChangeRequest.restore(bucket, past, "", false)),
+                () -> HISTORY.run(ChangeRequest.undelete(bucket, past.at(), "", false)));
         uses.forEach(use -> assertThatExceptionOfType(ServiceFailure.class)
                 .isThrownBy(use)
                 .withMessageContaining("the clock of the database was wrong"));

@@ -25,12 +25,12 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * Executes restores, undeletions and merges. A change is a series of short transactions (R__changes.sql) that any
- * process can continue: first the caller that started it, then the background.
+ * Executes {@link Change changes}. A change is a series of short transactions (R__changes.sql) that any process can
+ * continue: first the caller that started it, in {@link #await}, then the background, in {@link #continueRunning}.
  */
 @Component
 @ConditionalOnRegionalDatabase
-public final class RestoreAndMergeExecutor {
+public final class ChangeExecutor {
     private static final int KEYS_PER_STEP = 1_000;
     private static final int MAX_DIFFERENCES = 1_000;
     private static final int MAX_CONTINUED = 20;
@@ -51,58 +51,15 @@ public final class RestoreAndMergeExecutor {
 
     private final Semaphore previews = new Semaphore(2, true);
 
-    public RestoreAndMergeExecutor(
+    public ChangeExecutor(
             RegionalDatabase database, ShardDeletionSafetySettings settings, Optional<HistoryQuotaEnforcer> quotas) {
         this.quotas = quotas;
         this.database = database;
         this.reclaimDelay = settings.reclaimDelay();
     }
 
-    /** Returns a page of the differences that the change would make now, from a key on. */
-    public DifferencePage preview(RestoreOrMergeRequest request, String from) {
-        LoopDeadline limit = LoopDeadline.of(PREVIEW_TIME);
-        List<DifferencePage.Difference> found = new ArrayList<>();
-        long bytes = 0;
-        String next = from;
-        do {
-            DifferencePage page = previewStep(request, next);
-            for (DifferencePage.Difference difference : page.differences()) {
-                if (found.size() == MAX_DIFFERENCES || bytes >= Page.MAX_BYTES) {
-                    return new DifferencePage(found, difference.key());
-                }
-                found.add(difference);
-                bytes += difference.key().getBytes(StandardCharsets.UTF_8).length;
-            }
-            next = page.next();
-        } while (next != null && found.size() < MAX_DIFFERENCES && !limit.isReached());
-        return new DifferencePage(found, next);
-    }
-
-    private DifferencePage previewStep(RestoreOrMergeRequest request, String from) {
-        return inTurn(
-                previews,
-                jdbc -> jdbc.sql("select * from preview_change(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?::text[])")
-                        .params(request.parameters())
-                        .param(SqlValues.pointInTime(request.target().at()))
-                        .params(from, KEYS_PER_STEP)
-                        .param(request.restrictionNames())
-                        .query(rows -> {
-                            List<DifferencePage.Difference> found = new ArrayList<>();
-                            while (rows.next() && rows.getString("kind") != null) {
-                                found.add(new DifferencePage.Difference(
-                                        rows.getString("key"),
-                                        DifferencePage.Kind.valueOf(rows.getString("kind")),
-                                        rows.getLong("size"),
-                                        rows.getBoolean("conflict"),
-                                        rows.getBoolean("encryption_refused"),
-                                        rows.getBoolean("grants_removed")));
-                            }
-                            return new DifferencePage(found, rows.getString("key"));
-                        }));
-    }
-
     /** Starts a change for which no quota has to be checked. */
-    public UUID start(RestoreOrMergeRequest request, @Nullable Retention retention) {
+    public UUID start(ChangeRequest request, @Nullable Retention retention) {
         return start(request, retention, Quota.NONE);
     }
 
@@ -112,27 +69,26 @@ public final class RestoreAndMergeExecutor {
      * @param retention that of the versions that the change creates
      * @param limit the change is refused if it would raise the usage of the bucket beyond it
      */
-    public UUID start(RestoreOrMergeRequest request, @Nullable Retention retention, Quota limit) {
+    public UUID start(ChangeRequest request, @Nullable Retention retention, Quota limit) {
         LoopDeadline wait = LoopDeadline.of(WAIT_FOR_OTHER_CHANGE);
         do {
             Optional<UUID> started = inTurn(
                     steps,
-                    jdbc -> jdbc.sql("select start_change(?, ?, ?, ?, ?, ?, ?, ?::smallint, ?::timestamptz,"
-                                    + " ?::bigint, ?::bigint, ?::text[])")
+                    jdbc -> jdbc.sql("select begin_change(" + ChangeRequest.SQL
+                                    + ", ?::smallint, ?::timestamptz, ?::bigint, ?::bigint)")
                             .params(request.parameters())
                             .param(retention == null ? null : LockAndEncryptionJsonCodec.number(retention.mode()))
                             .param(retention == null ? null : SqlValues.timestamp(retention.until()))
                             .param(limit.bytes())
                             .param(limit.objects())
-                            .param(request.restrictionNames())
                             .query(UUID.class)
                             .optional());
             if (started.isPresent()) {
                 return started.get();
             }
             advanceOrPause(list(request.target()).stream()
-                    .filter(RestoreOrMergeJob::isRunning)
-                    .map(RestoreOrMergeJob::id)
+                    .filter(Change::isRunning)
+                    .map(Change::id)
                     .toList());
         } while (!wait.isReached());
         throw RefusalReason.CONFLICT.failure("another restore or merge of the bucket is running: try again later");
@@ -142,14 +98,14 @@ public final class RestoreAndMergeExecutor {
      * Works on a change until it has ended or the time is over, and returns its state. Throws if it was refused or
      * cancelled.
      */
-    public RestoreOrMergeJob await(BucketId bucket, UUID id, Duration time) {
+    public Change await(BucketId bucket, UUID id, Duration time) {
         LoopDeadline limit = LoopDeadline.of(time);
-        RestoreOrMergeJob change = get(bucket, id);
+        Change change = get(bucket, id);
         while (change.isRunning() && !limit.isReached()) {
             advanceOrPause(List.of(id));
             change = get(bucket, id);
         }
-        if (change.state() == RestoreOrMergeJob.State.CANCELLED) {
+        if (change.state() == Change.State.CANCELLED) {
             throw RefusalReason.INVALID_BUCKET_STATE.failure("the change was cancelled, and nothing was changed");
         }
         if (change.refusal() != null && !change.isRunning()) {
@@ -158,35 +114,13 @@ public final class RestoreAndMergeExecutor {
         return change;
     }
 
-    /** Ends a change that is still prepared. Throws if it is visible already. */
-    public void cancel(BucketId bucket, UUID id) {
-        database.call("select cancel_change(?, ?)", bucket.value(), id);
-    }
-
-    private RestoreOrMergeJob get(BucketId bucket, UUID id) {
-        return database.statement(jdbc -> jdbc.sql("select * from bucket_change where change_id = ? and bucket_id = ?")
-                        .params(id, bucket.value())
-                        .query(RestoreOrMergeJob::of)
-                        .optional())
-                .orElseThrow(() -> RefusalReason.NOT_FOUND.failure("the bucket has no change with the id " + id));
-    }
-
-    /** Returns the last changes of a bucket, the newest first, without their conflicts, which can have megabytes. */
-    public List<RestoreOrMergeJob> list(BucketId bucket) {
-        return database.statement(jdbc ->
-                jdbc.sql("""
-                        select listed.* from bucket_change c, jsonb_populate_record(c, '{"conflicts": []}') listed
-                        where c.bucket_id = ? order by c.cut desc limit kept_changes()""").param(bucket.value()).query(RestoreOrMergeJob::of).list());
-    }
-
     /** Executes a step of some running changes. Returns false if there is none. */
     boolean continueRunning() {
-        List<UUID> running = database.statement(jdbc -> jdbc.sql("""
-                        select change_id from bucket_change where state in ('PREPARING', 'APPLYING')
-                        order by random() limit ?""")
-                .param(MAX_CONTINUED)
-                .query((row, _) -> row.getObject(1, UUID.class))
-                .list());
+        List<UUID> running = database.list(
+                (row, _) -> row.getObject(1, UUID.class),
+                "select change_id from bucket_change where state in ('PREPARING', 'APPLYING')"
+                        + " order by random() limit ?",
+                MAX_CONTINUED);
         if (running.isEmpty()) {
             return false;
         }
@@ -233,7 +167,7 @@ public final class RestoreAndMergeExecutor {
         record Limited(BucketId bucket, boolean staged) {}
         List<Limited> found = database.list(
                 (row, _) -> new Limited(new BucketId(row.getObject(1, UUID.class)), row.getBoolean(2)), """
-                select bucket_id, from_key is null from bucket_change
+                select bucket_id, phase = 'PUBLISHING' from bucket_change
                 where change_id = ? and state = 'PREPARING' and num_nonnulls(most_bytes, most_objects) > 0""", change);
         if (found.isEmpty()) {
             return true;
@@ -249,6 +183,67 @@ public final class RestoreAndMergeExecutor {
                 limit.objects(),
                 change);
         return true;
+    }
+
+    /** Ends a change that is still prepared. Throws if it is visible already. */
+    public void cancel(BucketId bucket, UUID id) {
+        database.call("select cancel_change(?, ?)", bucket.value(), id);
+    }
+
+    private Change get(BucketId bucket, UUID id) {
+        return database.statement(jdbc -> jdbc.sql("select * from bucket_change where change_id = ? and bucket_id = ?")
+                        .params(id, bucket.value())
+                        .query(Change::of)
+                        .optional())
+                .orElseThrow(() -> RefusalReason.NOT_FOUND.failure("the bucket has no change with the id " + id));
+    }
+
+    /** Returns the last changes of a bucket, the newest first, without their conflicts, which can have megabytes. */
+    public List<Change> list(BucketId bucket) {
+        return database.list(Change::of, """
+                select listed.* from bucket_change c, jsonb_populate_record(c, '{"conflicts": []}') listed
+                where c.bucket_id = ? order by c.cut desc limit kept_changes()""", bucket.value());
+    }
+
+    /** Returns a page of the differences that the change would make now, from a key on. */
+    public DifferencePage preview(ChangeRequest request, String from) {
+        LoopDeadline limit = LoopDeadline.of(PREVIEW_TIME);
+        List<DifferencePage.Difference> found = new ArrayList<>();
+        long bytes = 0;
+        String next = from;
+        do {
+            DifferencePage page = previewStep(request, next);
+            for (DifferencePage.Difference difference : page.differences()) {
+                if (found.size() == MAX_DIFFERENCES || bytes >= Page.MAX_BYTES) {
+                    return new DifferencePage(found, difference.key());
+                }
+                found.add(difference);
+                bytes += difference.key().getBytes(StandardCharsets.UTF_8).length;
+            }
+            next = page.next();
+        } while (next != null && found.size() < MAX_DIFFERENCES && !limit.isReached());
+        return new DifferencePage(found, next);
+    }
+
+    private DifferencePage previewStep(ChangeRequest request, String from) {
+        return inTurn(
+                previews,
+                jdbc -> jdbc.sql("select * from preview_differences(" + ChangeRequest.SQL + ", ?, ?)")
+                        .params(request.parameters())
+                        .params(from, KEYS_PER_STEP)
+                        .query(rows -> {
+                            List<DifferencePage.Difference> found = new ArrayList<>();
+                            while (rows.next() && rows.getString("kind") != null) {
+                                found.add(new DifferencePage.Difference(
+                                        rows.getString("key"),
+                                        DifferencePage.Kind.valueOf(rows.getString("kind")),
+                                        rows.getLong("size"),
+                                        rows.getBoolean("conflict"),
+                                        rows.getBoolean("encryption_refused"),
+                                        rows.getBoolean("grants_removed")));
+                            }
+                            return new DifferencePage(found, rows.getString("key"));
+                        }));
     }
 
     private <T> T inTurn(Semaphore turns, Function<JdbcClient, T> statement) {

@@ -9,21 +9,24 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a {@link RestoreOrMergeJob} is to do.
+ * What a {@link Change} is to do.
  *
  * @param target the bucket that changes. Only a preview accepts one with a point in time
  * @param source the state that its keys get; of an undeletion, the time after which they were deleted
  * @param singleKey whether the prefix is a whole key
  * @param overwrite whether the source wins in conflicts
  */
-public record RestoreOrMergeRequest(
-        RestoreOrMergeJob.Kind kind,
+public record ChangeRequest(
+        Change.Kind kind,
         BucketId target,
         BucketId source,
         String prefix,
         boolean singleKey,
         boolean overwrite,
         List<Restriction> restrictions) {
+    /** The request as an argument of an SQL function. */
+    static final String SQL = "row(?, ?, ?, ?, ?, ?, ?, ?, ?::text[])::change_request";
+
     /** What the settings of the target do not allow for new objects. Named as in the SQL and in the contract. */
     public enum Restriction {
         NO_PLAIN_TEXT,
@@ -36,46 +39,41 @@ public record RestoreOrMergeRequest(
     }
 
     /** The source is a bucket at a point in time. */
-    public static RestoreOrMergeRequest restore(BucketId target, BucketId source, String prefix, boolean singleKey) {
-        return new RestoreOrMergeRequest(
-                RestoreOrMergeJob.Kind.RESTORE, target, source, prefix, singleKey, true, List.of());
+    public static ChangeRequest restore(BucketId target, BucketId source, String prefix, boolean singleKey) {
+        return new ChangeRequest(Change.Kind.RESTORE, target, source, prefix, singleKey, true, List.of());
     }
 
-    public static RestoreOrMergeRequest undelete(
+    public static ChangeRequest undelete(
             BucketId bucket, @Nullable PointInTime deletedAfter, String prefix, boolean singleKey) {
         BucketId source = new BucketId(bucket.value(), deletedAfter);
-        return new RestoreOrMergeRequest(
-                RestoreOrMergeJob.Kind.UNDELETE, bucket, source, prefix, singleKey, true, List.of());
+        return new ChangeRequest(Change.Kind.UNDELETE, bucket, source, prefix, singleKey, true, List.of());
     }
 
-    public static RestoreOrMergeRequest merge(BucketId target, BucketId branch, boolean overwrite) {
-        return new RestoreOrMergeRequest(RestoreOrMergeJob.Kind.MERGE, target, branch, "", false, overwrite, List.of());
+    public static ChangeRequest merge(BucketId target, BucketId branch, boolean overwrite) {
+        return new ChangeRequest(Change.Kind.MERGE, target, branch, "", false, overwrite, List.of());
     }
 
-    public static RestoreOrMergeRequest extract(BucketId target, BucketId stagingBucket) {
-        return new RestoreOrMergeRequest(
-                RestoreOrMergeJob.Kind.EXTRACT, target, stagingBucket, "", false, true, List.of());
+    public static ChangeRequest extract(BucketId target, BucketId stagingBucket) {
+        return new ChangeRequest(Change.Kind.EXTRACT, target, stagingBucket, "", false, true, List.of());
     }
 
-    public RestoreOrMergeRequest with(List<Restriction> further) {
+    public ChangeRequest with(List<Restriction> further) {
         List<Restriction> all =
                 Stream.concat(restrictions.stream(), further.stream()).toList();
-        return new RestoreOrMergeRequest(kind, target, source, prefix, singleKey, overwrite, all);
+        return new ChangeRequest(kind, target, source, prefix, singleKey, overwrite, all);
     }
 
-    String[] restrictionNames() {
-        return restrictions.stream().map(Restriction::name).toArray(String[]::new);
-    }
-
-    /** Returns the first parameters of {@code start_change} and {@code preview_change}. */
+    /** Returns the parameters of {@link #SQL}. */
     List<@Nullable Object> parameters() {
         return Arrays.<@Nullable Object>asList(
                 kind.name(),
                 target.value(),
+                SqlValues.pointInTime(target.at()),
                 source.value(),
                 SqlValues.pointInTime(source.at()),
                 prefix,
                 singleKey,
-                overwrite);
+                overwrite,
+                restrictions.stream().map(Restriction::name).toArray(String[]::new));
     }
 }

@@ -10,7 +10,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A restore, an undeletion or a merge, which changes many objects and becomes visible at once.
+ * A restore, an undeletion, a merge or an extracted archive: many objects that become visible at the same moment.
  *
  * @param bytes the size of the added objects and of those that replace others
  * @param conflicts the first keys with a conflict
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param refusal the message if the change would exceed a quota, or violate the encryption settings
  * @param refusalReason has a meaning only with a refusal
  */
-public record RestoreOrMergeJob(
+public record Change(
         UUID id,
         Kind kind,
         State state,
@@ -53,8 +53,8 @@ public record RestoreOrMergeJob(
         return state == State.PREPARING || state == State.APPLYING;
     }
 
-    static RestoreOrMergeJob of(ResultSet row, int index) throws SQLException {
-        return new RestoreOrMergeJob(
+    static Change of(ResultSet row, int index) throws SQLException {
+        return new Change(
                 row.getObject("change_id", UUID.class),
                 Kind.valueOf(row.getString("kind")),
                 State.valueOf(row.getString("state")),
