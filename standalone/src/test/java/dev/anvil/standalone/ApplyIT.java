@@ -1,5 +1,6 @@
 package dev.anvil.standalone;
 
+import dev.anvil.testkit.Document;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -297,10 +298,7 @@ class ApplyIT {
     }
 
     /** Returns the first block of code in this language after a heading of the document. */
-    private static String block(String heading, String language) throws IOException {
-        String document = Files.readString(Checkout.root().resolve("docs/operations/apply.md"));
-        String rest = document.substring(document.indexOf(heading));
-        int start = rest.indexOf('\n', rest.indexOf("```" + language)) + 1;
-        return rest.substring(start, rest.indexOf("```", start));
+    private static String block(String heading, String language) {
+return Document.read("docs/operations/apply.md").section(heading).code(language).getFirst();
     }
 }

@@ -1,5 +1,6 @@
 package dev.anvil.standalone;
 
+import dev.anvil.testkit.Document;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.cli.instance.DataFolder;
@@ -31,8 +32,7 @@ class SettingsIT {
                 ANVIL_NODE_NAME=overridden
                 """;
         Files.writeString(data.settings(), own);
-        String commands = Files.readString(Checkout.root().resolve("docs/operations/settings.md"))
-                .split("```(bash)?", 3)[1];
+        String commands = Document.read("docs/operations/settings.md").script("anvil config set");
         assertThat(new Tool(folder, Map.of("PATH", Checkout.root() + ":" + System.getenv("PATH")))
                         .run("bash", "-ec", commands)
                         .succeeded()

@@ -1,5 +1,6 @@
 package dev.anvil.standalone;
 
+import dev.anvil.testkit.Document;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -34,11 +35,8 @@ class UserCommandsIT {
     }
 
     @Test
-    void commandsOfTheDocumentWork() throws IOException {
-        Files.readAllLines(Checkout.root().resolve("docs/operations/administration.md")).stream()
-                .dropWhile(line -> !line.startsWith("anvil "))
-                .takeWhile(line -> line.startsWith("anvil "))
-                .forEach(line -> anvil(0, line.substring("anvil ".length())));
+    void commandsOfTheDocumentWork() {
+Document.read("docs/operations/administration.md").script("anvil mb").lines().forEach(line -> anvil(0, line.substring("anvil ".length())));
 
         assertThat(anvil(0, "user show shop")).contains("may read shop-images", "read and write shop-images/uploads/");
         assertThat(anvil(0, "user list")).containsPattern("auditor .* read-only-viewer");

@@ -1,5 +1,6 @@
 package dev.anvil.client;
 
+import dev.anvil.testkit.Document;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
@@ -15,7 +16,7 @@ class ReadmeTest {
     @Test
     void theExampleCompiles(@TempDir Path folder) throws IOException {
         String example =
-                Files.readString(Path.of("README.md")).split("```java\n", -1)[1].split("```", -1)[0];
+                Document.read("libs/client/README.md").code("java").getFirst();
         Path source = Files.writeString(folder.resolve("Example.java"), example);
         ByteArrayOutputStream messages = new ByteArrayOutputStream();
 

@@ -1,5 +1,6 @@
 package dev.anvil.applications;
 
+import dev.anvil.testkit.Document;
 import dev.anvil.testkit.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,18 +13,18 @@ import java.util.stream.Collectors;
 record Page(String fileName) {
     static final Path FOLDER = Checkout.root().resolve("docs/applications");
 
-    private static final Pattern TITLED_BLOCK =
-            Pattern.compile("^```\\w+ title=\"([^\"]+)\"\n(.*?)^```$", Pattern.MULTILINE | Pattern.DOTALL);
+    
 
     /** Returns the code blocks that have a title, by their title. */
-    Map<String, String> blocks() throws IOException {
-        return TITLED_BLOCK
-                .matcher(text())
-                .results()
-                .collect(Collectors.toMap(block -> block.group(1), block -> block.group(2)));
+    Map<String, String> blocks() {
+return document().blocks().stream().filter(block -> !block.title().isEmpty()).collect(Collectors.toMap(Document.Block::title, Document.Block::code));
     }
 
-    String text() throws IOException {
-        return Files.readString(FOLDER.resolve(fileName));
+    String text() {
+return document().text();
+}
+
+private Document document() {
+return Document.read("docs/applications/" + fileName);
     }
 }

@@ -1,5 +1,6 @@
 package dev.anvil.cluster;
 
+import dev.anvil.testkit.Document;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -127,14 +128,12 @@ class AlertsIT {
                 .untilAsserted(() -> assertThat(received.toString()).containsPattern(pattern));
     }
 
-    private static Tool.Outcome run(Instance up, String command) throws IOException {
+    private static Tool.Outcome run(Instance up, String command) {
         return up.anvil(arguments(documented(command)));
     }
 
-    private static String documented(String command) throws IOException {
-        assertThat(Files.readString(Checkout.root().resolve("docs/operations/alerts.md")))
-                .contains(command);
-        return command;
+    private static String documented(String command) {
+return Document.read("docs/operations/alerts.md").command(command);
     }
 
     private static String[] arguments(String command) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.cluster;
 
+import dev.anvil.testkit.Document;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -164,12 +165,10 @@ class DriveCommandsIT {
                 .orElseThrow();
     }
 
-    private String documented(String arguments) throws IOException {
-        String command = "admin drives " + arguments;
-        assertThat(Files.readString(Checkout.root().resolve("docs/operations/drives.md")))
-                .contains("anvil " + command + " --data DIR\n");
-        return up.anvil(command.replace("/mnt", folder.toString()).split(" "))
-                .succeeded()
+    private String documented(String arguments) {
+String command = "admin drives " + arguments;
+Document.read("docs/operations/drives.md").command("anvil " + command + " --data DIR");
+return up.anvil(command.replace("/mnt", folder.toString()).split(" ")).succeeded()
                 .output();
     }
 

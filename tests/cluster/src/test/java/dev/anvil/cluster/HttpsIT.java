@@ -1,5 +1,6 @@
 package dev.anvil.cluster;
 
+import dev.anvil.testkit.Document;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -150,9 +151,9 @@ class HttpsIT {
     }
 
     /** Returns the options of the document's command that begins with this one. */
-    private List<String> documented(String option) throws IOException {
-        String document = Files.readString(Checkout.root().resolve("docs/operations/https.md"));
-        return List.of(find("(?m)^anvil up (" + option + " .*)", document)
+    private List<String> documented(String option) {
+String command = Document.read("docs/operations/https.md").script("anvil up " + option);
+return List.of(find("anvil up (.*)", command)
                 .replace("/etc/anvil", folder.toString())
                 .split(" "));
     }

@@ -1,5 +1,6 @@
 package dev.anvil.cluster;
 
+import dev.anvil.testkit.Document;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(SharedInstance.class)
 @RunsIn(Level.CI)
 class ReadmeIT {
-    private static final Pattern COMMANDS = Pattern.compile("```bash\n(.*?)```", Pattern.DOTALL);
+    
     private static final String FIRST_BUCKET = "## First bucket";
 
     @TempDir
@@ -35,7 +36,7 @@ class ReadmeIT {
     void commandsForTheFirstBucketWork(Instance suite) throws IOException {
         assumeTrue(Tool.isInstalled("aws"), "the AWS CLI is not installed (apt-get install awscli)");
         Files.createSymbolicLink(folder.resolve("anvil"), Path.of(Checkout.anvil()));
-        List<String> commands = commandsOf(Files.readString(Checkout.root().resolve("README.md")));
+        List<String> commands = Document.read("README.md").section(FIRST_BUCKET).code("bash");
         assertThat(commands).hasSizeGreaterThanOrEqualTo(2);
         Files.createSymbolicLink(folder.resolve("anvil-data"), suite.data());
         assertThat(suite.value("ANVIL_S3_ENDPOINT")).startsWith("http://");
@@ -51,15 +52,5 @@ class ReadmeIT {
                 .contains("make_bucket: first", "hello", "4+2");
     }
 
-    private static List<String> commandsOf(String readme) {
-        int start = readme.indexOf(FIRST_BUCKET);
-        assertThat(start).as("the README has a section '%s'", FIRST_BUCKET).isNotNegative();
-        int end = readme.indexOf("\n## ", start + FIRST_BUCKET.length());
-        List<String> blocks = new ArrayList<>();
-        Matcher matcher = COMMANDS.matcher(readme.substring(start, end));
-        while (matcher.find()) {
-            blocks.add(matcher.group(1));
-        }
-        return blocks;
-    }
+    
 }

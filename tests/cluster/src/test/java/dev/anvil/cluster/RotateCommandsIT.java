@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.cluster;
 
+import dev.anvil.testkit.Document;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -248,9 +249,8 @@ class RotateCommandsIT {
         }
     }
 
-    private static Tool.Outcome documented(ClusterNode node, String command) throws IOException {
-        assertThat(Files.readAllLines(Checkout.root().resolve("docs/operations/rotation.md")))
-                .contains("anvil " + command);
+    private static Tool.Outcome documented(ClusterNode node, String command) {
+Document.read("docs/operations/rotation.md").command("anvil " + command);
         Tool.Outcome outcome = node.run(command.split(" "));
         System.out.println(outcome);
         return outcome;

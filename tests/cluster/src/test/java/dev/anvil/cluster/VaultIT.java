@@ -1,5 +1,6 @@
 package dev.anvil.cluster;
 
+import dev.anvil.testkit.Document;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -149,12 +150,8 @@ class VaultIT {
                 .strip();
     }
 
-    private static String documented(String beginning) throws IOException {
-        return Stream.of(Files.readString(Checkout.root().resolve("docs/operations/vault.md"))
-                        .split("```(bash)?\n", -1))
-                .filter(block -> block.startsWith(beginning))
-                .findFirst()
-                .orElseThrow();
+    private static String documented(String beginning) {
+return Document.read("docs/operations/vault.md").script(beginning);
     }
 
     private static void put(S3Client s3, String key, String encryption) {
