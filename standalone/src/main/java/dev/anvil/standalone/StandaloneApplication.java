@@ -8,6 +8,10 @@ import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.standalone.backup.BackupCommands;
 import dev.anvil.standalone.process.ConsoleProcessCommand;
 import dev.anvil.standalone.rotation.RotateCommands;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -34,16 +38,19 @@ import picocli.CommandLine.Command;
             ConsoleProcessCommand.class
         })
 public final class StandaloneApplication {
+    private static final Set<String> PROGRAMS = Set.of("anvil", "minio");
+    private static final Set<String> GLOBAL_OPTIONS = Set.of("-h", "--help", "-V", "--version");
+
     private StandaloneApplication() {}
 
     public static void main(String[] arguments) {
         IncubatorWarningFilter.remove();
         CommandLine serviceCommands = commandLine();
-        NormalizedArguments normalized = NormalizedArguments.of(arguments);
-        if (normalized.startWith(serviceCommands.getSubcommands().keySet())) {
-            System.exit(serviceCommands.execute(normalized.toArray()));
+        String[] normalized = normalize(arguments);
+        if (serviceCommands.getSubcommands().containsKey(normalized[0])) {
+            System.exit(serviceCommands.execute(normalized));
         }
-        AnvilCli.main(normalized.toArray());
+        AnvilCli.main(normalized);
     }
 
     static CommandLine commandLine() {
@@ -58,5 +65,36 @@ public final class StandaloneApplication {
         commands.setParameterExceptionHandler(new UsageErrorHandler());
         commands.setUsageHelpAutoWidth(true);
         return commands;
+    }
+
+    /**
+     * The command of a container may start with the program's name, and without a subcommand a node is started:
+     * {@code anvil --init-cluster}.
+     */
+    static String[] normalize(String... arguments) {
+        List<String> words = new ArrayList<>(Arrays.asList(arguments));
+        if (!words.isEmpty() && PROGRAMS.contains(words.getFirst())) {
+            words.removeFirst();
+        }
+        String command = String.join(" ", words.subList(0, Math.min(3, words.size())));
+        if (command.startsWith("admin bootstrap")) {
+            words.removeFirst();
+        } else if (command.matches("admin nodes? invite")) {
+            words.subList(0, 3).clear();
+            words.addFirst(InviteCommand.NAME);
+        } else if (command.matches("admin databases? move")) {
+            words.subList(0, 3).clear();
+            words.addFirst(MoveDatabaseCommand.NAME);
+        } else if (command.matches("admin databases?( -h| --help)?|help admin databases?")) {
+            // The group has only this command.
+            words = List.of(MoveDatabaseCommand.NAME, "--help");
+        } else if (command.matches("backup|config|rotate|help (up|join|recover|backup|config|rotate)( .*)?")) {
+            words.remove("help");
+            words.add("--help");
+        }
+        if (words.isEmpty() || words.getFirst().startsWith("-") && !GLOBAL_OPTIONS.contains(words.getFirst())) {
+            words.addFirst("up");
+        }
+        return words.toArray(new String[0]);
     }
 }

@@ -1,6 +1,5 @@
 package dev.anvil.standalone;
 
-import dev.anvil.testkit.Document;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +10,7 @@ import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.ManifestClient.Action;
 import dev.anvil.client.TenantInfo;
 import dev.anvil.testkit.Checkout;
+import dev.anvil.testkit.Document;
 import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
@@ -299,6 +299,9 @@ class ApplyIT {
 
     /** Returns the first block of code in this language after a heading of the document. */
     private static String block(String heading, String language) {
-return Document.read("docs/operations/apply.md").section(heading).code(language).getFirst();
+        return Document.read("docs/operations/apply.md")
+                .section(heading)
+                .code(language)
+                .getFirst();
     }
 }

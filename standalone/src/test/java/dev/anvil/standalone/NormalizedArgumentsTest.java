@@ -29,6 +29,6 @@ class NormalizedArgumentsTest {
             })
     void startsANodeWithoutACommand(String typed, String meant) {
         String[] arguments = typed.isEmpty() ? new String[0] : typed.split(" ");
-        assertThat(String.join(" ", NormalizedArguments.of(arguments).all())).isEqualTo(meant);
+        assertThat(String.join(" ", StandaloneApplication.normalize(arguments))).isEqualTo(meant);
     }
 }

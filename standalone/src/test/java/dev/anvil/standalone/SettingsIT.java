@@ -1,10 +1,10 @@
 package dev.anvil.standalone;
 
-import dev.anvil.testkit.Document;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.testkit.Checkout;
+import dev.anvil.testkit.Document;
 import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;

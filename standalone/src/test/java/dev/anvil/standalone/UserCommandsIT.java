@@ -1,11 +1,10 @@
 package dev.anvil.standalone;
 
-import dev.anvil.testkit.Document;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.anvil.cli.AnvilCli;
-import dev.anvil.testkit.Checkout;
+import dev.anvil.testkit.Document;
 import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
@@ -36,7 +35,10 @@ class UserCommandsIT {
 
     @Test
     void commandsOfTheDocumentWork() {
-Document.read("docs/operations/administration.md").script("anvil mb").lines().forEach(line -> anvil(0, line.substring("anvil ".length())));
+        Document.read("docs/operations/administration.md")
+                .script("anvil mb")
+                .lines()
+                .forEach(line -> anvil(0, line.substring("anvil ".length())));
 
         assertThat(anvil(0, "user show shop")).contains("may read shop-images", "read and write shop-images/uploads/");
         assertThat(anvil(0, "user list")).containsPattern("auditor .* read-only-viewer");

@@ -1,9 +1,11 @@
 package dev.anvil.gateway.auth;
 
+import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.acl.Acl;
 import dev.anvil.gateway.acl.AclPermission;
 import dev.anvil.gateway.cache.ParsedBucketSettingsCache;
+import dev.anvil.model.BucketId;
 import dev.anvil.policy.CachedConditionKeys;
 import dev.anvil.policy.ConditionContext;
 import dev.anvil.policy.DecisionReason;
@@ -15,6 +17,7 @@ import dev.anvil.policy.PolicyRequest;
 import dev.anvil.policy.PolicyResult;
 import dev.anvil.policy.RequestPrincipal;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -393,5 +396,27 @@ public final class Authorizer {
 
     private static @Nullable String canonicalId(Caller caller) {
         return caller instanceof Caller.App app ? app.tenant().canonicalId() : null;
+    }
+
+    /** Adds the condition keys for the id and the tags of a bucket. */
+    private record BucketConditionKeys(BucketId id, BucketAccessControl bucket, ConditionContext delegate)
+            implements ConditionContext {
+        /** The prefixes that AWS and Ceph use. */
+        private static final List<String> TAG_PREFIXES =
+                List.of("s3:buckettag/", "aws:resourcetag/", "s3:resourcetag/");
+
+        @Override
+        public List<String> of(String key) {
+            String name = key.toLowerCase(Locale.ROOT);
+            if (name.equals("anvil:bucketid")) {
+                return List.of(id.value().toString());
+            }
+            for (String prefix : TAG_PREFIXES) {
+                if (name.startsWith(prefix)) {
+                    return Tag.valuesOf(bucket.tags(), key.substring(prefix.length()));
+                }
+            }
+            return delegate.of(key);
+        }
     }
 }

@@ -2,8 +2,6 @@ package dev.anvil.gateway.auth;
 
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.policy.ConditionContext;
-import dev.anvil.policy.ConditionKeysForUnknownNewObject;
-import dev.anvil.policy.ConditionKeysWithoutObjectTags;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -96,8 +94,8 @@ public record RequiredHistoryPermission(RequiredPermission permission, Resource 
     /** The objects are not looked up, so conditions on their properties cannot be decided. */
     public ConditionContext conditionKeys(ConditionContext ofRequest) {
         return switch (permission.action()) {
-            case OBJECT_READ, OBJECT_READ_HISTORY -> new ConditionKeysWithoutObjectTags(ofRequest);
-            case OBJECT_WRITE -> new ConditionKeysForUnknownNewObject(ofRequest);
+            case OBJECT_READ, OBJECT_READ_HISTORY -> ofRequest.withUnknownObjectTags();
+            case OBJECT_WRITE -> ofRequest.withUnknownNewObject();
             default -> ofRequest;
         };
     }

@@ -12,7 +12,6 @@ import dev.anvil.gateway.catalogue.Credential;
 import dev.anvil.model.AdminRole;
 import dev.anvil.model.AppPolicy;
 import dev.anvil.policy.ConditionContext;
-import dev.anvil.policy.ConditionKeysWithoutObjectTags;
 import dev.anvil.policy.DecisionReason;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
@@ -141,7 +140,7 @@ record ApiCaller(
     void require(Authorizer authorizer, RequiredPermission requirement, Resource resource) {
         // As in S3, the tags of an existing object do not matter for overwriting or deleting it.
         boolean reads = resource instanceof Resource.OfObject && requirement.action() == AppPolicyAction.OBJECT_READ;
-        ConditionContext conditions = reads ? new ConditionKeysWithoutObjectTags(conditionKeys) : conditionKeys;
+        ConditionContext conditions = reads ? conditionKeys.withUnknownObjectTags() : conditionKeys;
         if (!allows(authorizer, requirement, resource, conditions)) {
             throw denied(
                     "the policies of user '" + app.name() + "' and of the bucket do not allow "

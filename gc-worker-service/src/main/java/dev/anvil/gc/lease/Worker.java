@@ -6,6 +6,7 @@ import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.background.LeasedQueueConsumer;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
@@ -147,7 +148,7 @@ public final class Worker implements AutoCloseable {
             tasks.forEach(reporter::returnTask);
             return List.of();
         }
-        return TaskBatcher.batch(tasks, batched);
+        return batch(tasks, batched);
     }
 
     private void perform(List<Task> batch) {
@@ -198,5 +199,26 @@ public final class Worker implements AutoCloseable {
         } finally {
             places.release();
         }
+    }
+
+    /**
+     * Returns batches of one task, or of several of a type that is processed together, in the order of their first
+     * tasks.
+     */
+    static List<List<Task>> batch(List<Task> tasks, Set<TaskType> batchedTypes) {
+        List<List<Task>> batches = new ArrayList<>();
+        Map<TaskType, List<Task>> open = new EnumMap<>(TaskType.class);
+        for (Task task : tasks) {
+            List<Task> batch = open.get(task.type());
+            if (batch == null || batch.size() == TaskBatchHandler.MAX_TASKS) {
+                batch = new ArrayList<>();
+                batches.add(batch);
+                if (batchedTypes.contains(task.type())) {
+                    open.put(task.type(), batch);
+                }
+            }
+            batch.add(task);
+        }
+        return batches;
     }
 }

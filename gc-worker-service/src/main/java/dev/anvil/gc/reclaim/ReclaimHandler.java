@@ -1,15 +1,23 @@
 package dev.anvil.gc.reclaim;
 
+import dev.anvil.blob.DrivesClient;
+import dev.anvil.blob.ShardDeletionReason;
+import dev.anvil.blob.ShardException;
 import dev.anvil.catalogue.blob.BlobStatus;
 import dev.anvil.catalogue.queue.Task;
 import dev.anvil.gc.blob.BlobCatalogue;
+import dev.anvil.gc.blob.LostDriveDetector;
 import dev.anvil.gc.lease.LeaseCheck;
 import dev.anvil.gc.lease.TaskBatchHandler;
 import dev.anvil.gc.lease.TaskOutcome;
 import dev.anvil.gc.lease.TaskRetryDelayPolicy;
 import dev.anvil.model.BlobId;
+import dev.anvil.model.BlobLayout;
+import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
+import dev.anvil.model.ShardPlacement;
 import dev.anvil.model.task.TaskType;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -32,18 +40,23 @@ import org.springframework.stereotype.Component;
  */
 @Component
 final class ReclaimHandler implements TaskBatchHandler {
+    private static final Duration DRIVE_TIMEOUT = Duration.ofSeconds(10);
+
     private final BlobCatalogue catalogue;
-    private final BatchShardDeletion deletion;
+    private final DrivesClient drives;
+    private final LostDriveDetector lostDrives;
     private final TaskRetryDelayPolicy retryDelay;
     private final InstantSource clock;
 
     ReclaimHandler(
             BlobCatalogue catalogue,
-            BatchShardDeletion deletion,
+            DrivesClient drives,
+            LostDriveDetector lostDrives,
             TaskRetryDelayPolicy retryDelay,
             InstantSource clock) {
         this.catalogue = catalogue;
-        this.deletion = deletion;
+        this.drives = drives;
+        this.lostDrives = lostDrives;
         this.retryDelay = retryDelay;
         this.clock = clock;
     }
@@ -59,7 +72,7 @@ final class ReclaimHandler implements TaskBatchHandler {
         tasks.keySet().forEach(task -> subjects.put(task, BlobId.parse(task.subject())));
         Map<BlobId, BlobStatus> statuses = catalogue.lookUp(new LinkedHashSet<>(subjects.values()));
         Map<Task, TaskOutcome> outcomes = new HashMap<>();
-        List<BlobDeletionProgress> dead = new ArrayList<>();
+        List<DeadBlob> dead = new ArrayList<>();
         tasks.forEach((task, lease) -> {
             switch (Objects.requireNonNull(
                     statuses.get(subjects.get(task)), "the blob is missing in the response of the metadata service")) {
@@ -68,7 +81,7 @@ final class ReclaimHandler implements TaskBatchHandler {
                     outcomes.put(task, new TaskOutcome.Done("the blob is live; nothing to reclaim"));
                 case BlobStatus.Dead status -> {
                     if (status.isReclaimable()) {
-                        dead.add(new BlobDeletionProgress(task, lease, status.layout()));
+                        dead.add(new DeadBlob(task, lease, status.layout(), new ArrayList<>(), new ArrayList<>()));
                     } else {
                         outcomes.put(
                                 task, new TaskOutcome.Postponed(status.reclaimableIn(), "the blob may still be read"));
@@ -76,23 +89,51 @@ final class ReclaimHandler implements TaskBatchHandler {
                 }
             }
         });
-        deletion.delete(dead);
-        dead.removeIf(blob -> !blob.isLeaseHeld());
+        deleteShards(dead);
+        dead.removeIf(blob -> !blob.lease().isHeld());
         outcomes.putAll(forget(dead));
         return outcomes;
     }
 
-    private Map<Task, TaskOutcome> forget(List<BlobDeletionProgress> blobs) {
+    /** If a drive does not confirm, only the blobs with shards on it remain. */
+    private void deleteShards(List<DeadBlob> blobs) {
+        Map<DriveId, List<DeadShard>> byDrive = new LinkedHashMap<>();
+        for (DeadBlob blob : blobs) {
+            for (ShardPlacement placement : blob.layout().shards().values()) {
+                byDrive.computeIfAbsent(placement.drive(), _ -> new ArrayList<>())
+                        .add(new DeadShard(blob, placement.shard()));
+            }
+        }
+        byDrive.forEach(this::deleteFromDrive);
+    }
+
+    private void deleteFromDrive(DriveId drive, List<DeadShard> shards) {
+        shards.removeIf(shard -> !shard.blob().lease().isHeld());
+        if (shards.isEmpty()) {
+            return;
+        }
+        try {
+            if (!lostDrives.isGone(drive)) {
+                List<ShardId> ids = shards.stream().map(DeadShard::id).toList();
+                drives.delete(drive, ids, ShardDeletionReason.RECLAIM, DRIVE_TIMEOUT);
+            }
+            shards.forEach(shard -> shard.blob().deletedShards().add(shard.id()));
+        } catch (ShardException e) {
+            shards.forEach(shard -> shard.blob().problems().add("drive " + drive + ": " + e.getMessage()));
+        }
+    }
+
+    private Map<Task, TaskOutcome> forget(List<DeadBlob> blobs) {
         Map<BlobId, List<ShardId>> deletedShards = new LinkedHashMap<>();
         blobs.stream()
-                .filter(BlobDeletionProgress::mustBeReported)
-                .forEach(blob -> deletedShards.put(blob.id(), blob.deletedShards()));
+                .filter(DeadBlob::mustBeReported)
+                .forEach(blob -> deletedShards.put(blob.layout().blob(), blob.deletedShards()));
         Set<BlobId> forgotten = deletedShards.isEmpty() ? Set.of() : catalogue.forget(deletedShards);
         Map<Task, TaskOutcome> outcomes = new HashMap<>();
-        for (BlobDeletionProgress blob : blobs) {
+        for (DeadBlob blob : blobs) {
             outcomes.put(
                     blob.task(),
-                    forgotten.contains(blob.id())
+                    forgotten.contains(blob.layout().blob())
                             ? new TaskOutcome.Done(
                                     "deleted " + blob.deletedShards().size() + " shards")
                             : wait(blob));
@@ -100,10 +141,21 @@ final class ReclaimHandler implements TaskBatchHandler {
         return outcomes;
     }
 
-    private TaskOutcome wait(BlobDeletionProgress blob) {
+    private TaskOutcome wait(DeadBlob blob) {
         List<String> reason = blob.problems().isEmpty()
                 ? List.of("the blob has more shards than the metadata service reported")
                 : blob.problems();
         return new TaskOutcome.Postponed(retryDelay.delayFor(blob.task(), clock.instant()), String.join("; ", reason));
     }
+
+    /** The lists grow while the shards of the blob are deleted. */
+    private record DeadBlob(
+            Task task, LeaseCheck lease, BlobLayout layout, List<ShardId> deletedShards, List<String> problems) {
+        /** Also true if no shard was left, because an earlier run may have crashed before it reported that. */
+        boolean mustBeReported() {
+            return !deletedShards.isEmpty() || problems.isEmpty();
+        }
+    }
+
+    private record DeadShard(DeadBlob blob, ShardId id) {}
 }

@@ -140,7 +140,7 @@ class TaskBatchRunnerTest {
         tasks.add(1, LeasedTasks.of(900, TaskType.REPAIR_BLOB, "r", Instant.EPOCH, Instant.EPOCH));
         tasks.add(LeasedTasks.of(901, TaskType.REPAIR_BLOB, "r", Instant.EPOCH, Instant.EPOCH));
 
-        assertThat(TaskBatcher.batch(tasks, Set.of(TaskType.RECLAIM_BLOB)))
+        assertThat(Worker.batch(tasks, Set.of(TaskType.RECLAIM_BLOB)))
                 .extracting(List::size)
                 .containsExactly(TaskBatchHandler.MAX_TASKS, 1, 1, 1);
     }

@@ -52,10 +52,7 @@ class ReclaimHandlerTest {
     private final LostDriveDetector lostDrives =
             new LostDriveDetector(() -> view, decommissioned::contains, Duration.ofMinutes(30), () -> now);
     private final ReclaimHandler handler = new ReclaimHandler(
-            catalogue,
-            new BatchShardDeletion(drives, lostDrives),
-            TaskRetryDelayPolicy.FOR_DRIVES,
-            InstantSource.fixed(now));
+            catalogue, drives, lostDrives, TaskRetryDelayPolicy.FOR_DRIVES, InstantSource.fixed(now));
     private final List<DriveId> six = new ArrayList<>();
 
     @Test

@@ -1,8 +1,8 @@
 package dev.anvil.client;
 
-import dev.anvil.testkit.Document;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Document;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,8 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ReadmeTest {
     @Test
     void theExampleCompiles(@TempDir Path folder) throws IOException {
-        String example =
-                Document.read("libs/client/README.md").code("java").getFirst();
+        String example = Document.read("libs/client/README.md").code("java").getFirst();
         Path source = Files.writeString(folder.resolve("Example.java"), example);
         ByteArrayOutputStream messages = new ByteArrayOutputStream();
 

@@ -1,6 +1,7 @@
 package dev.anvil.policy;
 
 import java.util.List;
+import java.util.function.Predicate;
 
 /** The values of a request's condition keys. */
 @FunctionalInterface
@@ -15,6 +16,26 @@ public interface ConditionContext {
         return key -> {
             List<String> values = of(key);
             return values.isEmpty() ? other.of(key) : values;
+        };
+    }
+
+    /** For a request that writes objects without naming their tags, encryption, ACL or retention, such as a restore. */
+    default ConditionContext withUnknownNewObject() {
+        return withUnknown(ConditionKeyClassifier::describesNewObject, "the properties of the new objects are unknown");
+    }
+
+    /** For a request whose object is not looked up before the decision. */
+    default ConditionContext withUnknownObjectTags() {
+        return withUnknown(ConditionKeyClassifier::isObjectTag, "the tags of the object are unknown");
+    }
+
+    /** Denials that depend on an unknown key apply, and permissions that depend on one do not. */
+    private ConditionContext withUnknown(Predicate<String> isUnknown, String reason) {
+        return key -> {
+            if (isUnknown.test(key)) {
+                throw new UndecidableConditionException(reason);
+            }
+            return of(key);
         };
     }
 }

@@ -16,8 +16,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.postgresql.Driver;
 import org.postgresql.PGProperty;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.jdbc.datasource.AbstractDataSource;
+import org.springframework.jdbc.datasource.SimpleDriverDataSource;
 
 /**
  * Opens the connection pool of one database after migrating its schema. Until all beans exist, it waits for an
@@ -178,5 +181,46 @@ final class PostgresPoolFactory implements SmartInitializingSingleton {
 
     private static String seconds(Duration duration) {
         return String.valueOf(Math.max(1, duration.toSeconds()));
+    }
+
+    /**
+     * Opens connections to the address that a database has at that time. The options are connection properties: in the
+     * URL they would slow down Flyway, which searches it for passwords to mask.
+     */
+    private static final class CurrentServerDataSource extends AbstractDataSource {
+        private final PrimaryWait primary;
+        private final Supplier<PostgresUrl> address;
+        private final Properties properties;
+
+        CurrentServerDataSource(PrimaryWait primary, Supplier<PostgresUrl> address, Properties properties) {
+            this.primary = primary;
+            this.address = address;
+            this.properties = properties;
+        }
+
+        @Override
+        public Connection getConnection() throws SQLException {
+            int _ = primary.awaitPrimary();
+            PostgresUrl url = address.get();
+            SimpleDriverDataSource server =
+                    new SimpleDriverDataSource(new Driver(), url.jdbcUrl(), url.user(), url.password());
+            server.setConnectionProperties(properties);
+            return server.getConnection();
+        }
+
+        @Override
+        public Connection getConnection(String user, String password) throws SQLException {
+            throw new SQLException("the user is a part of the URL of the database");
+        }
+
+        /** At its shutdown, the pool waits this long for a connection that is being opened. */
+        @Override
+        public int getLoginTimeout() throws SQLException {
+            return PGProperty.LOGIN_TIMEOUT.getInt(properties);
+        }
+
+        /** The pool calls this. The properties already contain its timeout. */
+        @Override
+        public void setLoginTimeout(int seconds) {}
     }
 }

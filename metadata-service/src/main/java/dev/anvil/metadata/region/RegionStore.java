@@ -8,6 +8,8 @@ import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.model.RegionName;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Timestamp;
@@ -49,7 +51,7 @@ public final class RegionStore {
     }
 
     private Region region(RegionName name, String endpoint) {
-        return read(endpoint, address -> new Region(name, RegionEndpointValidator.require(address), clock.instant()));
+        return read(endpoint, address -> new Region(name, requireEndpoint(address), clock.instant()));
     }
 
     public Region update(RegionName name, String endpoint) {
@@ -98,5 +100,28 @@ public final class RegionStore {
     private static Region fromRow(ResultSet row, int index) throws SQLException {
         return new Region(
                 new RegionName(row.getString("name")), row.getString("endpoint"), SqlValues.instant(row, "created"));
+    }
+
+    /** An empty endpoint means that none is configured. */
+    private static String requireEndpoint(String endpoint) {
+        if (!endpoint.isEmpty() && !isAddress(endpoint)) {
+            throw new IllegalArgumentException("invalid endpoint of a region: '" + endpoint
+                    + "' (write http://HOST:PORT or https://HOST, without a path)");
+        }
+        return endpoint;
+    }
+
+    private static boolean isAddress(String endpoint) {
+        try {
+            URI address = new URI(endpoint);
+            return ("http".equals(address.getScheme()) || "https".equals(address.getScheme()))
+                    && address.getHost() != null
+                    && address.getUserInfo() == null
+                    && (address.getPath().isEmpty() || address.getPath().equals("/"))
+                    && address.getQuery() == null
+                    && address.getFragment() == null;
+        } catch (URISyntaxException _) {
+            return false;
+        }
     }
 }

@@ -5,6 +5,7 @@ import dev.anvil.model.ShardId;
 import dev.anvil.runtime.failure.GrpcStatusConverter;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.storage.drive.DriveChanges;
+import dev.anvil.storage.drive.LocalDrive;
 import dev.anvil.storage.drive.LocalDrives;
 import dev.anvil.storage.engine.Drive;
 import dev.anvil.storage.engine.SealedShard;
@@ -17,6 +18,7 @@ import dev.anvil.storage.v1.DeleteShardsResponse;
 import dev.anvil.storage.v1.DeletionReason;
 import dev.anvil.storage.v1.DescribeDrivesRequest;
 import dev.anvil.storage.v1.DescribeDrivesResponse;
+import dev.anvil.storage.v1.DriveState;
 import dev.anvil.storage.v1.DriveStatus;
 import dev.anvil.storage.v1.ListCorruptShardsRequest;
 import dev.anvil.storage.v1.ListCorruptShardsResponse;
@@ -38,11 +40,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 import org.springframework.stereotype.Component;
 
 /** The gRPC service that gives gateways and workers access to the node's shards. */
 @Component
 final class ShardService implements BindableService, ShardServiceGrpc.AsyncService {
+    private static final Logger DELETIONS = LoggerFactory.getLogger("anvil.deletions");
     private static final int MAX_DELETES = 1_000;
     private static final int MAX_PAGE = 10_000;
     private static final int DEFAULT_PAGE = 1_000;
@@ -50,7 +56,6 @@ final class ShardService implements BindableService, ShardServiceGrpc.AsyncServi
     private final LocalDrives drives;
     private final DriveChanges changes;
     private final WriteStreamShutdownCloser writes;
-    private final DeletionLogger deletions = new DeletionLogger();
     private final ReadBufferPool buffers;
 
     ShardService(LocalDrives drives, DriveChanges changes, WriteStreamShutdownCloser writes, ReadBufferPool buffers) {
@@ -115,10 +120,21 @@ final class ShardService implements BindableService, ShardServiceGrpc.AsyncServi
                     .map(IdProtoConverter::shard)
                     .toList();
             int deleted = drive.delete(shards).join();
-            deletions.deleted(request.getDriveId(), shards, request.getReason(), deleted);
+            logDeletion(request.getDriveId(), shards, request.getReason(), deleted);
             out.onNext(DeleteShardsResponse.newBuilder().setDeleted(deleted).build());
             out.onCompleted();
         });
+    }
+
+    /** Logs the rare deletions by the sweep at INFO, the others at DEBUG. */
+    private static void logDeletion(String drive, List<ShardId> shards, DeletionReason reason, int deleted) {
+        Level level = switch (reason) {
+            case DELETION_REASON_RECLAIM, DELETION_REASON_ABANDONED_WRITE -> Level.DEBUG;
+            case DELETION_REASON_SWEEP, DELETION_REASON_UNSPECIFIED, UNRECOGNIZED -> Level.INFO;
+        };
+        DELETIONS
+                .atLevel(level)
+                .log("Deleted shards: {} of {} from drive {} ({}): {}", deleted, shards.size(), drive, reason, shards);
     }
 
     /**
@@ -192,7 +208,7 @@ final class ShardService implements BindableService, ShardServiceGrpc.AsyncServi
     public void describeDrives(DescribeDrivesRequest request, StreamObserver<DescribeDrivesResponse> out) {
         out.onNext(DescribeDrivesResponse.newBuilder()
                 .setNodeId(drives.node().toString())
-                .addAllDrives(drives.all().stream().map(DriveProtoConverter::of).toList())
+                .addAllDrives(drives.all().stream().map(ShardService::statusOf).toList())
                 .build());
         out.onCompleted();
     }
@@ -200,7 +216,7 @@ final class ShardService implements BindableService, ShardServiceGrpc.AsyncServi
     @Override
     public void openDrive(OpenDriveRequest request, StreamObserver<DriveStatus> out) {
         handle(out, () -> {
-            out.onNext(DriveProtoConverter.of(
+            out.onNext(statusOf(
                     changes.add(Path.of(request.getPath()).toAbsolutePath().normalize(), request.getAnyFolder())));
             out.onCompleted();
         });
@@ -209,7 +225,7 @@ final class ShardService implements BindableService, ShardServiceGrpc.AsyncServi
     @Override
     public void closeDrive(CloseDriveRequest request, StreamObserver<DriveStatus> out) {
         handle(out, () -> {
-            out.onNext(DriveProtoConverter.of(changes.release(IdProtoConverter.drive(request.getDriveId()))));
+            out.onNext(statusOf(changes.release(IdProtoConverter.drive(request.getDriveId()))));
             out.onCompleted();
         });
     }
@@ -230,5 +246,39 @@ final class ShardService implements BindableService, ShardServiceGrpc.AsyncServi
         } catch (RuntimeException e) {
             out.onError(GrpcStatusConverter.toStatus(e));
         }
+    }
+
+    /** Converts the state of a drive to its protobuf message. */
+    private static DriveStatus statusOf(LocalDrive drive) {
+        DriveStatus.Builder message =
+                DriveStatus.newBuilder().setPath(drive.folder().toString());
+        return switch (drive) {
+            case LocalDrive.Refused refused ->
+                message.setDriveId(refused.id().map(Object::toString).orElse(""))
+                        .setState(DriveState.DRIVE_STATE_FAILED)
+                        .setProblem(refused.problem())
+                        .build();
+            case LocalDrive.Open open -> describe(message, open).build();
+        };
+    }
+
+    private static DriveStatus.Builder describe(DriveStatus.Builder message, LocalDrive.Open open) {
+        var status = open.drive().status();
+        return message.setDriveId(open.id().toString())
+                .setState(stateOf(status))
+                .setProblem(status.failure().orElse(String.join("; ", status.warnings())))
+                .setCapacityBytes(status.totalBytes())
+                .setUsedBytes(status.usedBytes())
+                .setSealedShards(status.shards())
+                .setLiveBytes(status.liveBytes())
+                .setCorruptShards(status.quarantined())
+                .setScrubbedMillis(status.scrubbed().toEpochMilli());
+    }
+
+    private static DriveState stateOf(dev.anvil.storage.engine.DriveStatus status) {
+        if (status.failure().isPresent()) {
+            return DriveState.DRIVE_STATE_FAILED;
+        }
+        return status.isFull() ? DriveState.DRIVE_STATE_FULL : DriveState.DRIVE_STATE_UP;
     }
 }

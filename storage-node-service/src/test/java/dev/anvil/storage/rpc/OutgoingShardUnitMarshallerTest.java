@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anvil.runtime.memory.MemoryArea;
 import dev.anvil.runtime.memory.MemoryBudget;
 import dev.anvil.storage.engine.ShardUnitData;
+import dev.anvil.storage.rpc.OutgoingShardUnitMarshaller.UnitStream;
 import dev.anvil.storage.v1.ShardUnit;
 import io.grpc.HasByteBuffer;
 import java.io.ByteArrayOutputStream;
@@ -41,7 +42,7 @@ class OutgoingShardUnitMarshallerTest {
         byte[] bytes = bytes(length);
         OutgoingShardUnit outgoing = unit(7, bytes);
         ByteArrayOutputStream drained = new ByteArrayOutputStream();
-        try (OutgoingShardUnitStream stream = (OutgoingShardUnitStream) marshaller.stream(outgoing)) {
+        try (UnitStream stream = (UnitStream) marshaller.stream(outgoing)) {
             int announced = stream.available();
             assertThat(stream.drainTo(drained)).isEqualTo(announced);
             assertThat(drained.size()).isEqualTo(announced);
@@ -77,7 +78,7 @@ class OutgoingShardUnitMarshallerTest {
 
     @Test
     void localReaderKeepsTheBuffer() throws IOException {
-        OutgoingShardUnitStream stream = (OutgoingShardUnitStream) marshaller.stream(unit(0, bytes(1000)));
+        UnitStream stream = (UnitStream) marshaller.stream(unit(0, bytes(1000)));
         InputStream detached = stream.detach();
         assertThat(stream.read()).isEqualTo(-1);
         stream.close();

@@ -1,12 +1,11 @@
 package dev.anvil.cluster;
 
-import dev.anvil.testkit.Document;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.anvil.testkit.Checkout;
+import dev.anvil.testkit.Document;
 import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
@@ -133,7 +132,7 @@ class AlertsIT {
     }
 
     private static String documented(String command) {
-return Document.read("docs/operations/alerts.md").command(command);
+        return Document.read("docs/operations/alerts.md").command(command);
     }
 
     private static String[] arguments(String command) {

@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.cluster;
 
-import dev.anvil.testkit.Document;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.GatewayConnection;
-import dev.anvil.testkit.Checkout;
+import dev.anvil.testkit.Document;
 import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
@@ -166,9 +165,10 @@ class DriveCommandsIT {
     }
 
     private String documented(String arguments) {
-String command = "admin drives " + arguments;
-Document.read("docs/operations/drives.md").command("anvil " + command + " --data DIR");
-return up.anvil(command.replace("/mnt", folder.toString()).split(" ")).succeeded()
+        String command = "admin drives " + arguments;
+        Document.read("docs/operations/drives.md").command("anvil " + command + " --data DIR");
+        return up.anvil(command.replace("/mnt", folder.toString()).split(" "))
+                .succeeded()
                 .output();
     }
 

@@ -1,10 +1,9 @@
 package dev.anvil.cluster;
 
-import dev.anvil.testkit.Document;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.anvil.testkit.Checkout;
+import dev.anvil.testkit.Document;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.Pebble;
 import dev.anvil.testkit.RunsIn;
@@ -152,8 +151,8 @@ class HttpsIT {
 
     /** Returns the options of the document's command that begins with this one. */
     private List<String> documented(String option) {
-String command = Document.read("docs/operations/https.md").script("anvil up " + option);
-return List.of(find("anvil up (.*)", command)
+        String command = Document.read("docs/operations/https.md").script("anvil up " + option);
+        return List.of(find("anvil up (.*)", command)
                 .replace("/etc/anvil", folder.toString())
                 .split(" "));
     }

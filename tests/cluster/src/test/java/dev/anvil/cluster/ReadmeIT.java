@@ -1,10 +1,10 @@
 package dev.anvil.cluster;
 
-import dev.anvil.testkit.Document;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.anvil.testkit.Checkout;
+import dev.anvil.testkit.Document;
 import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
@@ -13,11 +13,8 @@ import dev.anvil.testkit.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(SharedInstance.class)
 @RunsIn(Level.CI)
 class ReadmeIT {
-    
+
     private static final String FIRST_BUCKET = "## First bucket";
 
     @TempDir
@@ -51,6 +48,4 @@ class ReadmeIT {
                 .as("the bucket is created, the object is returned, and the status shows the scheme")
                 .contains("make_bucket: first", "hello", "4+2");
     }
-
-    
 }

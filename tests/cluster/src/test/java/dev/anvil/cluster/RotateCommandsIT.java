@@ -1,17 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.cluster;
 
-import dev.anvil.testkit.Document;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.anvil.testkit.Checkout;
+import dev.anvil.testkit.Document;
 import dev.anvil.testkit.FreePorts;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Tool;
-import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.file.Files;
@@ -250,7 +249,7 @@ class RotateCommandsIT {
     }
 
     private static Tool.Outcome documented(ClusterNode node, String command) {
-Document.read("docs/operations/rotation.md").command("anvil " + command);
+        Document.read("docs/operations/rotation.md").command("anvil " + command);
         Tool.Outcome outcome = node.run(command.split(" "));
         System.out.println(outcome);
         return outcome;

@@ -1,6 +1,5 @@
 package dev.anvil.cluster;
 
-import dev.anvil.testkit.Document;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -8,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.anvil.testkit.Checkout;
 import dev.anvil.testkit.ChildProcess;
+import dev.anvil.testkit.Document;
 import dev.anvil.testkit.FreePorts;
 import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
@@ -20,7 +20,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.WebApplicationType;
@@ -151,7 +150,7 @@ class VaultIT {
     }
 
     private static String documented(String beginning) {
-return Document.read("docs/operations/vault.md").script(beginning);
+        return Document.read("docs/operations/vault.md").script(beginning);
     }
 
     private static void put(S3Client s3, String key, String encryption) {

@@ -101,7 +101,7 @@ public final class GrpcDrivesClient implements DrivesClient, AutoCloseable {
             return link(range.shard().drive()).read(range, listener);
         } catch (ShardException e) {
             listener.onFailure(e);
-            return FailedShardRead.INSTANCE;
+            return FailedRead.INSTANCE;
         }
     }
 
@@ -136,5 +136,16 @@ public final class GrpcDrivesClient implements DrivesClient, AutoCloseable {
     public void close() {
         links.values().forEach(DriveConnection::close);
         links.clear();
+    }
+
+    /** A read that failed before it started. */
+    private enum FailedRead implements ShardRead {
+        INSTANCE;
+
+        @Override
+        public void request(int units) {}
+
+        @Override
+        public void cancel() {}
     }
 }

@@ -17,7 +17,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import javax.jmdns.JmDNS;
+import javax.jmdns.ServiceEvent;
 import javax.jmdns.ServiceInfo;
+import javax.jmdns.ServiceListener;
 import javax.jmdns.impl.DNSEntry;
 import javax.jmdns.impl.DNSRecord;
 import javax.jmdns.impl.JmDNSImpl;
@@ -152,6 +154,27 @@ public final class MdnsDiscovery implements AutoCloseable {
             responder.close();
         } catch (IOException e) {
             log.debug("Cannot close mDNS", e);
+        }
+    }
+
+    /**
+     * Requests the addresses of every service that JmDNS discovers. The results are read from the cache of JmDNS, which
+     * queries only for services that have a listener.
+     */
+    private static final class ServiceInfoRequester implements ServiceListener {
+        @Override
+        public void serviceAdded(ServiceEvent event) {
+            event.getDNS().requestServiceInfo(event.getType(), event.getName());
+        }
+
+        @Override
+        public void serviceRemoved(ServiceEvent event) {
+            // JmDNS removes the entry from its cache.
+        }
+
+        @Override
+        public void serviceResolved(ServiceEvent event) {
+            // JmDNS has put the entry into its cache.
         }
     }
 }

@@ -4,8 +4,12 @@ import dev.anvil.libp2p.host.Host;
 import dev.anvil.libp2p.hostkey.PeerId;
 import dev.anvil.libp2p.multistream.NoCommonProtocolException;
 import dev.anvil.libp2p.transport.Connection;
+import dev.anvil.libp2p.wire.FrameEncoder;
 import dev.anvil.libp2p.wire.pb.Rpc;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.quic.QuicStreamChannel;
+import io.netty.util.ReferenceCountUtil;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -132,5 +137,56 @@ final class OutboundStreams implements RpcSender {
     public void block(PeerId peer) {
         log.warn("Too many invalid messages from {}; blocked for {}", peer, limits.blockTime());
         host.refuse(peer, limits.blockTime(), "too many invalid messages");
+    }
+
+    /** The stream to one peer. Limits the bytes that are queued; more frames are rejected. */
+    private static final class OutboundStream {
+        private final QuicStreamChannel stream;
+        private final int maxQueuedBytes;
+        private final AtomicLong queuedBytes = new AtomicLong();
+
+        OutboundStream(QuicStreamChannel stream, int maxQueuedBytes) {
+            this.stream = stream;
+            this.maxQueuedBytes = maxQueuedBytes;
+        }
+
+        /** Returns false if the queue is full. */
+        boolean offer(byte[] body) {
+            if (stream.eventLoop().isShuttingDown()) {
+                return false;
+            }
+            if (queuedBytes.addAndGet(body.length) > maxQueuedBytes) {
+                queuedBytes.addAndGet(-body.length);
+                return false;
+            }
+            stream.writeAndFlush(FrameEncoder.of(stream.alloc(), body))
+                    .addListener(_ -> queuedBytes.addAndGet(-body.length));
+            return true;
+        }
+
+        boolean usesChannel(QuicStreamChannel channel) {
+            return stream == channel;
+        }
+
+        void close() {
+            stream.close();
+        }
+    }
+
+    /**
+     * The inbound side of a stream to a peer. gossipsub does not use it, so the stream is closed if the peer sends
+     * anything.
+     */
+    private static final class UnexpectedDataHandler extends ChannelInboundHandlerAdapter {
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object bytes) {
+            ReferenceCountUtil.release(bytes);
+            context.close();
+        }
+
+        @Override
+        public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+            context.close();
+        }
     }
 }

@@ -5,6 +5,9 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.anvil.libp2p.wire.pb.KeyType;
 import dev.anvil.libp2p.wire.pb.PublicKeyMessage;
 import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.Signature;
+import java.security.spec.X509EncodedKeySpec;
 import java.util.Arrays;
 
 /** The public key of a host, in libp2p's encoding. */
@@ -55,8 +58,8 @@ public final class PublicKey {
             byte[] data = key.getData().toByteArray();
             return switch (key.getType()) {
                 case Ed25519 -> Ed25519.verify(data, signature, parts);
-                case ECDSA -> JcaVerifier.verify("EC", "SHA256withECDSA", data, signature, parts);
-                case RSA -> JcaVerifier.verify("RSA", "SHA256withRSA", data, signature, parts);
+                case ECDSA -> verifyWithJdk("EC", "SHA256withECDSA", data, signature, parts);
+                case RSA -> verifyWithJdk("RSA", "SHA256withRSA", data, signature, parts);
                 case Secp256k1 -> Secp256k1.verify(data, signature, parts);
             };
         } catch (GeneralSecurityException | RuntimeException _) {
@@ -73,5 +76,17 @@ public final class PublicKey {
     @Override
     public int hashCode() {
         return Arrays.hashCode(encoded);
+    }
+
+    /** Verifies signatures with the JDK, for keys in the format SubjectPublicKeyInfo. */
+    private static boolean verifyWithJdk(
+            String keyAlgorithm, String algorithm, byte[] key, byte[] signature, byte[][] parts)
+            throws GeneralSecurityException {
+        Signature verifier = Signature.getInstance(algorithm);
+        verifier.initVerify(KeyFactory.getInstance(keyAlgorithm).generatePublic(new X509EncodedKeySpec(key)));
+        for (byte[] part : parts) {
+            verifier.update(part);
+        }
+        return verifier.verify(signature);
     }
 }

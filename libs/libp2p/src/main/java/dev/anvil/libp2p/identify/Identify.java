@@ -5,7 +5,12 @@ import dev.anvil.libp2p.address.Multiaddr;
 import dev.anvil.libp2p.hostkey.PublicKey;
 import dev.anvil.libp2p.transport.ProtocolRegistry;
 import dev.anvil.libp2p.wire.FrameEncoder;
+import dev.anvil.libp2p.wire.MalformedWireException;
 import dev.anvil.libp2p.wire.pb.IdentifyMessage;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.quic.QuicStreamChannel;
 import java.util.List;
 import java.util.function.Supplier;
@@ -52,5 +57,32 @@ public final class Identify {
         stream.eventLoop()
                 .execute(() -> stream.writeAndFlush(FrameEncoder.of(stream.alloc(), message))
                         .addListener(_ -> stream.shutdownOutput()));
+    }
+
+    /** Ignores the input of a stream up to a limit, beyond which the stream is closed. */
+    private static final class InboundDataDiscardHandler extends SimpleChannelInboundHandler<ByteBuf> {
+        private static final int MAX_BYTES = 64 << 10;
+
+        private int receivedBytes;
+
+        @Override
+        protected void channelRead0(ChannelHandlerContext context, ByteBuf bytes) {
+            receivedBytes += bytes.readableBytes();
+            if (receivedBytes > MAX_BYTES) {
+                throw new MalformedWireException("more than " + MAX_BYTES + " bytes on an identify stream");
+            }
+        }
+
+        @Override
+        public void userEventTriggered(ChannelHandlerContext context, Object event) {
+            if (event instanceof ChannelInputShutdownEvent) {
+                context.close();
+            }
+        }
+
+        @Override
+        public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+            context.close();
+        }
     }
 }

@@ -1,6 +1,8 @@
 package dev.anvil.libp2p.transport;
 
 import io.netty.channel.ChannelHandler.Sharable;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.handler.codec.quic.QuicChannel;
 import java.net.InetAddress;
@@ -30,11 +32,36 @@ final class InboundConnectionInitializer extends ChannelInitializer<QuicChannel>
             channel.close();
             return;
         }
-        HandshakeSlotReleaser slot = new HandshakeSlotReleaser(slots, address);
+        HandshakePlace slot = new HandshakePlace(slots, address);
         channel.closeFuture().addListener(closed -> {
             slot.release();
             slots.closed(address);
         });
         channel.pipeline().addLast(slot, lifecycle.get());
+    }
+
+    /** Releases the handshake slot when the handshake succeeds or fails. */
+    private static final class HandshakePlace extends ChannelInboundHandlerAdapter {
+        private final InboundConnectionLimiter slots;
+        private final InetAddress address;
+        private boolean released;
+
+        HandshakePlace(InboundConnectionLimiter slots, InetAddress address) {
+            this.address = address;
+            this.slots = slots;
+        }
+
+        @Override
+        public void channelActive(ChannelHandlerContext context) {
+            release();
+            context.fireChannelActive();
+        }
+
+        void release() {
+            if (!released) {
+                released = true;
+                slots.handshakeOver(address);
+            }
+        }
     }
 }

@@ -168,4 +168,19 @@ public final class QuicTransport implements AutoCloseable {
         group.shutdownGracefully(0, SHUTDOWN_MILLIS, TimeUnit.MILLISECONDS).awaitUninterruptibly(2L * SHUTDOWN_MILLIS);
         handshakes.shutdownNow();
     }
+
+    /** Completes the future of a dial, after all other listeners have been notified. */
+    private record DialFutureCompleter(ConnectionListener events, CompletableFuture<Connection> dialed)
+            implements ConnectionListener {
+        @Override
+        public void established(Connection connection) {
+            events.established(connection);
+            dialed.complete(connection);
+        }
+
+        @Override
+        public void lost(Connection connection, String reason) {
+            events.lost(connection, reason);
+        }
+    }
 }
