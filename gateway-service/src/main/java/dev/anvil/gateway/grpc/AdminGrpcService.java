@@ -1,28 +1,126 @@
 package dev.anvil.gateway.grpc;
 
+import dev.anvil.admin.v1.AddDriveRequest;
+import dev.anvil.admin.v1.AddDriveResponse;
 import dev.anvil.admin.v1.AdminServiceGrpc;
 import dev.anvil.admin.v1.App;
 import dev.anvil.admin.v1.AppWithSecret;
 import dev.anvil.admin.v1.Bucket;
 import dev.anvil.admin.v1.CallIamRequest;
 import dev.anvil.admin.v1.CallIamResponse;
+import dev.anvil.admin.v1.CancelTaskRequest;
+import dev.anvil.admin.v1.ClusterView;
+import dev.anvil.admin.v1.ConfigureBucketRequest;
+import dev.anvil.admin.v1.ConfigureBucketResponse;
+import dev.anvil.admin.v1.CountNodeShardsRequest;
+import dev.anvil.admin.v1.CountNodeShardsResponse;
+import dev.anvil.admin.v1.CountTasksRequest;
+import dev.anvil.admin.v1.CountTasksResponse;
+import dev.anvil.admin.v1.CreateAppRequest;
+import dev.anvil.admin.v1.CreateIdentityProviderRequest;
+import dev.anvil.admin.v1.CreateIdentityProviderResponse;
+import dev.anvil.admin.v1.CreateRegionRequest;
 import dev.anvil.admin.v1.CreateTenantBucketRequest;
+import dev.anvil.admin.v1.CreateTenantRequest;
+import dev.anvil.admin.v1.DeleteAppRequest;
+import dev.anvil.admin.v1.DeleteAppResponse;
 import dev.anvil.admin.v1.DeleteBucketResponse;
+import dev.anvil.admin.v1.DeleteIdentityProviderRequest;
+import dev.anvil.admin.v1.DeleteIdentityProviderResponse;
+import dev.anvil.admin.v1.DeleteRegionRequest;
+import dev.anvil.admin.v1.DeleteRegionResponse;
+import dev.anvil.admin.v1.DeleteReplicationRequest;
+import dev.anvil.admin.v1.DeleteReplicationResponse;
+import dev.anvil.admin.v1.DeleteReplicationTargetRequest;
+import dev.anvil.admin.v1.DeleteSettingRequest;
+import dev.anvil.admin.v1.DeleteSettingResponse;
+import dev.anvil.admin.v1.DeleteTenantRequest;
+import dev.anvil.admin.v1.DeleteTenantResponse;
+import dev.anvil.admin.v1.FindObjectsOfBlobsRequest;
+import dev.anvil.admin.v1.FindObjectsOfBlobsResponse;
 import dev.anvil.admin.v1.GetAppRequest;
+import dev.anvil.admin.v1.GetBucketUsageRequest;
+import dev.anvil.admin.v1.GetCallerRequest;
 import dev.anvil.admin.v1.GetCallerResponse;
+import dev.anvil.admin.v1.GetDrainPreviewRequest;
+import dev.anvil.admin.v1.GetDrainPreviewResponse;
+import dev.anvil.admin.v1.GetRebalancingRequest;
+import dev.anvil.admin.v1.GetRedundancyRequest;
+import dev.anvil.admin.v1.GetRedundancyResponse;
+import dev.anvil.admin.v1.GetSweepStateRequest;
+import dev.anvil.admin.v1.GetTaskRequest;
+import dev.anvil.admin.v1.GetTenantRequest;
+import dev.anvil.admin.v1.GetTenantUsageRequest;
+import dev.anvil.admin.v1.GetTrafficRequest;
+import dev.anvil.admin.v1.GetTrafficResponse;
+import dev.anvil.admin.v1.GetViewRequest;
+import dev.anvil.admin.v1.IamBatchRequest;
+import dev.anvil.admin.v1.IamBatchResponse;
 import dev.anvil.admin.v1.ImportIdentityRequest;
 import dev.anvil.admin.v1.ImportIdentityResponse;
+import dev.anvil.admin.v1.InviteNodeRequest;
 import dev.anvil.admin.v1.InviteNodeResponse;
+import dev.anvil.admin.v1.ListAdministratorsRequest;
+import dev.anvil.admin.v1.ListAllBucketsRequest;
+import dev.anvil.admin.v1.ListAppsRequest;
+import dev.anvil.admin.v1.ListAppsResponse;
+import dev.anvil.admin.v1.ListAuditRequest;
+import dev.anvil.admin.v1.ListAuditResponse;
+import dev.anvil.admin.v1.ListBucketsResponse;
+import dev.anvil.admin.v1.ListFindingsRequest;
+import dev.anvil.admin.v1.ListFindingsResponse;
+import dev.anvil.admin.v1.ListIdentityProvidersRequest;
+import dev.anvil.admin.v1.ListIdentityProvidersResponse;
+import dev.anvil.admin.v1.ListKeysRequest;
+import dev.anvil.admin.v1.ListKeysResponse;
+import dev.anvil.admin.v1.ListRegionsRequest;
+import dev.anvil.admin.v1.ListRegionsResponse;
+import dev.anvil.admin.v1.ListReplicationTargetsRequest;
+import dev.anvil.admin.v1.ListReplicationTargetsResponse;
+import dev.anvil.admin.v1.ListReplicationsRequest;
+import dev.anvil.admin.v1.ListReplicationsResponse;
+import dev.anvil.admin.v1.ListSettingsRequest;
+import dev.anvil.admin.v1.ListSettingsResponse;
+import dev.anvil.admin.v1.ListTasksRequest;
+import dev.anvil.admin.v1.ListTasksResponse;
 import dev.anvil.admin.v1.ListTenantRequestsRequest;
+import dev.anvil.admin.v1.ListTenantsRequest;
+import dev.anvil.admin.v1.ListTenantsResponse;
 import dev.anvil.admin.v1.LookUpBucketRequest;
+import dev.anvil.admin.v1.PauseRebalancingRequest;
 import dev.anvil.admin.v1.PolicyRequest;
 import dev.anvil.admin.v1.PutReplicationRequest;
+import dev.anvil.admin.v1.PutSettingRequest;
+import dev.anvil.admin.v1.RebalancingStatus;
+import dev.anvil.admin.v1.Region;
+import dev.anvil.admin.v1.ReleaseDriveRequest;
+import dev.anvil.admin.v1.ReleaseDriveResponse;
 import dev.anvil.admin.v1.Replication;
+import dev.anvil.admin.v1.ResetSecretRequest;
 import dev.anvil.admin.v1.ResumeSweepRequest;
+import dev.anvil.admin.v1.RetryTaskRequest;
+import dev.anvil.admin.v1.RotateKeysRequest;
+import dev.anvil.admin.v1.RotateKeysResponse;
+import dev.anvil.admin.v1.RotateSecretRequest;
 import dev.anvil.admin.v1.SetBucketPublicAccessRequest;
+import dev.anvil.admin.v1.SetNodeStateRequest;
+import dev.anvil.admin.v1.Setting;
 import dev.anvil.admin.v1.SweepState;
+import dev.anvil.admin.v1.Task;
+import dev.anvil.admin.v1.Tenant;
 import dev.anvil.admin.v1.TenantReplicationTarget;
+import dev.anvil.admin.v1.TestAlertsRequest;
+import dev.anvil.admin.v1.TestAlertsResponse;
 import dev.anvil.admin.v1.TestPolicyResponse;
+import dev.anvil.admin.v1.UpdateAppRequest;
+import dev.anvil.admin.v1.UpdateBucketRequest;
+import dev.anvil.admin.v1.UpdateRegionRequest;
+import dev.anvil.admin.v1.UpdateTenantRequest;
+import dev.anvil.admin.v1.Usage;
+import dev.anvil.admin.v1.VerifyBlobsRequest;
+import dev.anvil.admin.v1.VerifyBlobsResponse;
+import dev.anvil.admin.v1.VerifyDriveRequest;
+import dev.anvil.admin.v1.VerifyDriveResponse;
 import dev.anvil.api.v1.ListRequestsResponse;
 import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.catalogue.peer.BucketProtoConverter;
@@ -30,7 +128,6 @@ import dev.anvil.catalogue.peer.ReplicationProtoConverter;
 import dev.anvil.catalogue.queue.ReplicationTarget;
 import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.cache.CatalogueChangeListeners;
-import dev.anvil.gateway.catalogue.Tenant;
 import dev.anvil.gateway.iam.AdministratorIamExecutor;
 import dev.anvil.gateway.outbound.LocalAddressFilter;
 import dev.anvil.gateway.peer.TenantProtoConverter;
@@ -48,23 +145,20 @@ import dev.anvil.model.redundancy.RedundancyReport;
 import dev.anvil.policy.PublicReadPolicyEditor;
 import dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator;
 import dev.anvil.runtime.failure.ServiceFailure;
-import io.grpc.BindableService;
-import io.grpc.MethodDescriptor;
-import io.grpc.ServerServiceDefinition;
-import io.grpc.stub.ServerCalls;
+import dev.anvil.status.RedundancyProtoConverter;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
  * The administration API. It authorizes the calls, lets other services execute them, and then invalidates this
- * gateway's caches, so that a change is visible at once.
+ * gateway's caches, so that a change is visible at once. A method that uses neither {@link #view} nor {@link #change}
+ * checks the permissions of the caller itself.
  */
-final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncService {
+final class AdminGrpcService extends AdminServiceGrpc.AdminServiceImplBase {
     private static final Duration INVITATION_VALIDITY = Duration.ofMinutes(15);
 
     private final AdminBackendClients backends;
@@ -88,7 +182,11 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
 
     /** See {@link AdministratorIamExecutor#execute}. */
     interface IamExecutor {
-        String execute(Caller.App administrator, Tenant account, String action, Map<String, String> parameters);
+        String execute(
+                Caller.App administrator,
+                dev.anvil.gateway.catalogue.Tenant account,
+                String action,
+                Map<String, String> parameters);
     }
 
     AdminGrpcService(
@@ -127,281 +225,526 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
         this.changes = changes;
     }
 
-    /** Lists every method with the role that it requires. If one is missing, the service does not start. */
     @Override
-    public ServerServiceDefinition bindService() {
-        MethodTable methods = new MethodTable();
-
-        methods.view(AdminServiceGrpc.getGetCallerMethod(), _ -> caller());
-        methods.view(
-                AdminServiceGrpc.getGetTrafficMethod(), r -> backends.traffic().getTraffic(r));
-        methods.view(AdminServiceGrpc.getListRequestsMethod(), this::listRequests);
-        methods.view(
-                AdminServiceGrpc.getListAuditMethod(), r -> backends.audit().listAudit(r));
-
-        methods.view(
-                AdminServiceGrpc.getListRegionsMethod(), r -> backends.regions().listRegions(r));
-        methods.change(AdminServiceGrpc.getCreateRegionMethod(), r -> {
-            addresses.requirePermitted(r.getEndpoint());
-            return backends.regions().createRegion(r);
+    public void getCaller(GetCallerRequest request, StreamObserver<GetCallerResponse> observer) {
+        view(observer, () -> {
+            return GetCallerResponse.newBuilder()
+                    .setCanInviteNodes(
+                            inviter.isPresent() && ApiCaller.current().adminRole() == AdminRole.SUPER_ADMIN)
+                    .setTenant(ApiCaller.current().app().tenant().name())
+                    .setArn(ApiCaller.current().app().arn())
+                    .setAdminRole(
+                            switch (ApiCaller.current().adminRole()) {
+                                case NONE -> dev.anvil.admin.v1.AdminRole.ADMIN_ROLE_NONE;
+                                case READ_ONLY_VIEWER -> dev.anvil.admin.v1.AdminRole.ADMIN_ROLE_READ_ONLY_VIEWER;
+                                case SUPER_ADMIN -> dev.anvil.admin.v1.AdminRole.ADMIN_ROLE_SUPER_ADMIN;
+                            })
+                    .build();
         });
-        methods.change(AdminServiceGrpc.getUpdateRegionMethod(), r -> {
-            addresses.requirePermitted(r.getEndpoint());
-            return backends.regions().updateRegion(r);
+    }
+
+    @Override
+    public void getTraffic(GetTrafficRequest request, StreamObserver<GetTrafficResponse> observer) {
+        view(observer, () -> backends.traffic().getTraffic(request));
+    }
+
+    @Override
+    public void listRequests(ListTenantRequestsRequest request, StreamObserver<ListRequestsResponse> observer) {
+        view(
+                observer,
+                () -> backends.traffic()
+                        .findRequests(FindRequestsRequest.newBuilder()
+                                .setTenantId(
+                                        request.getTenant().isEmpty()
+                                                ? ""
+                                                : backends.tenant(request.getTenant())
+                                                        .getTenantId())
+                                .setFilter(request.getFilter())
+                                .build()));
+    }
+
+    @Override
+    public void listAudit(ListAuditRequest request, StreamObserver<ListAuditResponse> observer) {
+        view(observer, () -> backends.audit().listAudit(request));
+    }
+
+    @Override
+    public void listRegions(ListRegionsRequest request, StreamObserver<ListRegionsResponse> observer) {
+        view(observer, () -> backends.regions().listRegions(request));
+    }
+
+    @Override
+    public void createRegion(CreateRegionRequest request, StreamObserver<Region> observer) {
+        change(observer, () -> {
+            addresses.requirePermitted(request.getEndpoint());
+            return backends.regions().createRegion(request);
         });
-        methods.change(
-                AdminServiceGrpc.getDeleteRegionMethod(),
-                r -> backends.regions().deleteRegion(r));
+    }
 
-        methods.view(
-                AdminServiceGrpc.getListTenantsMethod(), r -> backends.tenants().listTenants(r));
-        methods.view(
-                AdminServiceGrpc.getGetTenantMethod(), r -> backends.tenants().getTenant(r));
-        methods.view(
-                AdminServiceGrpc.getGetTenantUsageMethod(),
-                r -> backends.usage().getTenantUsage(r));
-        methods.change(
-                AdminServiceGrpc.getCreateTenantMethod(),
-                r -> backends.tenants().createTenant(r));
-        methods.change(
-                AdminServiceGrpc.getUpdateTenantMethod(),
-                r -> invalidateEverything(backends.tenants().updateTenant(r)));
-        methods.change(
-                AdminServiceGrpc.getDeleteTenantMethod(),
-                r -> backends.tenants().deleteTenant(r));
+    @Override
+    public void updateRegion(UpdateRegionRequest request, StreamObserver<Region> observer) {
+        change(observer, () -> {
+            addresses.requirePermitted(request.getEndpoint());
+            return backends.regions().updateRegion(request);
+        });
+    }
 
-        methods.view(AdminServiceGrpc.getListAppsMethod(), r -> backends.apps().listApps(r));
-        methods.view(
-                AdminServiceGrpc.getListAdministratorsMethod(),
-                r -> backends.apps().listAdministrators(r));
-        methods.view(AdminServiceGrpc.getGetAppMethod(), r -> backends.apps().getApp(r));
-        methods.change(
-                AdminServiceGrpc.getCreateAppMethod(), r -> backends.apps().createApp(r));
-        methods.change(
-                AdminServiceGrpc.getUpdateAppMethod(),
-                r -> invalidate(backends.apps().updateApp(r)));
+    @Override
+    public void deleteRegion(DeleteRegionRequest request, StreamObserver<DeleteRegionResponse> observer) {
+        change(observer, () -> backends.regions().deleteRegion(request));
+    }
+
+    @Override
+    public void listTenants(ListTenantsRequest request, StreamObserver<ListTenantsResponse> observer) {
+        view(observer, () -> backends.tenants().listTenants(request));
+    }
+
+    @Override
+    public void getTenant(GetTenantRequest request, StreamObserver<Tenant> observer) {
+        view(observer, () -> backends.tenants().getTenant(request));
+    }
+
+    @Override
+    public void getTenantUsage(GetTenantUsageRequest request, StreamObserver<Usage> observer) {
+        view(observer, () -> backends.usage().getTenantUsage(request));
+    }
+
+    @Override
+    public void createTenant(CreateTenantRequest request, StreamObserver<Tenant> observer) {
+        change(observer, () -> backends.tenants().createTenant(request));
+    }
+
+    @Override
+    public void updateTenant(UpdateTenantRequest request, StreamObserver<Tenant> observer) {
+        change(observer, () -> invalidateEverything(backends.tenants().updateTenant(request)));
+    }
+
+    @Override
+    public void deleteTenant(DeleteTenantRequest request, StreamObserver<DeleteTenantResponse> observer) {
+        change(observer, () -> backends.tenants().deleteTenant(request));
+    }
+
+    @Override
+    public void listApps(ListAppsRequest request, StreamObserver<ListAppsResponse> observer) {
+        view(observer, () -> backends.apps().listApps(request));
+    }
+
+    @Override
+    public void listAdministrators(ListAdministratorsRequest request, StreamObserver<ListAppsResponse> observer) {
+        view(observer, () -> backends.apps().listAdministrators(request));
+    }
+
+    @Override
+    public void getApp(GetAppRequest request, StreamObserver<App> observer) {
+        view(observer, () -> backends.apps().getApp(request));
+    }
+
+    @Override
+    public void createApp(CreateAppRequest request, StreamObserver<AppWithSecret> observer) {
+        change(observer, () -> backends.apps().createApp(request));
+    }
+
+    @Override
+    public void updateApp(UpdateAppRequest request, StreamObserver<App> observer) {
+        change(observer, () -> invalidate(backends.apps().updateApp(request)));
+    }
+
+    @Override
+    public void deleteApp(DeleteAppRequest request, StreamObserver<DeleteAppResponse> observer) {
         // The client id of the deleted app is not known here.
-        methods.change(
-                AdminServiceGrpc.getDeleteAppMethod(),
-                r -> invalidateEverything(backends.apps().deleteApp(r)));
-        methods.change(
-                AdminServiceGrpc.getResetSecretMethod(),
-                r -> invalidate(backends.apps().resetSecret(r)));
-        methods.change(
-                AdminServiceGrpc.getRotateSecretMethod(),
-                r -> invalidate(backends.apps().rotateSecret(r)));
-        methods.add(AdminServiceGrpc.getGrantPolicyMethod(), this::grantPolicy);
-        methods.add(AdminServiceGrpc.getRevokePolicyMethod(), this::revokePolicy);
-        methods.view(AdminServiceGrpc.getTestPolicyMethod(), this::testPolicy);
-        methods.add(AdminServiceGrpc.getCallIamMethod(), this::callIam);
-        methods.change(AdminServiceGrpc.getCallIamBatchMethod(), manifests::callIamBatch);
-
-        methods.view(AdminServiceGrpc.getListIdentityProvidersMethod(), r -> identityProviders.list(r, backends));
-        methods.change(AdminServiceGrpc.getCreateIdentityProviderMethod(), r -> identityProviders.create(r, backends));
-        methods.change(AdminServiceGrpc.getDeleteIdentityProviderMethod(), r -> identityProviders.delete(r, backends));
-        methods.change(AdminServiceGrpc.getImportIdentityMethod(), this::importIdentity);
-
-        methods.view(
-                AdminServiceGrpc.getListSettingsMethod(),
-                r -> settings.list(r, backends, ApiCaller.current().adminRole()));
-        methods.change(AdminServiceGrpc.getPutSettingMethod(), r -> settings.put(r, backends));
-        methods.change(AdminServiceGrpc.getDeleteSettingMethod(), r -> settings.delete(r, backends));
-        methods.view(AdminServiceGrpc.getListFindingsMethod(), _ -> alerts.findings());
-        methods.change(AdminServiceGrpc.getTestAlertsMethod(), alerts::test);
-
-        methods.view(
-                AdminServiceGrpc.getListBucketsMethod(), r -> backends.buckets().listAllBuckets(r));
-        methods.view(
-                AdminServiceGrpc.getGetBucketMethod(), r -> backends.buckets().lookUpBucket(r));
-        methods.view(
-                AdminServiceGrpc.getGetBucketUsageMethod(),
-                r -> backends.usage().getBucketUsage(r));
-        methods.change(AdminServiceGrpc.getCreateBucketMethod(), this::createBucket);
-        methods.change(AdminServiceGrpc.getConfigureBucketMethod(), manifests::configureBucket);
-        methods.change(
-                AdminServiceGrpc.getUpdateBucketMethod(),
-                r -> invalidate(backends.buckets().updateBucket(r)));
-        methods.change(AdminServiceGrpc.getSetBucketPublicAccessMethod(), this::setPublicAccess);
-        methods.change(AdminServiceGrpc.getDeleteBucketPolicyMethod(), this::deleteBucketPolicy);
-        methods.change(AdminServiceGrpc.getDeleteBucketMethod(), this::deleteBucket);
-
-        methods.view(
-                AdminServiceGrpc.getListReplicationsMethod(),
-                r -> backends.replications().listReplications(r));
-        methods.change(AdminServiceGrpc.getPutReplicationMethod(), this::putReplication);
-        methods.change(
-                AdminServiceGrpc.getDeleteReplicationMethod(),
-                r -> backends.replications().deleteReplication(r));
-        methods.view(
-                AdminServiceGrpc.getListReplicationTargetsMethod(),
-                r -> backends.replications().listReplicationTargets(r));
-        methods.change(AdminServiceGrpc.getPutReplicationTargetMethod(), this::putReplicationTarget);
-        methods.change(
-                AdminServiceGrpc.getDeleteReplicationTargetMethod(),
-                r -> backends.replications().deleteReplicationTarget(r));
-
-        methods.view(
-                AdminServiceGrpc.getListTasksMethod(), r -> backends.tasks().listTasks(r));
-        methods.view(
-                AdminServiceGrpc.getCountTasksMethod(), r -> backends.tasks().countTasks(r));
-        methods.view(AdminServiceGrpc.getGetTaskMethod(), r -> backends.tasks().getTask(r));
-        methods.change(
-                AdminServiceGrpc.getRetryTaskMethod(), r -> backends.tasks().retryTask(r));
-        methods.change(
-                AdminServiceGrpc.getCancelTaskMethod(), r -> backends.tasks().cancelTask(r));
-
-        methods.view(
-                AdminServiceGrpc.getGetClusterViewMethod(),
-                r -> backends.membership().getView(r));
-        methods.change(AdminServiceGrpc.getSetNodeStateMethod(), nodes::setState);
-        methods.change(AdminServiceGrpc.getAddDriveMethod(), drives::add);
-        methods.change(AdminServiceGrpc.getReleaseDriveMethod(), drives::release);
-        methods.change(AdminServiceGrpc.getInviteNodeMethod(), _ -> inviteNode());
-        methods.view(AdminServiceGrpc.getCountNodeShardsMethod(), r -> nodes.countShards(r.getNodeId()));
-        methods.view(AdminServiceGrpc.getGetDrainPreviewMethod(), r -> nodes.preview(r.getNodeId()));
-        methods.view(
-                AdminServiceGrpc.getGetRedundancyMethod(), _ -> RedundancyResponseWriter.message(redundancy.get()));
-
-        methods.view(
-                AdminServiceGrpc.getGetSweepStateMethod(), r -> backends.blobs().getSweepState(r));
-        methods.change(AdminServiceGrpc.getResumeSweepMethod(), this::resumeSweep);
-        methods.view(AdminServiceGrpc.getVerifyBlobsMethod(), r -> damagedBlobFinder.findPage(r, backends.blobs()));
-        methods.view(
-                AdminServiceGrpc.getFindObjectsOfBlobsMethod(),
-                r -> backends.blobs().findObjectsOfBlobs(r));
-        methods.view(AdminServiceGrpc.getVerifyDriveMethod(), r -> orphanedShardFinder.findPage(r, backends.blobs()));
-
-        methods.view(
-                AdminServiceGrpc.getGetRebalancingMethod(),
-                r -> backends.rebalancing().getRebalancing(r));
-        methods.change(
-                AdminServiceGrpc.getPauseRebalancingMethod(),
-                r -> backends.rebalancing().pauseRebalancing(r));
-
-        methods.view(AdminServiceGrpc.getListKeysMethod(), r -> backends.keys().listKeys(r));
-        methods.change(
-                AdminServiceGrpc.getRotateKeysMethod(), r -> backends.keys().rotateKeys(r));
-
-        return methods.build();
+        change(observer, () -> invalidateEverything(backends.apps().deleteApp(request)));
     }
 
-    private InviteNodeResponse inviteNode() {
-        NodeInviter allowed = inviter.orElseThrow(() -> new ServiceFailure(
-                ServiceFailure.Kind.PRECONDITION,
-                "INVITATIONS_DISABLED",
-                "this node creates invitations only on its machine: run `anvil admin nodes invite` there"));
-        NoteChangeResponse _ = backends.audit()
-                .noteChange(NoteChangeRequest.newBuilder()
-                        .setAction("node.invite")
-                        .setSubject("cluster")
-                        .build());
-        return InviteNodeResponse.newBuilder()
-                .setCommand(allowed.invite(
-                        ApiCaller.current().description(),
-                        INVITATION_VALIDITY,
-                        BearerInterceptor.laterCheckOf(AdminRole.SUPER_ADMIN)))
-                .setValidSeconds(INVITATION_VALIDITY.toSeconds())
-                .build();
+    @Override
+    public void resetSecret(ResetSecretRequest request, StreamObserver<AppWithSecret> observer) {
+        change(observer, () -> invalidate(backends.apps().resetSecret(request)));
     }
 
-    private GetCallerResponse caller() {
-        return GetCallerResponse.newBuilder()
-                .setCanInviteNodes(inviter.isPresent() && ApiCaller.current().adminRole() == AdminRole.SUPER_ADMIN)
-                .setTenant(ApiCaller.current().app().tenant().name())
-                .setArn(ApiCaller.current().app().arn())
-                .setAdminRole(
-                        switch (ApiCaller.current().adminRole()) {
-                            case NONE -> dev.anvil.admin.v1.AdminRole.ADMIN_ROLE_NONE;
-                            case READ_ONLY_VIEWER -> dev.anvil.admin.v1.AdminRole.ADMIN_ROLE_READ_ONLY_VIEWER;
-                            case SUPER_ADMIN -> dev.anvil.admin.v1.AdminRole.ADMIN_ROLE_SUPER_ADMIN;
-                        })
-                .build();
+    @Override
+    public void rotateSecret(RotateSecretRequest request, StreamObserver<AppWithSecret> observer) {
+        change(observer, () -> invalidate(backends.apps().rotateSecret(request)));
     }
 
     /** Apps without an administrative role can also grant policies that they have themselves. */
-    private App grantPolicy(PolicyRequest request) {
-        PolicyChangeCheck.require(ApiCaller.current(), request);
-        return invalidate(backends.apps().grantPolicy(request));
+    @Override
+    public void grantPolicy(PolicyRequest request, StreamObserver<App> observer) {
+        GrpcResponses.respond(observer, () -> {
+            PolicyChangeCheck.require(ApiCaller.current(), request);
+            return invalidate(backends.apps().grantPolicy(request));
+        });
     }
 
-    private App revokePolicy(PolicyRequest request) {
-        PolicyChangeCheck.require(ApiCaller.current(), request);
-        return invalidate(backends.apps().revokePolicy(request));
+    @Override
+    public void revokePolicy(PolicyRequest request, StreamObserver<App> observer) {
+        GrpcResponses.respond(observer, () -> {
+            PolicyChangeCheck.require(ApiCaller.current(), request);
+            return invalidate(backends.apps().revokePolicy(request));
+        });
     }
 
-    private TestPolicyResponse testPolicy(PolicyRequest request) {
-        App app = backends.apps()
-                .getApp(GetAppRequest.newBuilder()
-                        .setTenant(request.getTenant())
-                        .setName(request.getApp())
-                        .build());
-        return policyExplainer.test(app, request.getPolicy());
+    @Override
+    public void testPolicy(PolicyRequest request, StreamObserver<TestPolicyResponse> observer) {
+        view(observer, () -> {
+            App app = backends.apps()
+                    .getApp(GetAppRequest.newBuilder()
+                            .setTenant(request.getTenant())
+                            .setName(request.getApp())
+                            .build());
+            return policyExplainer.test(app, request.getPolicy());
+        });
     }
 
-    private ListRequestsResponse listRequests(ListTenantRequestsRequest request) {
-        return backends.traffic()
-                .findRequests(FindRequestsRequest.newBuilder()
-                        .setTenantId(
-                                request.getTenant().isEmpty()
-                                        ? ""
-                                        : backends.tenant(request.getTenant()).getTenantId())
-                        .setFilter(request.getFilter())
-                        .build());
+    @Override
+    public void callIam(CallIamRequest request, StreamObserver<CallIamResponse> observer) {
+        GrpcResponses.respond(observer, () -> {
+            ApiCaller caller = ApiCaller.current();
+            caller.requireRole(
+                    AdministratorIamExecutor.isChange(request.getAction())
+                            ? AdminRole.SUPER_ADMIN
+                            : AdminRole.READ_ONLY_VIEWER);
+            var account = TenantProtoConverter.tenant(backends.tenant(request.getTenant()));
+            return CallIamResponse.newBuilder()
+                    .setResult(iam.execute(caller.app(), account, request.getAction(), request.getParametersMap()))
+                    .build();
+        });
     }
 
-    private CallIamResponse callIam(CallIamRequest request) {
-        ApiCaller caller = ApiCaller.current();
-        caller.requireRole(
-                AdministratorIamExecutor.isChange(request.getAction())
-                        ? AdminRole.SUPER_ADMIN
-                        : AdminRole.READ_ONLY_VIEWER);
-        Tenant account = TenantProtoConverter.tenant(backends.tenant(request.getTenant()));
-        return CallIamResponse.newBuilder()
-                .setResult(iam.execute(caller.app(), account, request.getAction(), request.getParametersMap()))
-                .build();
+    @Override
+    public void callIamBatch(IamBatchRequest request, StreamObserver<IamBatchResponse> observer) {
+        change(observer, () -> manifests.callIamBatch(request));
     }
 
-    private ImportIdentityResponse importIdentity(ImportIdentityRequest request) {
-        identityImporter.execute(request, backends);
-        return invalidateEverything(ImportIdentityResponse.getDefaultInstance());
+    @Override
+    public void listIdentityProviders(
+            ListIdentityProvidersRequest request, StreamObserver<ListIdentityProvidersResponse> observer) {
+        view(observer, () -> identityProviders.list(request, backends));
     }
 
-    private SweepState resumeSweep(ResumeSweepRequest request) {
-        lockedData.requireConfirmation(
-                request.getLossConfirmation(), LossConfirmation.SWEEP, "anvil admin sweep resume");
-        return backends.blobs().resumeSweep(request);
+    @Override
+    public void createIdentityProvider(
+            CreateIdentityProviderRequest request, StreamObserver<CreateIdentityProviderResponse> observer) {
+        change(observer, () -> identityProviders.create(request, backends));
     }
 
-    private Bucket createBucket(CreateTenantBucketRequest request) {
-        return invalidate(backends.buckets()
-                .createBucket(CreateBucketRequest.newBuilder()
-                        .setName(request.getName())
-                        .setTenantId(backends.tenant(request.getTenant()).getTenantId())
-                        .setRegion(request.getRegion())
-                        .build()));
+    @Override
+    public void deleteIdentityProvider(
+            DeleteIdentityProviderRequest request, StreamObserver<DeleteIdentityProviderResponse> observer) {
+        change(observer, () -> identityProviders.delete(request, backends));
     }
 
-    private Bucket setPublicAccess(SetBucketPublicAccessRequest request) {
-        Bucket bucket = bucket(request.getName());
-        String policy = PublicReadPolicyEditor.change(
-                bucket.getSettingsMap().get(BucketSetting.POLICY.documentName()),
-                new BucketName(bucket.getName()),
-                request.getPublic());
-        var setting = PutBucketSettingRequest.newBuilder()
-                .setName(request.getName())
-                .setSetting(BucketSetting.POLICY.documentName());
-        if (policy != null) {
-            setting.setDocument(policy).setPublicPolicy(request.getPublic());
-        }
-        return invalidate(backends.buckets().putBucketSetting(setting.build()));
+    @Override
+    public void importIdentity(ImportIdentityRequest request, StreamObserver<ImportIdentityResponse> observer) {
+        change(observer, () -> {
+            identityImporter.execute(request, backends);
+            return invalidateEverything(ImportIdentityResponse.getDefaultInstance());
+        });
     }
 
-    private Bucket deleteBucketPolicy(LookUpBucketRequest request) {
-        return invalidate(backends.buckets()
-                .putBucketSetting(PutBucketSettingRequest.newBuilder()
-                        .setName(request.getName())
-                        .setSetting(BucketSetting.POLICY.documentName())
-                        .build()));
+    @Override
+    public void listSettings(ListSettingsRequest request, StreamObserver<ListSettingsResponse> observer) {
+        view(
+                observer,
+                () -> settings.list(request, backends, ApiCaller.current().adminRole()));
+    }
+
+    @Override
+    public void putSetting(PutSettingRequest request, StreamObserver<Setting> observer) {
+        change(observer, () -> settings.put(request, backends));
+    }
+
+    @Override
+    public void deleteSetting(DeleteSettingRequest request, StreamObserver<DeleteSettingResponse> observer) {
+        change(observer, () -> settings.delete(request, backends));
+    }
+
+    @Override
+    public void listFindings(ListFindingsRequest request, StreamObserver<ListFindingsResponse> observer) {
+        view(observer, () -> alerts.findings());
+    }
+
+    @Override
+    public void testAlerts(TestAlertsRequest request, StreamObserver<TestAlertsResponse> observer) {
+        change(observer, () -> alerts.test(request));
+    }
+
+    @Override
+    public void listBuckets(ListAllBucketsRequest request, StreamObserver<ListBucketsResponse> observer) {
+        view(observer, () -> backends.buckets().listAllBuckets(request));
+    }
+
+    @Override
+    public void getBucket(LookUpBucketRequest request, StreamObserver<Bucket> observer) {
+        view(observer, () -> backends.buckets().lookUpBucket(request));
+    }
+
+    @Override
+    public void getBucketUsage(GetBucketUsageRequest request, StreamObserver<Usage> observer) {
+        view(observer, () -> backends.usage().getBucketUsage(request));
+    }
+
+    @Override
+    public void createBucket(CreateTenantBucketRequest request, StreamObserver<Bucket> observer) {
+        change(
+                observer,
+                () -> invalidate(backends.buckets()
+                        .createBucket(CreateBucketRequest.newBuilder()
+                                .setName(request.getName())
+                                .setTenantId(
+                                        backends.tenant(request.getTenant()).getTenantId())
+                                .setRegion(request.getRegion())
+                                .build())));
+    }
+
+    @Override
+    public void configureBucket(ConfigureBucketRequest request, StreamObserver<ConfigureBucketResponse> observer) {
+        change(observer, () -> manifests.configureBucket(request));
+    }
+
+    @Override
+    public void updateBucket(UpdateBucketRequest request, StreamObserver<Bucket> observer) {
+        change(observer, () -> invalidate(backends.buckets().updateBucket(request)));
+    }
+
+    @Override
+    public void setBucketPublicAccess(SetBucketPublicAccessRequest request, StreamObserver<Bucket> observer) {
+        change(observer, () -> {
+            Bucket bucket = bucket(request.getName());
+            String policy = PublicReadPolicyEditor.change(
+                    bucket.getSettingsMap().get(BucketSetting.POLICY.documentName()),
+                    new BucketName(bucket.getName()),
+                    request.getPublic());
+            var setting = PutBucketSettingRequest.newBuilder()
+                    .setName(request.getName())
+                    .setSetting(BucketSetting.POLICY.documentName());
+            if (policy != null) {
+                setting.setDocument(policy).setPublicPolicy(request.getPublic());
+            }
+            return invalidate(backends.buckets().putBucketSetting(setting.build()));
+        });
+    }
+
+    @Override
+    public void deleteBucketPolicy(LookUpBucketRequest request, StreamObserver<Bucket> observer) {
+        change(
+                observer,
+                () -> invalidate(backends.buckets()
+                        .putBucketSetting(PutBucketSettingRequest.newBuilder()
+                                .setName(request.getName())
+                                .setSetting(BucketSetting.POLICY.documentName())
+                                .build())));
+    }
+
+    @Override
+    public void deleteBucket(LookUpBucketRequest request, StreamObserver<DeleteBucketResponse> observer) {
+        change(observer, () -> {
+            Bucket bucket = backends.buckets().lookUpBucket(request);
+            DeleteBucketResponse response = backends.buckets()
+                    .deleteBucket(DeleteBucketRequest.newBuilder()
+                            .setName(bucket.getName())
+                            .setTenantId(bucket.getTenantId())
+                            .build());
+            invalidate(bucket);
+            return response;
+        });
+    }
+
+    @Override
+    public void listReplications(ListReplicationsRequest request, StreamObserver<ListReplicationsResponse> observer) {
+        view(observer, () -> backends.replications().listReplications(request));
+    }
+
+    @Override
+    public void putReplication(PutReplicationRequest request, StreamObserver<Replication> observer) {
+        change(observer, () -> {
+            addresses.requirePermitted(request.getTarget().getEndpoint());
+            Bucket bucket = bucket(request.getBucket());
+            boolean lock =
+                    BucketObjectLock.of(BucketProtoConverter.bucket(bucket)).isPresent();
+            return backends.replications()
+                    .putReplication(request.toBuilder()
+                            .setTarget(prepare(request.getTarget(), lock))
+                            .build());
+        });
+    }
+
+    @Override
+    public void deleteReplication(
+            DeleteReplicationRequest request, StreamObserver<DeleteReplicationResponse> observer) {
+        change(observer, () -> backends.replications().deleteReplication(request));
+    }
+
+    @Override
+    public void listReplicationTargets(
+            ListReplicationTargetsRequest request, StreamObserver<ListReplicationTargetsResponse> observer) {
+        view(observer, () -> backends.replications().listReplicationTargets(request));
+    }
+
+    @Override
+    public void putReplicationTarget(
+            TenantReplicationTarget request, StreamObserver<TenantReplicationTarget> observer) {
+        change(observer, () -> {
+            addresses.requirePermitted(request.getTarget().getEndpoint());
+            // A wrong name must not leave a bucket in the other store.
+            var _ = IllegalArgumentExceptionTranslator.read(request.getName(), BucketName::new);
+            var _ = backends.tenant(request.getTenant());
+            return backends.replications()
+                    .putReplicationTarget(request.toBuilder()
+                            .setTarget(prepare(request.getTarget(), request.getObjectLock()))
+                            .build());
+        });
+    }
+
+    @Override
+    public void deleteReplicationTarget(
+            DeleteReplicationTargetRequest request, StreamObserver<DeleteReplicationResponse> observer) {
+        change(observer, () -> backends.replications().deleteReplicationTarget(request));
+    }
+
+    @Override
+    public void listTasks(ListTasksRequest request, StreamObserver<ListTasksResponse> observer) {
+        view(observer, () -> backends.tasks().listTasks(request));
+    }
+
+    @Override
+    public void countTasks(CountTasksRequest request, StreamObserver<CountTasksResponse> observer) {
+        view(observer, () -> backends.tasks().countTasks(request));
+    }
+
+    @Override
+    public void getTask(GetTaskRequest request, StreamObserver<Task> observer) {
+        view(observer, () -> backends.tasks().getTask(request));
+    }
+
+    @Override
+    public void retryTask(RetryTaskRequest request, StreamObserver<Task> observer) {
+        change(observer, () -> backends.tasks().retryTask(request));
+    }
+
+    @Override
+    public void cancelTask(CancelTaskRequest request, StreamObserver<Task> observer) {
+        change(observer, () -> backends.tasks().cancelTask(request));
+    }
+
+    @Override
+    public void getClusterView(GetViewRequest request, StreamObserver<ClusterView> observer) {
+        view(observer, () -> backends.membership().getView(request));
+    }
+
+    @Override
+    public void setNodeState(SetNodeStateRequest request, StreamObserver<ClusterView> observer) {
+        change(observer, () -> nodes.setState(request));
+    }
+
+    @Override
+    public void addDrive(AddDriveRequest request, StreamObserver<AddDriveResponse> observer) {
+        change(observer, () -> drives.add(request));
+    }
+
+    @Override
+    public void releaseDrive(ReleaseDriveRequest request, StreamObserver<ReleaseDriveResponse> observer) {
+        change(observer, () -> drives.release(request));
+    }
+
+    @Override
+    public void inviteNode(InviteNodeRequest request, StreamObserver<InviteNodeResponse> observer) {
+        change(observer, () -> {
+            NodeInviter allowed = inviter.orElseThrow(() -> new ServiceFailure(
+                    ServiceFailure.Kind.PRECONDITION,
+                    "INVITATIONS_DISABLED",
+                    "this node creates invitations only on its machine: run `anvil admin nodes invite` there"));
+            NoteChangeResponse _ = backends.audit()
+                    .noteChange(NoteChangeRequest.newBuilder()
+                            .setAction("node.invite")
+                            .setSubject("cluster")
+                            .build());
+            return InviteNodeResponse.newBuilder()
+                    .setCommand(allowed.invite(
+                            ApiCaller.current().description(),
+                            INVITATION_VALIDITY,
+                            BearerInterceptor.laterCheckOf(AdminRole.SUPER_ADMIN)))
+                    .setValidSeconds(INVITATION_VALIDITY.toSeconds())
+                    .build();
+        });
+    }
+
+    @Override
+    public void countNodeShards(CountNodeShardsRequest request, StreamObserver<CountNodeShardsResponse> observer) {
+        view(observer, () -> nodes.countShards(request.getNodeId()));
+    }
+
+    @Override
+    public void getDrainPreview(GetDrainPreviewRequest request, StreamObserver<GetDrainPreviewResponse> observer) {
+        view(observer, () -> nodes.preview(request.getNodeId()));
+    }
+
+    @Override
+    public void getRedundancy(GetRedundancyRequest request, StreamObserver<GetRedundancyResponse> observer) {
+        view(observer, () -> RedundancyProtoConverter.message(redundancy.get()));
+    }
+
+    @Override
+    public void getSweepState(GetSweepStateRequest request, StreamObserver<SweepState> observer) {
+        view(observer, () -> backends.blobs().getSweepState(request));
+    }
+
+    @Override
+    public void resumeSweep(ResumeSweepRequest request, StreamObserver<SweepState> observer) {
+        change(observer, () -> {
+            lockedData.requireConfirmation(
+                    request.getLossConfirmation(), LossConfirmation.SWEEP, "anvil admin sweep resume");
+            return backends.blobs().resumeSweep(request);
+        });
+    }
+
+    @Override
+    public void verifyBlobs(VerifyBlobsRequest request, StreamObserver<VerifyBlobsResponse> observer) {
+        view(observer, () -> damagedBlobFinder.findPage(request, backends.blobs()));
+    }
+
+    @Override
+    public void findObjectsOfBlobs(
+            FindObjectsOfBlobsRequest request, StreamObserver<FindObjectsOfBlobsResponse> observer) {
+        view(observer, () -> backends.blobs().findObjectsOfBlobs(request));
+    }
+
+    @Override
+    public void verifyDrive(VerifyDriveRequest request, StreamObserver<VerifyDriveResponse> observer) {
+        view(observer, () -> orphanedShardFinder.findPage(request, backends.blobs()));
+    }
+
+    @Override
+    public void getRebalancing(GetRebalancingRequest request, StreamObserver<RebalancingStatus> observer) {
+        view(observer, () -> backends.rebalancing().getRebalancing(request));
+    }
+
+    @Override
+    public void pauseRebalancing(PauseRebalancingRequest request, StreamObserver<RebalancingStatus> observer) {
+        change(observer, () -> backends.rebalancing().pauseRebalancing(request));
+    }
+
+    @Override
+    public void listKeys(ListKeysRequest request, StreamObserver<ListKeysResponse> observer) {
+        view(observer, () -> backends.keys().listKeys(request));
+    }
+
+    @Override
+    public void rotateKeys(RotateKeysRequest request, StreamObserver<RotateKeysResponse> observer) {
+        change(observer, () -> backends.keys().rotateKeys(request));
+    }
+
+    private static <R> void view(StreamObserver<R> observer, Supplier<R> work) {
+        respond(AdminRole.READ_ONLY_VIEWER, observer, work);
+    }
+
+    private static <R> void change(StreamObserver<R> observer, Supplier<R> work) {
+        respond(AdminRole.SUPER_ADMIN, observer, work);
+    }
+
+    private static <R> void respond(AdminRole required, StreamObserver<R> observer, Supplier<R> work) {
+        GrpcResponses.respond(observer, () -> {
+            ApiCaller.current().requireRole(required);
+            return work.get();
+        });
     }
 
     private Bucket bucket(String name) {
@@ -409,40 +752,7 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
                 .lookUpBucket(LookUpBucketRequest.newBuilder().setName(name).build());
     }
 
-    private DeleteBucketResponse deleteBucket(LookUpBucketRequest request) {
-        Bucket bucket = backends.buckets().lookUpBucket(request);
-        DeleteBucketResponse response = backends.buckets()
-                .deleteBucket(DeleteBucketRequest.newBuilder()
-                        .setName(bucket.getName())
-                        .setTenantId(bucket.getTenantId())
-                        .build());
-        invalidate(bucket);
-        return response;
-    }
-
-    private Replication putReplication(PutReplicationRequest request) {
-        addresses.requirePermitted(request.getTarget().getEndpoint());
-        Bucket bucket = bucket(request.getBucket());
-        boolean lock = BucketObjectLock.of(BucketProtoConverter.bucket(bucket)).isPresent();
-        return backends.replications()
-                .putReplication(request.toBuilder()
-                        .setTarget(prepare(request.getTarget(), lock))
-                        .build());
-    }
-
-    private TenantReplicationTarget putReplicationTarget(TenantReplicationTarget request) {
-        addresses.requirePermitted(request.getTarget().getEndpoint());
-        // A wrong name must not leave a bucket in the other store.
-        var _ = IllegalArgumentExceptionTranslator.read(request.getName(), BucketName::new);
-        var _ = backends.tenant(request.getTenant());
-        return backends.replications()
-                .putReplicationTarget(request.toBuilder()
-                        .setTarget(prepare(request.getTarget(), request.getObjectLock()))
-                        .build());
-    }
-
-    private dev.anvil.admin.v1.ReplicationTarget prepare(
-            dev.anvil.admin.v1.ReplicationTarget target, boolean lock) {
+    private dev.anvil.admin.v1.ReplicationTarget prepare(dev.anvil.admin.v1.ReplicationTarget target, boolean lock) {
         return ReplicationProtoConverter.message(targetPreparer.apply(
                 IllegalArgumentExceptionTranslator.read(target, ReplicationProtoConverter::target), lock));
     }
@@ -465,40 +775,5 @@ final class AdminGrpcService implements BindableService, AdminServiceGrpc.AsyncS
     private App invalidate(App app) {
         changes.credentialChanged(app.getClientId());
         return app;
-    }
-
-    /** The methods of the service, each with the check of the role that it requires. */
-    private static final class MethodTable {
-        private final ServerServiceDefinition.Builder definition =
-                ServerServiceDefinition.builder(AdminServiceGrpc.getServiceDescriptor());
-
-        /** Adds a method that reads. */
-        <Q, R> void view(MethodDescriptor<Q, R> method, Function<Q, R> handler) {
-            add(method, requiring(AdminRole.READ_ONLY_VIEWER, handler));
-        }
-
-        /** Adds a method that changes something. */
-        <Q, R> void change(MethodDescriptor<Q, R> method, Function<Q, R> handler) {
-            add(method, requiring(AdminRole.SUPER_ADMIN, handler));
-        }
-
-        /** Adds a method that checks the permissions of the caller itself. */
-        <Q, R> void add(MethodDescriptor<Q, R> method, Function<Q, R> handler) {
-            definition.addMethod(
-                    method,
-                    ServerCalls.asyncUnaryCall((Q request, StreamObserver<R> observer) ->
-                            GrpcResponses.respond(observer, () -> handler.apply(request))));
-        }
-
-        private static <Q, R> Function<Q, R> requiring(AdminRole role, Function<Q, R> handler) {
-            return request -> {
-                ApiCaller.current().requireRole(role);
-                return handler.apply(request);
-            };
-        }
-
-        ServerServiceDefinition build() {
-            return definition.build();
-        }
     }
 }

@@ -4,6 +4,7 @@ import dev.anvil.admin.v1.ListFindingsResponse;
 import dev.anvil.admin.v1.TestAlertsRequest;
 import dev.anvil.admin.v1.TestAlertsResponse;
 import dev.anvil.model.finding.Finding;
+import dev.anvil.status.RedundancyProtoConverter;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
@@ -23,7 +24,7 @@ final class AlertAdministration {
     ListFindingsResponse findings() {
         return ListFindingsResponse.newBuilder()
                 .addAllFindings(findings.get().stream()
-                        .map(RedundancyResponseWriter::message)
+                        .map(RedundancyProtoConverter::message)
                         .toList())
                 .build();
     }

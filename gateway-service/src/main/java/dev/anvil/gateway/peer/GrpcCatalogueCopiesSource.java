@@ -1,12 +1,12 @@
 package dev.anvil.gateway.peer;
 
 import dev.anvil.catalogue.peer.CatalogueCallExecutor;
-import dev.anvil.catalogue.peer.CopiesProtoConverter;
-import dev.anvil.catalogue.redundancy.CatalogueCopies;
 import dev.anvil.gateway.redundancy.CatalogueCopiesSource;
 import dev.anvil.metadata.v1.CatalogueHealthGrpc;
 import dev.anvil.metadata.v1.CatalogueHealthGrpc.CatalogueHealthBlockingStub;
 import dev.anvil.metadata.v1.DescribeCopiesRequest;
+import dev.anvil.model.redundancy.CatalogueCopies;
+import dev.anvil.status.CopiesProtoConverter;
 import io.grpc.Channel;
 import org.springframework.stereotype.Component;
 

@@ -1,6 +1,6 @@
 package dev.anvil.gateway.redundancy;
 
-import dev.anvil.catalogue.redundancy.CatalogueCopies;
+import dev.anvil.model.redundancy.CatalogueCopies;
 
 /** Tells which copies of the catalogue exist now. */
 @FunctionalInterface

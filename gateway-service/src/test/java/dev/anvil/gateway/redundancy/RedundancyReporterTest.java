@@ -2,15 +2,14 @@ package dev.anvil.gateway.redundancy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.catalogue.peer.CopiesProtoConverter;
 import dev.anvil.catalogue.redundancy.BlobCount;
 import dev.anvil.catalogue.redundancy.BlobRedundancy;
 import dev.anvil.catalogue.redundancy.BlobRedundancy.Condition;
 import dev.anvil.catalogue.redundancy.BlobRedundancy.Group;
-import dev.anvil.catalogue.redundancy.CatalogueCopies;
 import dev.anvil.catalogue.redundancy.Tolerance;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
+import dev.anvil.model.redundancy.CatalogueCopies;
 import dev.anvil.model.redundancy.CatalogueServer;
 import dev.anvil.model.redundancy.CatalogueServer.Standby;
 import dev.anvil.model.redundancy.LastBackup;
@@ -25,6 +24,7 @@ import dev.anvil.runtime.membership.NodeRole;
 import dev.anvil.runtime.membership.NodeState;
 import dev.anvil.runtime.membership.NodeView;
 import dev.anvil.runtime.setting.HostPort;
+import dev.anvil.status.CopiesProtoConverter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;

@@ -82,6 +82,7 @@ import dev.anvil.admin.v1.UpdateTenantRequest;
 import dev.anvil.model.AppPolicy;
 import dev.anvil.model.finding.Finding;
 import dev.anvil.model.redundancy.RedundancyReport;
+import dev.anvil.status.RedundancyProtoConverter;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -646,7 +647,7 @@ public final class AdminServiceClient {
     /** Returns which failures the store survives now. */
     public RedundancyReport redundancy() {
         try {
-            return RedundancyResponseReader.report(
+            return RedundancyProtoConverter.report(
                     withDeadline().getRedundancy(GetRedundancyRequest.getDefaultInstance()));
         } catch (StatusRuntimeException e) {
             return switch (e.getStatus().getCode()) {
@@ -661,7 +662,7 @@ public final class AdminServiceClient {
     public List<Finding> findings() {
         try {
             return withDeadline().listFindings(ListFindingsRequest.getDefaultInstance()).getFindingsList().stream()
-                    .map(RedundancyResponseReader::finding)
+                    .map(RedundancyProtoConverter::finding)
                     .toList();
         } catch (StatusRuntimeException e) {
             return switch (e.getStatus().getCode()) {

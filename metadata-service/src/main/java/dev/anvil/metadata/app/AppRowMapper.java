@@ -2,15 +2,10 @@ package dev.anvil.metadata.app;
 
 import dev.anvil.metadata.identity.ClientId;
 import dev.anvil.metadata.secret.EncryptedSecret;
-import dev.anvil.metadata.tenant.AccountId;
-import dev.anvil.metadata.tenant.CanonicalId;
-import dev.anvil.metadata.tenant.TenantDetails;
 import dev.anvil.metadata.tenant.TenantName;
 import dev.anvil.model.AdminRole;
 import dev.anvil.model.AppId;
 import dev.anvil.model.AppPolicy;
-import dev.anvil.model.Quota;
-import dev.anvil.model.RetentionLimits;
 import dev.anvil.model.TenantId;
 import java.sql.Array;
 import java.sql.ResultSet;
@@ -62,21 +57,6 @@ final class AppRowMapper {
                 row.getBoolean("enabled"),
                 expires == null ? null : expires.toInstant(),
                 row.getInt("retiring"));
-    }
-
-    static TenantDetails tenant(ResultSet row) throws SQLException {
-        return new TenantDetails(
-                new TenantId(row.getObject("tenant_id", UUID.class)),
-                new TenantName(row.getString("tenant_name")),
-                row.getString("display_name"),
-                row.getString("email"),
-                new CanonicalId(row.getString("canonical_id")),
-                new AccountId(row.getString("account_id")),
-                row.getTimestamp("tenant_created").toInstant(),
-                new Quota(row.getObject("quota_bytes", Long.class), row.getObject("quota_objects", Long.class)),
-                RetentionLimits.ofSeconds(
-                        row.getObject("max_history_seconds", Long.class),
-                        row.getObject("max_lock_seconds", Long.class)));
     }
 
     static EncryptedSecret secret(ResultSet row) throws SQLException {

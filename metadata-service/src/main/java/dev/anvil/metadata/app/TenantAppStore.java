@@ -292,7 +292,7 @@ public final class TenantAppStore {
     }
 
     private static KeyRow keyRow(ResultSet row, int index) throws SQLException {
-        TenantDetails tenant = AppRowMapper.tenant(row);
+        TenantDetails tenant = TenantStore.tenant(row);
         boolean root = row.getBoolean("root");
         Timestamp validUntil = row.getTimestamp("valid_until");
         return new KeyRow(

@@ -8,10 +8,10 @@ import dev.anvil.metadata.Page;
 import dev.anvil.metadata.change.CacheInvalidationNotifier;
 import dev.anvil.metadata.database.Global;
 import dev.anvil.metadata.database.GlobalComponent;
-import dev.anvil.metadata.tenant.QuotaChange;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.PointInTime;
+import dev.anvil.model.Quota;
 import dev.anvil.model.TenantId;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -128,10 +129,10 @@ public final class BucketStore {
         return Page.of(rows.listAll(tenant, prefix, after, limit + 1), limit, bucket -> bucket);
     }
 
-    public Bucket setQuota(BucketName name, QuotaChange change) {
+    public Bucket setQuota(BucketName name, UnaryOperator<Quota> change) {
         return transactions.execute(_ -> {
             Bucket bucket = get(name);
-            rows.setQuota(bucket.id(), change.applyTo(bucket.quotas().own()));
+            rows.setQuota(bucket.id(), change.apply(bucket.quotas().own()));
             notifier.bucketChanged(name.value());
             return get(name);
         });

@@ -1,6 +1,6 @@
 package dev.anvil.metadata.database;
 
-import dev.anvil.catalogue.redundancy.CatalogueCopies;
+import dev.anvil.model.redundancy.CatalogueCopies;
 import dev.anvil.model.redundancy.CatalogueServer;
 import dev.anvil.model.redundancy.CatalogueServer.Standby;
 import dev.anvil.model.redundancy.LastBackup;

@@ -11,10 +11,10 @@ import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.Global;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.SqlValues;
-import dev.anvil.metadata.tenant.QuotaChange;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.PointInTime;
+import dev.anvil.model.Quota;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.time.Duration;
@@ -117,8 +117,8 @@ public final class BranchStore {
             delete(branch.id());
             throw refusal;
         }
-        if (quota != null) {
-            var _ = buckets.setQuota(name, new QuotaChange(quota, null));
+        if (quota != null && quota >= 0) {
+            var _ = buckets.setQuota(name, _ -> new Quota(quota, null));
         }
         int _ = database.statement(
                 jdbc -> jdbc.sql("update bucket set expires = now() + ?::interval where bucket_id = ? and not closed")

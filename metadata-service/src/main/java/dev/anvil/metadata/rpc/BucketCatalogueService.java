@@ -27,6 +27,7 @@ import dev.anvil.model.BucketName;
 import dev.anvil.model.RegionName;
 import dev.anvil.model.TenantId;
 import dev.anvil.runtime.credential.AuditActorContext;
+import dev.anvil.status.QuotaProtoConverter;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -133,7 +134,7 @@ final class BucketCatalogueService extends UnaryGrpcService {
                 changed -> "quota: " + changed.quotas().own(),
                 () -> buckets.setQuota(
                         read(request.getName(), BucketName::new),
-                        read(request.getQuota(), QuotaProtoConverter::change)));
+                        quota -> QuotaProtoConverter.apply(request.getQuota(), quota)));
         return BucketProtoConverter.message(bucket);
     }
 }

@@ -1,7 +1,6 @@
 package dev.anvil.metadata.rpc;
 
 import dev.anvil.admin.v1.CopiesDescription;
-import dev.anvil.catalogue.peer.CopiesProtoConverter;
 import dev.anvil.metadata.database.CatalogueCopiesReader;
 import dev.anvil.metadata.database.DatabaseHealth;
 import dev.anvil.metadata.database.DatabaseSpaceGuard;
@@ -10,6 +9,7 @@ import dev.anvil.metadata.v1.CheckDatabasesRequest;
 import dev.anvil.metadata.v1.CheckDatabasesResponse;
 import dev.anvil.metadata.v1.DatabaseState;
 import dev.anvil.metadata.v1.DescribeCopiesRequest;
+import dev.anvil.status.CopiesProtoConverter;
 import java.util.Locale;
 import org.springframework.stereotype.Component;
 

@@ -8,22 +8,21 @@ import dev.anvil.admin.v1.DeleteTenantResponse;
 import dev.anvil.admin.v1.GetTenantRequest;
 import dev.anvil.admin.v1.ListTenantsRequest;
 import dev.anvil.admin.v1.ListTenantsResponse;
-import dev.anvil.admin.v1.RetentionLimits;
 import dev.anvil.admin.v1.UpdateTenantRequest;
-import dev.anvil.catalogue.peer.BucketProtoConverter;
 import dev.anvil.catalogue.peer.PostgresTextValidator;
 import dev.anvil.metadata.Page;
 import dev.anvil.metadata.audit.AuditLog;
 import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.tenant.AccountId;
-import dev.anvil.metadata.tenant.TenantChange;
 import dev.anvil.metadata.tenant.TenantDetails;
 import dev.anvil.metadata.tenant.TenantName;
 import dev.anvil.metadata.tenant.TenantStore;
 import dev.anvil.metadata.v1.FindTenantsRequest;
 import dev.anvil.metadata.v1.TenantCatalogueGrpc;
 import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.status.QuotaProtoConverter;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 @GlobalComponent
 final class TenantCatalogueService extends UnaryGrpcService {
@@ -75,13 +74,12 @@ final class TenantCatalogueService extends UnaryGrpcService {
     }
 
     dev.anvil.admin.v1.Tenant updateTenant(UpdateTenantRequest request) {
-        RetentionLimits limits = request.getRetentionLimits();
-        TenantChange change = new TenantChange(
-                request.hasDisplayName() ? request.getDisplayName() : null,
-                request.hasEmail() ? request.getEmail() : null,
-                read(request.getQuota(), QuotaProtoConverter::change),
-                limits.hasHistorySeconds() ? limits.getHistorySeconds() : null,
-                limits.hasLockSeconds() ? limits.getLockSeconds() : null);
+        UnaryOperator<TenantDetails> change = stored -> stored.withContact(
+                        request.hasDisplayName() ? request.getDisplayName() : stored.displayName(),
+                        request.hasEmail() ? request.getEmail() : stored.email())
+                .withLimits(
+                        QuotaProtoConverter.apply(request.getQuota(), stored.quota()),
+                        QuotaProtoConverter.apply(request.getRetentionLimits(), stored.retentionLimits()));
         TenantDetails tenant = audit.change(
                 "tenant.update",
                 request.getName(),
@@ -120,8 +118,8 @@ final class TenantCatalogueService extends UnaryGrpcService {
                 .setCanonicalId(tenant.canonicalId().value())
                 .setAccountId(tenant.accountId().value())
                 .setCreatedMillis(tenant.created().toEpochMilli())
-                .setRetentionLimits(BucketProtoConverter.message(tenant.retentionLimits()))
-                .setQuota(BucketProtoConverter.message(tenant.quota()))
+                .setRetentionLimits(QuotaProtoConverter.message(tenant.retentionLimits()))
+                .setQuota(QuotaProtoConverter.message(tenant.quota()))
                 .build();
     }
 }

@@ -30,6 +30,15 @@ public record TenantDetails(
         }
     }
 
+    public TenantDetails withContact(String newDisplayName, String newEmail) {
+        return new TenantDetails(
+                id, name, newDisplayName, newEmail, canonicalId, accountId, created, quota, retentionLimits);
+    }
+
+    public TenantDetails withLimits(Quota newQuota, RetentionLimits newLimits) {
+        return new TenantDetails(id, name, displayName, email, canonicalId, accountId, created, newQuota, newLimits);
+    }
+
     private static boolean hasControls(String text) {
         return text.chars().anyMatch(Character::isISOControl);
     }

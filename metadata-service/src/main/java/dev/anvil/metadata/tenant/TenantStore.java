@@ -11,14 +11,16 @@ import dev.anvil.model.RetentionLimits;
 import dev.anvil.model.TenantId;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Timestamp;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import org.springframework.dao.DuplicateKeyException;
-import org.springframework.data.domain.Limit;
-import org.springframework.data.jdbc.core.JdbcAggregateOperations;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -26,8 +28,6 @@ import org.springframework.transaction.support.TransactionTemplate;
 public final class TenantStore {
     public static final int MAX_PAGE = 1_000;
 
-    private final TenantRows rows;
-    private final JdbcAggregateOperations aggregates;
     private final JdbcClient jdbc;
     private final TransactionTemplate transactions;
     private final CacheInvalidationNotifier notifier;
@@ -35,15 +35,11 @@ public final class TenantStore {
     private final InstantSource clock;
 
     TenantStore(
-            TenantRows rows,
-            JdbcAggregateOperations aggregates,
             @Global JdbcClient jdbc,
             @Global TransactionTemplate transactions,
             CacheInvalidationNotifier notifier,
             LastAdministratorGuard administratorGuard,
             InstantSource clock) {
-        this.rows = rows;
-        this.aggregates = aggregates;
         this.jdbc = jdbc;
         this.transactions = transactions;
         this.notifier = notifier;
@@ -70,7 +66,18 @@ public final class TenantStore {
                         Quota.NONE,
                         RetentionLimits.NONE));
         try {
-            aggregates.insert(TenantRow.of(tenant));
+            jdbc.sql("""
+                    insert into tenant (tenant_id, name, display_name, email, canonical_id, account_id, created)
+                    values (?, ?, ?, ?, ?, ?, ?)""")
+                    .params(
+                            tenant.id().value(),
+                            name.value(),
+                            tenant.displayName(),
+                            email,
+                            tenant.canonicalId().value(),
+                            accountId.value(),
+                            Timestamp.from(tenant.created()))
+                    .update();
         } catch (DuplicateKeyException e) {
             throw RefusalReason.ALREADY_EXISTS.failure(
                     "the tenant '" + name + "' or another one with the account id '" + accountId + "' exists already",
@@ -80,43 +87,41 @@ public final class TenantStore {
     }
 
     public TenantDetails get(TenantName name) {
-        return rows.findByName(name.value()).map(TenantRow::toTenant).orElseThrow(() -> unknown(name));
+        return where("name = ?", name.value()).optional().orElseThrow(() -> unknown(name));
     }
 
     public Optional<TenantDetails> findByCanonicalId(String canonicalId) {
-        return rows.findByCanonicalId(canonicalId).map(TenantRow::toTenant);
+        return where("canonical_id = ?", canonicalId).optional();
     }
 
     public Optional<TenantDetails> findByAccountId(AccountId accountId) {
-        return rows.findByAccountId(accountId.value()).map(TenantRow::toTenant);
+        return where("account_id = ?", accountId.value()).optional();
     }
 
     /** Returns at most two, which is enough to tell whether the address is unique. */
     public List<TenantDetails> findByEmail(String email) {
         return email.isBlank()
                 ? List.of()
-                : rows.findByEmailIgnoreCase(email, Limit.of(2)).stream()
-                        .map(TenantRow::toTenant)
-                        .toList();
+                : where("upper(email) = upper(?) limit 2", email).list();
     }
 
     public Page<TenantDetails> list(String after, int limit) {
-        return Page.of(rows.findByNameGreaterThanOrderByName(after, Limit.of(limit + 1)), limit, TenantRow::toTenant);
+        return Page.of(where("name > ? order by name limit ?", after, limit + 1).list(), limit, tenant -> tenant);
     }
 
     public TenantDetails getById(TenantId id) {
-        return rows.findByTenantId(id.value())
-                .map(TenantRow::toTenant)
+        return where("tenant_id = ?", id.value())
+                .optional()
                 .orElseThrow(() -> RefusalReason.NOT_FOUND.failure("unknown tenant " + id));
     }
 
-    public TenantDetails update(TenantName name, TenantChange change) {
+    public TenantDetails update(TenantName name, UnaryOperator<TenantDetails> change) {
         return transactions.execute(_ -> {
             jdbc.sql("select 1 from tenant where name = ? for no key update")
                     .param(name.value())
                     .query(Integer.class)
                     .list();
-            TenantDetails changed = read(get(name), change::applyTo);
+            TenantDetails changed = read(get(name), change);
             jdbc.sql("""
                             update tenant set display_name = :display, email = :email, quota_bytes = :bytes::bigint,
                                 quota_objects = :objects::bigint, max_history_seconds = :history::bigint,
@@ -177,5 +182,29 @@ public final class TenantStore {
 
     private static ServiceFailure unknown(TenantName name) {
         return RefusalReason.NOT_FOUND.failure("unknown tenant '" + name + "'");
+    }
+
+    private JdbcClient.MappedQuerySpec<TenantDetails> where(String condition, Object... parameters) {
+        return jdbc.sql("""
+                select tenant_id, name as tenant_name, display_name, email, canonical_id, account_id,
+                       created as tenant_created, quota_bytes, quota_objects, max_history_seconds, max_lock_seconds
+                from tenant where
+                """ + condition).params(parameters).query((row, _) -> tenant(row));
+    }
+
+    /** Reads a tenant, also from a row that joins it with another table. */
+    public static TenantDetails tenant(ResultSet row) throws SQLException {
+        return new TenantDetails(
+                new TenantId(row.getObject("tenant_id", UUID.class)),
+                new TenantName(row.getString("tenant_name")),
+                row.getString("display_name"),
+                row.getString("email"),
+                new CanonicalId(row.getString("canonical_id")),
+                new AccountId(row.getString("account_id")),
+                row.getTimestamp("tenant_created").toInstant(),
+                new Quota(row.getObject("quota_bytes", Long.class), row.getObject("quota_objects", Long.class)),
+                RetentionLimits.ofSeconds(
+                        row.getObject("max_history_seconds", Long.class),
+                        row.getObject("max_lock_seconds", Long.class)));
     }
 }

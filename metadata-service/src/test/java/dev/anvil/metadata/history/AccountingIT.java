@@ -24,8 +24,6 @@ import dev.anvil.metadata.object.ObjectTagAclAndLockUpdater;
 import dev.anvil.metadata.object.ObjectVersionCommitter;
 import dev.anvil.metadata.object.ObjectVersionDeleter;
 import dev.anvil.metadata.rpc.RunningService;
-import dev.anvil.metadata.tenant.QuotaChange;
-import dev.anvil.metadata.tenant.TenantChange;
 import dev.anvil.metadata.tenant.TenantDetails;
 import dev.anvil.metadata.tenant.TenantName;
 import dev.anvil.metadata.tenant.TenantStore;
@@ -39,6 +37,7 @@ import dev.anvil.model.ObjectKey;
 import dev.anvil.model.PointInTime;
 import dev.anvil.model.Quota;
 import dev.anvil.model.RegionName;
+import dev.anvil.model.RetentionLimits;
 import dev.anvil.model.VersionId;
 import java.time.Duration;
 import java.time.Instant;
@@ -258,7 +257,7 @@ class AccountingIT {
         keys.forEach(key -> delete(bucket, key));
         long quota = 4 * (MB + ROW);
         setQuota(quota);
-        buckets.setQuota(bucket.name(), new QuotaChange(quota, null));
+        buckets.setQuota(bucket.name(), _ -> new Quota(quota, null));
         ChangeExecutor changes = service.bean(ChangeExecutor.class);
         ChangeRequest request = undeletion
                 ? ChangeRequest.undelete(bucket.id(), null, "", false)
@@ -319,7 +318,7 @@ class AccountingIT {
         putAndDelete(bucket, MB);
         buckets.delete(newBucket(tenant).name(), tenant.id());
 
-        tenants.update(tenant.name(), new TenantChange(null, null, QuotaChange.NONE, 0L, null));
+        tenants.update(tenant.name(), stored -> stored.withLimits(stored.quota(), RetentionLimits.ofSeconds(0L, null)));
 
         assertRefused("history: 0d", () -> setRetention(Duration.ofHours(1)));
         awaitEndOfHistory();
@@ -332,7 +331,8 @@ class AccountingIT {
         BucketSnapshotStore snapshots = service.bean(BucketSnapshotStore.class);
         lockSnapshot(Duration.ofDays(30));
 
-        tenants.update(tenant.name(), new TenantChange(null, null, QuotaChange.NONE, null, 3_600L));
+        tenants.update(
+                tenant.name(), stored -> stored.withLimits(stored.quota(), RetentionLimits.ofSeconds(null, 3_600L)));
         runBackgroundWork();
 
         assertRefused("locks: 1h", () -> lockSnapshot(Duration.ofHours(2)));
@@ -382,7 +382,7 @@ class AccountingIT {
     }
 
     private void setQuota(long bytes) {
-        tenants.update(tenant.name(), new TenantChange(null, null, new QuotaChange(bytes, null), null, null));
+        tenants.update(tenant.name(), stored -> stored.withLimits(new Quota(bytes, null), stored.retentionLimits()));
     }
 
     private void setRetention(Duration retention) {

@@ -30,7 +30,6 @@ import dev.anvil.metadata.database.Schema;
 import dev.anvil.metadata.history.HistoryQuotaEnforcer;
 import dev.anvil.metadata.object.ObjectVersionCommitter;
 import dev.anvil.metadata.object.ObjectVersionDeleter;
-import dev.anvil.metadata.tenant.QuotaChange;
 import dev.anvil.metadata.usage.RegionalUsageStore;
 import dev.anvil.metadata.usage.ReportedUsageRows;
 import dev.anvil.metadata.v1.BucketCatalogueGrpc;
@@ -41,6 +40,7 @@ import dev.anvil.metadata.v1.TenantCatalogueGrpc;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.ObjectKey;
+import dev.anvil.model.Quota;
 import dev.anvil.model.TenantId;
 import dev.anvil.runtime.failure.RefusalReason;
 import java.util.List;
@@ -148,7 +148,7 @@ class BucketHistoryIT {
         for (int i = 0; i < 5; i++) {
             service.bean(ObjectVersionCommitter.class).commit(RegionalCatalogue.commit(id, "k", 100));
         }
-        service.bean(BucketStore.class).setQuota(new BucketName(name), new QuotaChange(450 + 4 * ROW, null));
+        service.bean(BucketStore.class).setQuota(new BucketName(name), _ -> new Quota(450 + 4 * ROW, null));
         RegionalUsageStore usage = service.bean(RegionalUsageStore.class);
         usage.aggregate();
         service.bean(ReportedUsageRows.class).report(usage);
@@ -195,7 +195,7 @@ class BucketHistoryIT {
     }
 
     private void setQuotas(long ofBucket, long ofTenant) {
-        service.bean(BucketStore.class).setQuota(new BucketName(name), new QuotaChange(ofBucket, null));
+        service.bean(BucketStore.class).setQuota(new BucketName(name), _ -> new Quota(ofBucket, null));
         service.database(Schema.GLOBAL)
                 .sql("update tenant set quota_bytes = ? where tenant_id = ?")
                 .params(ofTenant, TenantId.parse(tenant).value())

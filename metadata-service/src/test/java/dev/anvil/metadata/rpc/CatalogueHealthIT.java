@@ -2,12 +2,12 @@ package dev.anvil.metadata.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.catalogue.peer.CopiesProtoConverter;
-import dev.anvil.catalogue.redundancy.CatalogueCopies;
 import dev.anvil.metadata.v1.CatalogueHealthGrpc;
 import dev.anvil.metadata.v1.CheckDatabasesRequest;
 import dev.anvil.metadata.v1.DatabaseState;
 import dev.anvil.metadata.v1.DescribeCopiesRequest;
+import dev.anvil.model.redundancy.CatalogueCopies;
+import dev.anvil.status.CopiesProtoConverter;
 import org.junit.jupiter.api.Test;
 
 class CatalogueHealthIT {

@@ -5,6 +5,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static dev.anvil.architecture.AnvilClasses.in;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
@@ -16,6 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Cores do not depend on frameworks, and generated types are used only where gRPC is. */
 @RunsIn(Level.CI)
 class LayersTest {
+    private static final DescribedPredicate<JavaClass> PUBLIC_CONTRACTS =
+            JavaClass.Predicates.resideInAnyPackage("dev.anvil.api.v1", "dev.anvil.admin.v1");
     private static final String[] FRAMEWORKS = {
         "org.springframework..",
         "jakarta..",
@@ -102,11 +105,22 @@ class LayersTest {
                         "..rpc..",
                         "..peer..",
                         "dev.anvil.gateway.grpc..",
+                        "dev.anvil.status",
                         "dev.anvil.client..",
                         "dev.anvil.cli.training")))
                 .should()
                 .dependOnClassesThat(AnvilClasses.GENERATED_TYPES)
                 .because("a change of a contract must not affect the features")
+                .check(AnvilClasses.ALL);
+    }
+
+    /** A release freezes the public contracts, and with them everything that they import. */
+    @Test
+    void publicContractsUseNoInternalMessage() {
+        noClasses()
+                .that(PUBLIC_CONTRACTS)
+                .should()
+                .dependOnClassesThat(AnvilClasses.GENERATED_TYPES.and(not(PUBLIC_CONTRACTS)))
                 .check(AnvilClasses.ALL);
     }
 

@@ -19,6 +19,7 @@ enum Module {
     S3,
     SIGNATURE,
     SELECT,
+    STATUS,
     RUNTIME,
     LIBP2P,
     BLOB,
@@ -36,25 +37,26 @@ enum Module {
     STANDALONE;
 
     private static final Set<Module> LIBRARIES = EnumSet.of(
-            MODEL, ERASURE, CHECKSUM, PLACEMENT, RUNTIME, BLOB, CATALOGUE, POLICY, S3, SIGNATURE, SELECT, COPIER);
+            MODEL, ERASURE, CHECKSUM, PLACEMENT, RUNTIME, BLOB, CATALOGUE, POLICY, S3, SIGNATURE, SELECT, COPIER,
+            STATUS);
 
     Set<Module> permittedModules() {
         return switch (this) {
             // These modules do not depend on other modules.
             case MODEL, NATIVECODE, FAILOVER, LIBP2P, S3 -> EnumSet.noneOf(Module.class);
             case ERASURE, CHECKSUM -> EnumSet.of(NATIVECODE);
-            case PLACEMENT, RUNTIME, POLICY -> EnumSet.of(MODEL);
+            case PLACEMENT, RUNTIME, POLICY, STATUS -> EnumSet.of(MODEL);
             case SIGNATURE, SELECT -> EnumSet.of(MODEL, S3);
-            case CLIENT -> EnumSet.of(MODEL, S3);
+            case CLIENT -> EnumSet.of(MODEL, S3, STATUS);
             case BLOB -> EnumSet.of(MODEL, ERASURE, PLACEMENT, RUNTIME);
-            case CATALOGUE -> EnumSet.of(MODEL, RUNTIME, S3);
+            case CATALOGUE -> EnumSet.of(MODEL, RUNTIME, S3, STATUS);
             case COPIER -> EnumSet.of(MODEL, RUNTIME, S3, CATALOGUE);
             // Services do not depend on each other.
             case METADATA, STORAGE, GC -> LIBRARIES;
             case GATEWAY -> EnumSet.of(CLIENT, LIBRARIES.toArray(Module[]::new));
             case MEMBERSHIP -> EnumSet.of(MODEL, RUNTIME, LIBP2P);
-            case CLI -> EnumSet.of(MODEL, PLACEMENT, RUNTIME, CLIENT, S3);
-            case CONSOLE -> EnumSet.of(MODEL, RUNTIME, CLIENT, S3);
+            case CLI -> EnumSet.of(MODEL, PLACEMENT, RUNTIME, CLIENT, S3, STATUS);
+            case CONSOLE -> EnumSet.of(MODEL, RUNTIME, CLIENT, S3, STATUS);
             case STANDALONE -> EnumSet.complementOf(EnumSet.of(STANDALONE));
         };
     }
@@ -74,7 +76,8 @@ enum Module {
                     SIGNATURE,
                     SELECT,
                     COPIER -> false;
-            case RUNTIME,
+            case STATUS,
+                    RUNTIME,
                     BLOB,
                     CATALOGUE,
                     CLIENT,

@@ -1,7 +1,5 @@
-package dev.anvil.catalogue.redundancy;
+package dev.anvil.model.redundancy;
 
-import dev.anvil.model.redundancy.CatalogueServer;
-import dev.anvil.model.redundancy.LastBackup;
 import java.util.List;
 
 /** Where the catalogue exists: its servers with their standbys, and its last backup. */

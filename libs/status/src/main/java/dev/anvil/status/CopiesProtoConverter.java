@@ -1,11 +1,11 @@
-package dev.anvil.catalogue.peer;
+package dev.anvil.status;
 
 import dev.anvil.admin.v1.BackupDescription;
 import dev.anvil.admin.v1.CopiesDescription;
 import dev.anvil.admin.v1.MemberDescription;
 import dev.anvil.admin.v1.ServerDescription;
 import dev.anvil.admin.v1.StandbyDescription;
-import dev.anvil.catalogue.redundancy.CatalogueCopies;
+import dev.anvil.model.redundancy.CatalogueCopies;
 import dev.anvil.model.redundancy.CatalogueServer;
 import dev.anvil.model.redundancy.CatalogueServer.Standby;
 import dev.anvil.model.redundancy.LastBackup;
