@@ -11,6 +11,7 @@ import dev.anvil.client.signin.OpenIdClient;
 import dev.anvil.client.signin.SignInProvider;
 import dev.anvil.client.signin.SignInTokens;
 import dev.anvil.client.signin.StsClient;
+import dev.anvil.model.crypto.Hashes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -42,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Sign-ins at a provider and a gateway that are one small server. */
 class TerminalOidcSignInTest {
-    private static final String ID_TOKEN = "e30."
+    private static final String ID_TOKEN = "eyJhbGciOiJSUzI1NiJ9."
             + Base64.getUrlEncoder()
                     .withoutPadding()
                     .encodeToString("{\"preferred_username\":\"alice smith\"}".getBytes(StandardCharsets.UTF_8))
@@ -69,7 +70,8 @@ class TerminalOidcSignInTest {
         server.createContext("/idp/device", exchange -> {
             challenge = form(exchange).getOrDefault("code_challenge", "");
             answer(exchange, 200, """
-                    {"device_code":"secret","user_code":"ABCD","verification_uri":"%s/go","interval":0}""".formatted(issuer()));
+                    {"device_code":"secret","user_code":"ABCD","verification_uri":"%s/go","interval":0,
+                     "expires_in":600}""".formatted(issuer()));
         });
         server.createContext("/s3/", exchange -> sts(exchange, form(exchange)));
         server.start();
@@ -108,9 +110,11 @@ class TerminalOidcSignInTest {
     }
 
     private void token(HttpExchange exchange, Map<String, String> form) throws IOException {
-        String tokens = "{\"id_token\":\"" + ID_TOKEN + "\",\"refresh_token\":\"again\"}";
+        String tokens = """
+                {"access_token":"a","token_type":"Bearer","id_token":"%s","refresh_token":"again"}""".formatted(ID_TOKEN);
+        byte[] hash = Hashes.digest("SHA-256").digest(form.getOrDefault("code_verifier", "").getBytes(StandardCharsets.UTF_8));
         boolean sameClient =
-                OpenIdClient.challenge(form.getOrDefault("code_verifier", "")).equals(challenge);
+                Base64.getUrlEncoder().withoutPadding().encodeToString(hash).equals(challenge);
         boolean granted = switch (form.getOrDefault("grant_type", "")) {
             case "authorization_code" ->
                 sameClient && form.getOrDefault("code", "").equals("one");

@@ -2,6 +2,35 @@ package dev.anvil.client.signin;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.nimbusds.oauth2.sdk.AuthorizationCode;
+import com.nimbusds.oauth2.sdk.AuthorizationCodeGrant;
+import com.nimbusds.oauth2.sdk.AuthorizationGrant;
+import com.nimbusds.oauth2.sdk.AuthorizationRequest;
+import com.nimbusds.oauth2.sdk.ErrorObject;
+import com.nimbusds.oauth2.sdk.ParseException;
+import com.nimbusds.oauth2.sdk.RefreshTokenGrant;
+import com.nimbusds.oauth2.sdk.ResponseType;
+import com.nimbusds.oauth2.sdk.Scope;
+import com.nimbusds.oauth2.sdk.TokenRequest;
+import com.nimbusds.oauth2.sdk.TokenResponse;
+import com.nimbusds.oauth2.sdk.as.AuthorizationServerEndpointMetadata;
+import com.nimbusds.oauth2.sdk.auth.ClientSecretPost;
+import com.nimbusds.oauth2.sdk.auth.Secret;
+import com.nimbusds.oauth2.sdk.device.DeviceAuthorizationGrantError;
+import com.nimbusds.oauth2.sdk.device.DeviceAuthorizationRequest;
+import com.nimbusds.oauth2.sdk.device.DeviceAuthorizationResponse;
+import com.nimbusds.oauth2.sdk.device.DeviceCode;
+import com.nimbusds.oauth2.sdk.device.DeviceCodeGrant;
+import com.nimbusds.oauth2.sdk.http.HTTPRequest;
+import com.nimbusds.oauth2.sdk.http.HTTPResponse;
+import com.nimbusds.oauth2.sdk.id.ClientID;
+import com.nimbusds.oauth2.sdk.id.State;
+import com.nimbusds.oauth2.sdk.pkce.CodeChallenge;
+import com.nimbusds.oauth2.sdk.pkce.CodeChallengeMethod;
+import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
+import com.nimbusds.oauth2.sdk.token.RefreshToken;
+import com.nimbusds.openid.connect.sdk.OIDCTokenResponseParser;
+import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.model.crypto.Hashes;
 import java.net.URI;
@@ -12,21 +41,23 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A client of an OpenID Connect provider. People sign in with a browser that is redirected back (authorization code),
  * or with a browser on another device (RFC 8628), both with PKCE (RFC 7636).
  */
 public final class OpenIdClient implements AutoCloseable {
-    private static final int RANDOM_BYTES = 32;
-    private static final String DEVICE_GRANT = "urn:ietf:params:oauth:grant-type:device_code";
-
     private final SignInProvider provider;
     private final SignInHttpClient web;
-    private final SecureRandom random = new SecureRandom();
-    private final JsonObject configuration;
+    private final AuthorizationServerEndpointMetadata endpoints;
+
+    private interface ResponseParser<T> {
+        T parse(HTTPResponse response) throws ParseException;
+    }
 
     /**
      * A sign-in that has begun.
@@ -59,125 +90,124 @@ public final class OpenIdClient implements AutoCloseable {
         this.provider = provider;
         this.web = new SignInHttpClient(tls);
         String base = provider.issuer().endsWith("/") ? provider.issuer() : provider.issuer() + "/";
-        URI discovery = parseUrl(base + ".well-known/openid-configuration");
-        SignInHttpClient.Response response = web.get(discovery);
-        this.configuration = response.json();
-        if (response.status() != 200 || !provider.issuer().equals(text(configuration, "issuer"))) {
-            throw new ClientFailure(discovery + " does not describe the OpenID Connect provider " + provider.issuer()
-                    + " (status " + response.status() + ")");
-        }
+        URI discovery = webUrl(base + ".well-known/openid-configuration");
+        this.endpoints = send(new HTTPRequest(HTTPRequest.Method.GET, discovery), response -> {
+            response.ensureStatusCode(HTTPResponse.SC_OK);
+            if (!provider.issuer().equals(response.getBodyAsJSONObject().get("issuer"))) {
+                throw new ParseException("it names another issuer");
+            }
+            return AuthorizationServerEndpointMetadata.parse(response.getBodyAsJSONObject());
+        });
     }
 
     public BrowserSignIn begin(URI redirect) {
-        String state = random();
-        String verifier = random();
-        Map<String, String> query = new LinkedHashMap<>();
-        query.put("response_type", "code");
-        query.put("client_id", provider.clientId());
-        query.put("redirect_uri", redirect.toString());
-        query.put("scope", provider.scopes());
-        query.put("state", state);
-        addChallenge(query, verifier);
-        String page = endpoint("authorization_endpoint").toString();
-        URI url = URI.create(page + (page.contains("?") ? "&" : "?") + SignInHttpClient.encode(query));
-        return new BrowserSignIn(url, redirect, state, verifier);
+        State state = new State();
+        CodeVerifier verifier = new CodeVerifier();
+        URI url = new AuthorizationRequest.Builder(ResponseType.CODE, clientId())
+                .endpointURI(endpoint("authorization", endpoints.getAuthorizationEndpointURI()))
+                .redirectionURI(redirect)
+                .scope(Scope.parse(provider.scopes()))
+                .state(state)
+                .codeChallenge(verifier, CodeChallengeMethod.S256)
+                .build()
+                .toURI();
+        return new BrowserSignIn(url, redirect, state.getValue(), verifier.getValue());
     }
 
     /** Redeems the code of the redirected request. */
     public SignInTokens redeem(BrowserSignIn signIn, String code) {
-        return tokens(requestTokens(Map.of(
-                "grant_type",
-                "authorization_code",
-                "code",
-                code,
-                "redirect_uri",
-                signIn.redirect().toString(),
-                "code_verifier",
-                signIn.verifier())));
+        if (code.isBlank()) {
+            throw new ClientFailure(provider.name() + " has sent no code");
+        }
+        AuthorizationGrant grant = new AuthorizationCodeGrant(new AuthorizationCode(code), signIn.redirect(), new CodeVerifier(signIn.verifier()));
+        return tokens(send(tokenRequest(grant)), "");
     }
 
     /** Returns new tokens without the person, as long as the provider permits it. */
     public SignInTokens refresh(String refreshToken) {
-        SignInTokens renewed =
-                tokens(requestTokens(Map.of("grant_type", "refresh_token", "refresh_token", refreshToken)));
-        // The provider may keep the refresh token.
-        return renewed.refreshToken().isEmpty() ? new SignInTokens(renewed.idToken(), refreshToken) : renewed;
+        return tokens(send(tokenRequest(new RefreshTokenGrant(new RefreshToken(refreshToken)))), refreshToken);
     }
 
     public boolean supportsDevices() {
-        return configuration.has("device_authorization_endpoint");
+        return endpoints.getDeviceAuthorizationEndpointURI() != null;
     }
 
     public DeviceSignIn beginDeviceSignIn() {
-        String verifier = random();
-        Map<String, String> form = new LinkedHashMap<>(clientParameters());
-        form.put("scope", provider.scopes());
-        addChallenge(form, verifier);
-        SignInHttpClient.Response response = web.post(endpoint("device_authorization_endpoint"), form);
-        if (response.status() != 200) {
-            throw refused(response.json());
+        CodeVerifier verifier = new CodeVerifier();
+        CodeChallenge challenge = CodeChallenge.compute(CodeChallengeMethod.S256, verifier);
+        DeviceAuthorizationRequest.Builder request = provider.clientSecret().isEmpty() ? new DeviceAuthorizationRequest.Builder(clientId()) : new DeviceAuthorizationRequest.Builder(clientSecret());
+        request.endpointURI(endpoint("device authorization", endpoints.getDeviceAuthorizationEndpointURI()))
+                .scope(Scope.parse(provider.scopes()))
+                .customParameter("code_challenge", challenge.getValue())
+                .customParameter("code_challenge_method", CodeChallengeMethod.S256.getValue());
+        var response = send(request.build().toHTTPRequest(), DeviceAuthorizationResponse::parse);
+        if (!response.indicatesSuccess()) {
+            throw refused(response.toErrorResponse().getErrorObject());
         }
-        JsonObject body = response.json();
-        String page = text(body, "verification_uri_complete");
-        return new DeviceSignIn(
-                text(body, "user_code"),
-                page.isEmpty() ? text(body, "verification_uri") : page,
-                text(body, "device_code"),
-                verifier,
-                seconds(body, "interval", 5),
-                seconds(body, "expires_in", 600));
+        var codes = response.toSuccessResponse();
+        URI page = Objects.requireNonNullElse(codes.getVerificationURIComplete(), codes.getVerificationURI());
+        return new DeviceSignIn(codes.getUserCode().getValue(), page.toString(), codes.getDeviceCode().getValue(), verifier.getValue(), Duration.ofSeconds(codes.getInterval()), Duration.ofSeconds(codes.getLifetime()));
     }
 
     public DevicePoll poll(DeviceSignIn signIn) {
-        SignInHttpClient.Response response = requestTokens(Map.of(
-                "grant_type", DEVICE_GRANT, "device_code", signIn.deviceCode(), "code_verifier", signIn.verifier()));
-        return switch (text(response.json(), "error")) {
-            case "authorization_pending" -> new DevicePoll(Optional.empty(), false);
-            case "slow_down" -> new DevicePoll(Optional.empty(), true);
-            default -> new DevicePoll(Optional.of(tokens(response)), false);
-        };
+        TokenResponse response = send(tokenRequest(new DeviceCodeGrant(new DeviceCode(signIn.deviceCode()))).customParameter("code_verifier", signIn.verifier()));
+        ErrorObject error = response.indicatesSuccess() ? null : response.toErrorResponse().getErrorObject();
+        boolean tooFast = DeviceAuthorizationGrantError.SLOW_DOWN.equals(error);
+        boolean pending = tooFast || DeviceAuthorizationGrantError.AUTHORIZATION_PENDING.equals(error);
+        return new DevicePoll(pending ? Optional.empty() : Optional.of(tokens(response, "")), tooFast);
     }
 
-    private SignInHttpClient.Response requestTokens(Map<String, String> grant) {
-        Map<String, String> form = new LinkedHashMap<>(clientParameters());
-        form.putAll(grant);
-        return web.post(endpoint("token_endpoint"), form);
+    private TokenRequest.Builder tokenRequest(AuthorizationGrant grant) {
+        URI url = endpoint("token", endpoints.getTokenEndpointURI());
+        return provider.clientSecret().isEmpty() ? new TokenRequest.Builder(url, clientId(), grant) : new TokenRequest.Builder(url, clientSecret(), grant);
     }
 
-    private Map<String, String> clientParameters() {
-        return provider.clientSecret().isEmpty()
-                ? Map.of("client_id", provider.clientId())
-                : Map.of("client_id", provider.clientId(), "client_secret", provider.clientSecret());
+    private ClientID clientId() {
+        return new ClientID(provider.clientId());
     }
 
-    private SignInTokens tokens(SignInHttpClient.Response response) {
-        JsonObject body = response.json();
-        if (response.status() != 200) {
-            throw refused(body);
+    private ClientSecretPost clientSecret() {
+        return new ClientSecretPost(clientId(), new Secret(provider.clientSecret()));
+    }
+
+    private TokenResponse send(TokenRequest.Builder request) {
+        return send(request.build().toHTTPRequest(), OIDCTokenResponseParser::parse);
+    }
+
+    private <T> T send(HTTPRequest request, ResponseParser<T> parser) {
+        try {
+            return parser.parse(web.send(request));
+        } catch (ParseException e) {
+            throw new ClientFailure(request.getURI() + " does not answer as the OpenID Connect provider " + provider.issuer() + ": " + e.getMessage(), e);
         }
-        String idToken = text(body, "id_token");
-        if (idToken.isEmpty()) {
+    }
+
+    /** @param refreshToken stays valid if the provider sends no new one */
+    private SignInTokens tokens(TokenResponse response, String refreshToken) {
+        if (!response.indicatesSuccess()) {
+            throw refused(response.toErrorResponse().getErrorObject());
+        }
+        OIDCTokens tokens = response.toSuccessResponse().getTokens().toOIDCTokens();
+        if (tokens.getIDTokenString() == null) {
             throw new ClientFailure(provider.name() + " has sent no id token: the scopes must contain openid, not '"
                     + provider.scopes() + "'");
         }
-        return new SignInTokens(idToken, text(body, "refresh_token"));
+        return new SignInTokens(tokens.getIDTokenString(), Objects.toString(tokens.getRefreshToken(), refreshToken));
     }
 
-    private ClientFailure refused(JsonObject error) {
-        String description = text(error, "error_description");
-        return new ClientFailure(provider.name() + " has refused the sign-in: " + text(error, "error")
-                + (description.isEmpty() ? "" : " (" + description + ")"));
+    private ClientFailure refused(ErrorObject error) {
+        return new ClientFailure(provider.name() + " has refused the sign-in: " + Objects.toString(error.getCode(), "status " + error.getHTTPStatusCode())
+                + (error.getDescription() == null ? "" : " (" + error.getDescription() + ")"));
     }
 
-    private URI endpoint(String name) {
-        String url = text(configuration, name);
-        if (url.isEmpty()) {
-            throw new ClientFailure(provider.name() + " has no " + name.replace('_', ' '));
+    private URI endpoint(String name, @Nullable URI url) {
+        if (url == null) {
+            throw new ClientFailure(provider.name() + " has no " + name + " endpoint");
         }
-        return parseUrl(url);
+        return webUrl(url.toString());
     }
 
-    private static URI parseUrl(String url) {
+    private static URI webUrl(String url) {
         try {
             URI parsed = URI.create(url);
             if (parsed.getHost() != null && ("https".equals(parsed.getScheme()) || "http".equals(parsed.getScheme()))) {
@@ -187,32 +217,6 @@ public final class OpenIdClient implements AutoCloseable {
             throw new ClientFailure("'" + url + "' is not a URL", e);
         }
         throw new ClientFailure("'" + url + "' is not a URL with https");
-    }
-
-    private static String text(JsonObject object, String name) {
-        JsonElement value = object.get(name);
-        return value != null && value.isJsonPrimitive() ? value.getAsString() : "";
-    }
-
-    private static Duration seconds(JsonObject object, String name, int fallback) {
-        String value = text(object, name);
-        return Duration.ofSeconds(value.matches("[0-9]{1,5}") ? Integer.parseInt(value) : fallback);
-    }
-
-    private String random() {
-        byte[] bytes = new byte[RANDOM_BYTES];
-        random.nextBytes(bytes);
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
-    }
-
-    private static void addChallenge(Map<String, String> parameters, String verifier) {
-        parameters.put("code_challenge", challenge(verifier));
-        parameters.put("code_challenge_method", "S256");
-    }
-
-    public static String challenge(String verifier) {
-        byte[] hash = Hashes.digest("SHA-256").digest(verifier.getBytes(StandardCharsets.US_ASCII));
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(hash);
     }
 
     @Override

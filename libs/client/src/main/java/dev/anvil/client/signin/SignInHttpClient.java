@@ -1,6 +1,8 @@
 package dev.anvil.client.signin;
 
 import com.google.gson.JsonObject;
+import com.nimbusds.oauth2.sdk.http.HTTPRequest;
+import com.nimbusds.oauth2.sdk.http.HTTPResponse;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.Json;
 import dev.anvil.model.FailureMessage;
@@ -24,41 +26,32 @@ final class SignInHttpClient implements AutoCloseable {
 
     private final HttpClient http;
 
-    record Response(int status, String body) {
-        /** Returns the body as a JSON object, or an empty object if it is none. */
-        JsonObject json() {
-            return Json.parseObject(body);
-        }
-    }
-
     SignInHttpClient(SSLContext tls) {
         this.http =
                 HttpClient.newBuilder().connectTimeout(TIMEOUT).sslContext(tls).build();
     }
 
-    Response get(URI url) {
-        return send(HttpRequest.newBuilder(url));
+    /** Sends a request of Nimbus, whose own client reads responses of any size. */
+    HTTPResponse send(HTTPRequest request) {
+        HttpResponse<String> received = request.getMethod() == HTTPRequest.Method.GET ? send(HttpRequest.newBuilder(request.getURI())) : post(request.getURI(), request.getBody());
+        HTTPResponse response = new HTTPResponse(received.statusCode());
+        // A provider may serve its configuration as a file without this type.
+        response.setHeader("Content-Type", "application/json");
+        response.setBody(received.body());
+        return response;
     }
 
-    Response post(URI url, Map<String, String> form) {
+    HttpResponse<String> post(URI url, String form) {
         return send(HttpRequest.newBuilder(url)
                 .header("Content-Type", "application/x-www-form-urlencoded")
-                .POST(HttpRequest.BodyPublishers.ofString(encode(form))));
+                .POST(HttpRequest.BodyPublishers.ofString(form)));
     }
 
-    static String encode(Map<String, String> form) {
-        return form.entrySet().stream()
-                .map(pair -> URLEncoder.encode(pair.getKey(), StandardCharsets.UTF_8) + "="
-                        + URLEncoder.encode(pair.getValue(), StandardCharsets.UTF_8))
-                .collect(Collectors.joining("&"));
-    }
-
-    private Response send(HttpRequest.Builder request) {
+    private HttpResponse<String> send(HttpRequest.Builder request) {
         HttpRequest built =
                 request.timeout(TIMEOUT).header("Accept", "application/json").build();
         try {
-            HttpResponse<String> response = http.send(built, BodyHandlers.limiting(BodyHandlers.ofString(), MAX_BYTES));
-            return new Response(response.statusCode(), response.body());
+            return http.send(built, BodyHandlers.limiting(BodyHandlers.ofString(), MAX_BYTES));
         } catch (IOException e) {
             throw new ClientFailure(built.uri().resolve("/") + " cannot be reached: " + FailureMessage.of(e), e);
         } catch (InterruptedException e) {

@@ -2,9 +2,14 @@ package dev.anvil.client.signin;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.SignedJWT;
 import dev.anvil.client.Json;
 import java.nio.charset.StandardCharsets;
+import java.text.ParseException;
 import java.util.Base64;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * The tokens of a person.
@@ -13,31 +18,24 @@ import java.util.Base64;
  */
 public record SignInTokens(String idToken, String refreshToken) {
     private static final int MAX_NAME_CHARACTERS = 64;
+    private static final String DEFAULT_NAME = "anvil-login";
 
     /**
      * Returns the person's name in the form that STS accepts for sessions. The token is not verified, because the
      * gateway does that.
      */
     public String personName() {
-        String[] parts = idToken.split("\\.", -1);
-        if (parts.length == 3) {
-            try {
-                JsonObject claims =
-                        Json.parseObject(new String(Base64.getUrlDecoder().decode(parts[1]), StandardCharsets.UTF_8));
-                for (String claim : new String[] {"preferred_username", "email", "sub"}) {
-                    JsonElement value = claims.get(claim);
-                    if (value != null
-                            && value.isJsonPrimitive()
-                            && value.getAsString().length() > 1) {
-                        String name = value.getAsString().replaceAll("[^A-Za-z0-9_+=,.@-]", "-");
-                        return name.substring(0, Math.min(name.length(), MAX_NAME_CHARACTERS));
-                    }
-                }
-            } catch (IllegalArgumentException _) {
-                return "anvil-login";
-            }
+        try {
+            JWTClaimsSet claims = SignedJWT.parse(idToken).getJWTClaimsSet();
+            return Stream.of("preferred_username", "email", "sub")
+                    .map(claim -> Objects.toString(claims.getClaim(claim), "").replaceAll("[^A-Za-z0-9_+=,.@-]", "-"))
+                    .filter(name -> name.length() > 1)
+                    .map(name -> name.substring(0, Math.min(name.length(), MAX_NAME_CHARACTERS)))
+                    .findFirst()
+                    .orElse(DEFAULT_NAME);
+        } catch (ParseException _) {
+            return DEFAULT_NAME;
         }
-        return "anvil-login";
     }
 
     @Override

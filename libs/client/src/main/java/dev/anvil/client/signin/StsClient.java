@@ -4,6 +4,9 @@ import dev.anvil.client.ClientFailure;
 import dev.anvil.client.XmlResponseElement;
 import java.io.IOException;
 import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -78,13 +81,11 @@ public final class StsClient implements AutoCloseable {
     }
 
     private XmlResponseElement call(String action, Map<String, String> parameters) {
-        Map<String, String> form = new LinkedHashMap<>();
-        form.put("Action", action);
-        form.put("Version", "2011-06-15");
-        form.putAll(parameters);
-        SignInHttpClient.Response response = web.post(gateway, form);
+        StringBuilder form = new StringBuilder("Action=" + action + "&Version=2011-06-15");
+        parameters.forEach((name, value) -> form.append("&" + name + "=" + URLEncoder.encode(value, StandardCharsets.UTF_8)));
+        HttpResponse<String> response = web.post(gateway, form.toString());
         XmlResponseElement document = parse(response.body());
-        if (response.status() != 200) {
+        if (response.statusCode() != 200) {
             throw new SignInRefusedException(
                     document.find("Code").text(), document.find("Message").text());
         }
