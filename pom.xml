@@ -91,7 +91,6 @@
     <aws-sdk.version>2.56.0</aws-sdk.version>
     <axe-core.version>4.11.0</axe-core.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <commonmark.version>0.29.0</commonmark.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <eventstream.version>1.0.1</eventstream.version>
     <commons-csv.version>1.14.1</commons-csv.version>
@@ -348,16 +347,6 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-csv</artifactId>
         <version>${commons-csv.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.commonmark</groupId>
-        <artifactId>commonmark</artifactId>
-        <version>${commonmark.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.commonmark</groupId>
-        <artifactId>commonmark-ext-gfm-tables</artifactId>
-        <version>${commonmark.version}</version>
       </dependency>
       <dependency>
         <groupId>io.github.java-diff-utils</groupId>

@@ -1,6 +1,6 @@
 // The object browser: selection, keyboard, the menu of a row, drag and drop, deletion with undo, copying and moving.
 
-import {ask, call, choose, copy, copyLink, element, files, notify, url, visit} from './app.js';
+import {ask, call, choose, copy, copyLink, element, files, notify, url, visit} from './ui.js';
 import {catalogueTime, restore, undelete} from './history.js';
 import {measure, observe} from './rows.js';
 

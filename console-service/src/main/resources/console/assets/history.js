@@ -1,6 +1,6 @@
 // Restores, undeletions and merges, each with a notice that can undo it.
 
-import {ask, call, files, notify, url, visit} from './app.js';
+import {ask, call, files, notify, url, visit} from './ui.js';
 
 /** Returns the time of the catalogue. Files that are deleted afterwards can be brought back with it. */
 export async function catalogueTime(bucket) {

@@ -1,6 +1,6 @@
 // The dialogs of an object that change its key or delete it.
 
-import {call, notify, url, visit} from './app.js';
+import {call, notify, url, visit} from './ui.js';
 import {transfer} from './folder.js';
 import {undelete} from './history.js';
 

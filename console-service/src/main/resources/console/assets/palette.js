@@ -1,6 +1,6 @@
 // The command palette, which finds pages, buckets, settings, users and files, and the list of the keys.
 
-import {bytes, call, element, icon, url, visit} from './app.js';
+import {bytes, call, element, icon, url, visit} from './ui.js';
 
 const SHOWN = 5;
 const SHOWN_FILES = 8;

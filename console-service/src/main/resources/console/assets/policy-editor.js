@@ -1,6 +1,6 @@
 // The editor of policies: line numbers, completion of elements, actions and resources, and examples.
 
-import {element} from './app.js';
+import {element} from './ui.js';
 
 const ELEMENTS = ['Version', 'Statement', 'Sid', 'Effect', 'Action', 'NotAction', 'Resource', 'NotResource', 'Principal',
   'Condition'];

@@ -1,6 +1,6 @@
 // What the browser adds to a row when it becomes visible: the size of a folder, or the thumbnail of an image.
 
-import {bytes, call, element, url} from './app.js';
+import {bytes, call, element, url} from './ui.js';
 
 /** Browsers open six connections to a server, and uploads may use four. */
 const PARALLEL = 2;

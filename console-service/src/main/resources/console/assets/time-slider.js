@@ -1,6 +1,6 @@
 // The slider that shows a folder as it was earlier. Its steps grow with their age, because most mistakes are recent.
 
-import {visit} from './app.js';
+import {visit} from './ui.js';
 
 const UNITS = {second: 1000, minute: 60_000, hour: 3_600_000, day: 86_400_000};
 

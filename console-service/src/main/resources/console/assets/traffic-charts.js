@@ -1,6 +1,6 @@
 // Live charts of the last hour. The legend of each chart names its series and their colours.
 
-import {bytes, call, url} from './app.js';
+import {bytes, call, url} from './ui.js';
 import uPlot from './uplot/1.6.30/dist/uPlot.esm.js';
 
 const REFRESH_MILLIS = 10_000;

@@ -2,7 +2,7 @@
 // browser's storage keeps which file belongs to which upload, and the store knows the parts that it has. It also
 // keeps how far each batch of chosen files has come, so that a reload cannot lose files unnoticed.
 
-import {ask, bytes, call, choose, element, files, icon, notify, url} from './app.js';
+import {ask, bytes, call, choose, element, files, icon, notify, url} from './ui.js';
 
 const MIB = 1 << 20;
 const WHOLE = 16 * MIB;

@@ -21,15 +21,7 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 @Component
 final class MemoryLimitedPreviewRenderer {
     /** The memory that a byte of a file can need until the page has been sent. */
-    private static final int MEMORY_PER_MARKDOWN_BYTE = 160;
-
     private static final int MEMORY_PER_TEXT_BYTE = 48;
-
-    /** For a text of empty or very short lines, while they are compared. */
-    private static final int MEMORY_PER_COMPARED_BYTE = 32;
-
-    /** The memory of a comparison with the maximum number of changes. It is free again when the page is rendered. */
-    private static final int CHANGES_BYTES = 8 << 20;
 
     private final ConsoleMemoryLimits memory;
     private final PreviewFrameRenderer frames;
@@ -56,17 +48,12 @@ final class MemoryLimitedPreviewRenderer {
                 : Preview.of(kind, content.key(), content.read(0, Preview.MAX_BYTES), size > Preview.MAX_BYTES);
         if (preview != null) {
             model.addAttribute("preview", preview);
-            model.addAttribute("frame", frames.of(preview, request));
+            model.addAttribute("frame", frames.of(preview, kind, request));
         }
     }
 
     private static long memoryFor(FileKind kind, long size) {
-        long read = Math.min(size, Preview.MAX_BYTES);
-        return switch (kind) {
-            case PARQUET -> ParquetPreview.MAX_MEMORY_BYTES;
-            case MARKDOWN -> read * MEMORY_PER_MARKDOWN_BYTE;
-            default -> read * MEMORY_PER_TEXT_BYTE;
-        };
+        return kind == FileKind.PARQUET ? ParquetPreview.MAX_MEMORY_BYTES : Math.min(size, Preview.MAX_BYTES) * MEMORY_PER_TEXT_BYTE;
     }
 
     private static @Nullable Preview parquet(long size, ObjectByteRangeReader content) throws IOException {
@@ -85,8 +72,7 @@ final class MemoryLimitedPreviewRenderer {
     /** Reserves the memory for {@link #compare} before the versions are read. */
     boolean reserveComparison(long firstSize, long secondSize, HttpServletRequest request) {
         long read = Math.min(firstSize, Preview.MAX_BYTES) + Math.min(secondSize, Preview.MAX_BYTES);
-        long comparing = CHANGES_BYTES + read * MEMORY_PER_COMPARED_BYTE;
-        return memory.previews().tryReserve(request, Math.max(comparing, read * MEMORY_PER_TEXT_BYTE));
+        return memory.previews().tryReserve(request, read * MEMORY_PER_TEXT_BYTE);
     }
 
     /** Returns the changed lines, or nothing if there are too many. */

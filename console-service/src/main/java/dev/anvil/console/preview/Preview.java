@@ -17,18 +17,14 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The beginning of a file, formatted for people.
+ * The beginning of a file, formatted for people. Markdown stays text, which {@code markdown.js} renders in the browser.
  *
- * @param html the text as HTML if it is Markdown. HTML of the author is text in it
  * @param text the text of the file; beside tables, a remark about the whole file
  * @param truncated whether the file continues
  */
-public record Preview(String html, String text, List<Table> tables, boolean truncated) {
+public record Preview(String text, List<Table> tables, boolean truncated) {
     /** The number of bytes that are read. */
     public static final int MAX_BYTES = 256 << 10;
-
-    /** Markdown needs a hundred times its size while it is converted. */
-    private static final int MAX_MARKDOWN_CHARACTERS = 128 << 10;
 
     /** Deeply nested JSON can grow to a hundred times its size when it is indented. */
     private static final int MAX_INDENTED_CHARACTERS = 2 * MAX_BYTES;
@@ -61,21 +57,14 @@ public record Preview(String html, String text, List<Table> tables, boolean trun
             return null;
         }
         return switch (kind) {
-            case MARKDOWN -> markdown(text, truncated);
             case CSV ->
                 table(
                         text,
                         key.endsWith(".tsv") ? '\t' : text.indexOf(';') >= 0 && text.indexOf(',') < 0 ? ';' : ',',
                         truncated);
-            case JSON -> new Preview("", truncated ? text : prettyPrint(text), List.of(), truncated);
-            default -> new Preview("", text, List.of(), truncated);
+            case JSON -> new Preview(truncated ? text : prettyPrint(text), List.of(), truncated);
+            default -> new Preview(text, List.of(), truncated);
         };
-    }
-
-    private static Preview markdown(String text, boolean truncated) {
-        boolean isTooLong = text.length() > MAX_MARKDOWN_CHARACTERS;
-        String shown = isTooLong ? text.substring(0, MAX_MARKDOWN_CHARACTERS) : text;
-        return new Preview(MarkdownRenderer.render(shown).orElse(""), shown, List.of(), truncated || isTooLong);
     }
 
     /** Returns the text, or empty if the content is not text. */
@@ -100,13 +89,13 @@ public record Preview(String html, String text, List<Table> tables, boolean trun
             }
         } catch (IOException | UncheckedIOException | IllegalStateException _) {
             // The file is not CSV, or its last row is cut off.
-            return rows.isEmpty() ? new Preview("", text, List.of(), truncated) : table(rows, true);
+            return rows.isEmpty() ? new Preview(text, List.of(), truncated) : table(rows, true);
         }
         return table(rows, truncated);
     }
 
     private static Preview table(List<List<String>> rows, boolean truncated) {
-        return new Preview("", "", List.of(new Table("", rows)), truncated);
+        return new Preview("", List.of(new Table("", rows)), truncated);
     }
 
     /** Returns the text unchanged if it is not valid JSON, or if it would become too long. */

@@ -38,9 +38,9 @@ public final class PreviewFrameRenderer {
     }
 
     /** Returns nothing if the document would be too long. */
-    public @Nullable PreviewFrame of(Preview preview, HttpServletRequest request) {
+    public @Nullable PreviewFrame of(Preview preview, FileKind kind, HttpServletRequest request) {
         Map<String, Object> variables = Map.of("preview", preview);
-        if (!preview.html().isEmpty()) {
+        if (kind == FileKind.MARKDOWN) {
             int height = proseHeight(preview.text(), PROSE_CHARACTERS);
             return render(variables, height, proseHeight(preview.text(), PHONE_CHARACTERS), request);
         }

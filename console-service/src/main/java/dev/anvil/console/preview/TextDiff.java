@@ -1,18 +1,18 @@
 package dev.anvil.console.preview;
 
+import com.github.difflib.algorithm.Change;
+import com.github.difflib.algorithm.myers.MyersDiffWithLinearSpace;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The shortest way to change one text to another by removing and adding lines. This is the greedy algorithm of Eugene
- * W. Myers, <a href="http://www.xmailserver.org/diff2.pdf">An O(ND) Difference Algorithm and Its Variations</a>. A path
- * leads from (0, 0) to the ends of both texts: a step along x removes a line, a step along y adds one, and diagonals
- * keep equal lines. Diagonal k contains the points with x - y = k.
- */
+/** The lines to remove and to add to change one text into another. */
 public final class TextDiff {
-    /** The time for a comparison grows with the number of changes, its memory with their square. */
-    public static final int MAX_CHANGES = 1_000;
+    private static final int MAX_CHANGES = 1_000;
+
+    /** Limits the time, because the number of changes is only known at the end. */
+    private static final int MAX_COMPARISONS = 20_000_000;
 
     /** The number of unchanged lines that are shown around each change. */
     private static final int CONTEXT = 3;
@@ -32,73 +32,53 @@ public final class TextDiff {
      */
     public record Line(LineChange change, String text) {}
 
-    private final List<String> before;
-    private final List<String> after;
+    private static final class TooDifferentException extends RuntimeException {}
 
-    /** The furthest x on each diagonal, before each step. The diagonal 0 is in the middle. */
-    private final List<int[]> steps = new ArrayList<>();
+    private int comparisons;
 
-    private TextDiff(List<String> before, List<String> after) {
-        this.before = before;
-        this.after = after;
-    }
+    private TextDiff() {}
 
     /** Returns the changed lines with their surroundings, or empty if there are too many changes. */
     public static Optional<List<Line>> of(String before, String after) {
-        TextDiff diff = new TextDiff(before.lines().toList(), after.lines().toList());
-        return diff.findSteps() ? Optional.of(shortened(diff.lines())) : Optional.empty();
-    }
-
-    private boolean findSteps() {
-        int[] furthest = new int[2 * MAX_CHANGES + 3];
-        for (int step = 0; step <= MAX_CHANGES; step++) {
-            steps.add(furthest.clone());
-            for (int k = -step; k <= step; k += 2) {
-                int x = adds(furthest, k, step) ? furthest[at(k + 1)] : furthest[at(k - 1)] + 1;
-                while (x < before.size()
-                        && x - k < after.size()
-                        && before.get(x).equals(after.get(x - k))) {
-                    x++;
-                }
-                furthest[at(k)] = x;
-                if (x >= before.size() && x - k >= after.size()) {
-                    return true;
-                }
-            }
+        try {
+            return Optional.of(shortened(new TextDiff().compare(before.lines().toList(), after.lines().toList())));
+        } catch (TooDifferentException _) {
+            return Optional.empty();
         }
-        return false;
     }
 
-    private static int at(int diagonal) {
-        return diagonal + MAX_CHANGES + 1;
-    }
-
-    /** Returns whether the path reaches a diagonal by adding a line, rather than by removing one. */
-    private static boolean adds(int[] furthest, int k, int step) {
-        return k == -step || (k != step && furthest[at(k - 1)] < furthest[at(k + 1)]);
-    }
-
-    /** Follows the path back from the ends of the texts. */
-    private List<Line> lines() {
+    private List<Line> compare(List<String> before, List<String> after) {
+        requireAtMost(MAX_CHANGES, Math.abs(before.size() - after.size()));
+        BitSet removed = new BitSet();
+        BitSet added = new BitSet();
+        for (Change change : new MyersDiffWithLinearSpace<>(this::areEqual).computeDiff(before, after, null)) {
+            removed.set(change.startOriginal, change.endOriginal);
+            added.set(change.startRevised, change.endRevised);
+        }
+        requireAtMost(MAX_CHANGES, removed.cardinality() + added.cardinality());
         List<Line> lines = new ArrayList<>();
-        int x = before.size();
-        int y = after.size();
-        for (int step = steps.size() - 1; step > 0; step--) {
-            int[] furthest = steps.get(step);
-            boolean added = adds(furthest, x - y, step);
-            int previous = added ? x - y + 1 : x - y - 1;
-            int fromX = furthest[at(previous)];
-            while (x > fromX && y > fromX - previous) {
-                lines.add(new Line(LineChange.SAME, before.get(--x)));
-                y--;
+        for (int x = 0, y = 0; x < before.size() || y < after.size(); ) {
+            if (removed.get(x)) {
+                lines.add(new Line(LineChange.REMOVED, before.get(x++)));
+            } else if (added.get(y)) {
+                lines.add(new Line(LineChange.ADDED, after.get(y++)));
+            } else {
+                lines.add(new Line(LineChange.SAME, before.get(x++)));
+                y++;
             }
-            lines.add(
-                    added ? new Line(LineChange.ADDED, after.get(--y)) : new Line(LineChange.REMOVED, before.get(--x)));
         }
-        while (x > 0) {
-            lines.add(new Line(LineChange.SAME, before.get(--x)));
+        return lines;
+    }
+
+    private boolean areEqual(String first, String second) {
+        requireAtMost(MAX_COMPARISONS, ++comparisons);
+        return first.equals(second);
+    }
+
+    private static void requireAtMost(int limit, int count) {
+        if (count > limit) {
+            throw new TooDifferentException();
         }
-        return lines.reversed();
     }
 
     private static List<Line> shortened(List<Line> lines) {

@@ -68,6 +68,15 @@ class TextDiffTest {
     }
 
     @Test
+    void longTextsAreComparedUpToAThousandChanges() {
+        String before = numbers(50_002);
+        String after = before.replace("00\n", "00 changed\n");
+        assertThat(diff(before, after)).filteredOn(line -> line.startsWith("ADDED")).hasSize(500);
+        assertThat(TextDiff.of(before, after + "\nmore")).isEmpty();
+        assertThat(TextDiff.of("a\n".repeat(130_000), "b\n".repeat(130_000))).isEmpty();
+    }
+
+    @Test
     void textsWithTooManyChangesAreNotCompared() {
         assertThat(TextDiff.of(numbers(600), numbers(1_200).replace("\n", "\n#")))
                 .isEmpty();

@@ -61,7 +61,7 @@ class FuzzIT {
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), "com.code_intelligence.jazzer.Jazzer"));
         command.addAll(List.of(
                 "--target_class=" + Fuzzer.class.getName(),
-                "--instrumentation_includes=dev.anvil.**:org.commonmark.**:org.apache.commons.compress.**",
+                "--instrumentation_includes=dev.anvil.**:org.apache.parquet.**:org.apache.commons.compress.**",
                 // Jazzer's own checks are for applications that load classes or run commands by name.
                 "--custom_hook_excludes=**",
                 "--reproducer_path=" + folder));

@@ -41,7 +41,6 @@ enum FuzzedParser {
     HEADERS(PublicParsers::headers),
     ACCESS_TOKEN(FuzzedCalls::accessToken),
     UPLOAD_MESSAGE(FuzzedCalls::uploadMessage),
-    MARKDOWN(PublicParsers::markdown),
     CSV(PublicParsers::csv),
     JSON(PublicParsers::json),
     PARQUET(PublicParsers::parquet),

@@ -86,10 +86,6 @@ final class PublicParsers {
         }
     }
 
-    static void markdown(byte[] input) {
-        Preview.of(FileKind.MARKDOWN, "a.md", input, false);
-    }
-
     static void csv(byte[] input) {
         Preview.of(FileKind.CSV, "a.csv", input, false);
     }

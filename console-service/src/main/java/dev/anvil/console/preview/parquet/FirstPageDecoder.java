@@ -13,7 +13,18 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
+import org.apache.parquet.format.ColumnMetaData;
+import org.apache.parquet.format.CompressionCodec;
+import org.apache.parquet.format.DataPageHeader;
+import org.apache.parquet.format.DataPageHeaderV2;
+import org.apache.parquet.format.Encoding;
+import org.apache.parquet.format.PageHeader;
+import org.apache.parquet.format.Type;
 import org.jspecify.annotations.Nullable;
+import shaded.parquet.org.apache.thrift.TBase;
+import shaded.parquet.org.apache.thrift.TException;
+import shaded.parquet.org.apache.thrift.protocol.TCompactProtocol;
+import shaded.parquet.org.apache.thrift.transport.TIOStreamTransport;
 
 /**
  * The values of one column at the beginning of a file, from the first <a
@@ -24,28 +35,19 @@ final class FirstPageDecoder {
     private static final List<Integer> READ_BYTES = List.of(64 << 10, 3 << 19);
 
     private static final int MAX_BYTES = READ_BYTES.getLast();
-    private static final int MAX_HEADER_BYTES = 64 << 10;
+    private static final int MAX_THRIFT_BYTES = 128 << 10;
 
     /** The maximum number of list elements in all shown rows together. */
     private static final int MAX_ELEMENTS = 20_000;
 
     private static final int MAX_DICTIONARY = 50_000;
 
-    private static final int DATA_PAGE = 0;
-    private static final int DICTIONARY_PAGE = 2;
-    private static final int DATA_PAGE_V2 = 3;
-    private static final int PLAIN = 0;
-    private static final int PLAIN_DICTIONARY = 2;
-    private static final int RLE = 3;
-    private static final int RLE_DICTIONARY = 8;
-    private static final int BOOLEAN = 0;
-
     private final ParquetColumn column;
-    private final int codec;
+    private final CompressionCodec codec;
     private final int rows;
     private @Nullable ByteBuffer dictionary;
 
-    private FirstPageDecoder(ParquetColumn column, int codec, int rows) {
+    private FirstPageDecoder(ParquetColumn column, CompressionCodec codec, int rows) {
         this.column = column;
         this.codec = codec;
         this.rows = rows;
@@ -54,22 +56,26 @@ final class FirstPageDecoder {
     /**
      * Returns the first rows as text.
      *
-     * @param chunk the ColumnMetaData of the column
+     * @param chunk null if the column is encrypted
      * @param rows the number of rows, unless there are fewer
      * @throws RuntimeException if the column is damaged or has an encoding that is not supported
      */
-    static List<String> read(ByteRangeReader file, ThriftStruct chunk, ParquetColumn column, int rows)
+    static List<String> read(ByteRangeReader file, @Nullable ColumnMetaData chunk, ParquetColumn column, int rows)
             throws IOException {
-        long start = chunk.number(11) > 0 ? Math.min(chunk.number(11), chunk.number(9)) : chunk.number(9);
+        if (chunk == null) {
+throw new IllegalArgumentException("the column has no metadata");
+}
+long dictionary = chunk.getDictionary_page_offset();
+long start = dictionary > 0 ? Math.min(dictionary, chunk.getData_page_offset()) : chunk.getData_page_offset();
         if (column.maxRepetition() > 1) {
             throw new IllegalArgumentException("lists of lists are not supported");
         }
         for (int bytes : READ_BYTES) {
             try {
-                return new FirstPageDecoder(column, chunk.integer(4), rows)
-                        .pages(file.read(start, (int) Math.min(chunk.number(7), bytes)));
+                return new FirstPageDecoder(column, chunk.getCodec(), rows)
+                        .pages(file.read(start, Math.clamp(chunk.getTotal_compressed_size(), 0, bytes)));
             } catch (BufferUnderflowException e) {
-                if (chunk.number(7) <= bytes) {
+                if (chunk.getTotal_compressed_size() <= bytes) {
                     throw e;
                 }
                 // The first page is larger.
@@ -82,52 +88,64 @@ final class FirstPageDecoder {
     private List<String> pages(byte[] chunk) {
         ByteBuffer in = ByteBuffer.wrap(chunk).order(ByteOrder.LITTLE_ENDIAN);
         while (true) {
-            ByteBuffer head = in.slice(in.position(), Math.min(in.remaining(), MAX_HEADER_BYTES));
-            ThriftStruct header = ThriftStruct.read(head);
-            in.position(in.position() + head.position());
-            ByteBuffer page = slice(in, header.integer(3));
-            switch (header.integer(1)) {
-                case DICTIONARY_PAGE -> {
-                    if (dictionary != null) {
-                        throw new IllegalArgumentException("the column has two dictionaries");
-                    }
-                    dictionary = decompress(page, header.integer(2));
-                }
-                case DATA_PAGE_V2 -> {
-                    return readPageV2(page, header);
-                }
-                case DATA_PAGE -> {
-                    return readPageV1(decompress(page, header.integer(2)), header.struct(5));
-                }
-                default -> throw new IllegalArgumentException("unexpected page");
+            PageHeader header = new PageHeader();
+            readThrift(in, header);
+            ByteBuffer page = slice(in, header.getCompressed_page_size());
+            if (header.isSetData_page_header_v2()) {
+                return readPageV2(page, header);
             }
+            ByteBuffer content = decompress(page, header.getUncompressed_page_size());
+            if (header.isSetData_page_header()) {
+                return readPageV1(content, header.getData_page_header());
+            }
+            if (!header.isSetDictionary_page_header() || dictionary != null) {
+                throw new IllegalArgumentException("unexpected page");
+            }
+            dictionary = content;
         }
     }
 
-    private List<String> readPageV1(ByteBuffer page, ThriftStruct header) {
-        int count = limit(header.integer(1));
+    /**
+     * Reads a structure of the file format. The reading methods of the library would allocate the sizes that the file
+     * declares for texts and lists.
+     *
+     * @throws BufferUnderflowException if it is incomplete or damaged; the fields before that point are set
+     */
+    static void readThrift(ByteBuffer in, TBase<?, ?> structure) {
+        int length = Math.min(in.remaining(), MAX_THRIFT_BYTES);
+        ByteArrayInputStream bytes = new ByteArrayInputStream(in.array(), in.position(), length);
+        try {
+            structure.read(new TCompactProtocol(new TIOStreamTransport(bytes), length, length));
+        } catch (TException | RuntimeException | StackOverflowError e) {
+            // Thrift skips unknown fields recursively.
+            throw (BufferUnderflowException) new BufferUnderflowException().initCause(e);
+        }
+        in.position(in.position() + length - bytes.available());
+    }
+
+    private List<String> readPageV1(ByteBuffer page, DataPageHeader header) {
+        int count = limit(header.getNum_values());
         int[] repetitions = column.maxRepetition() == 0
                 ? new int[count]
                 : integers(slice(page, page.getInt()), width(column.maxRepetition()), count);
         int[] definitions = column.maxDefinition() == 0
                 ? new int[count]
                 : integers(slice(page, page.getInt()), width(column.maxDefinition()), count);
-        return rows(repetitions, definitions, page, header.integer(2), count < header.integer(1));
+        return rows(repetitions, definitions, page, header.getEncoding(), count < header.getNum_values());
     }
 
-    private List<String> readPageV2(ByteBuffer page, ThriftStruct outer) {
-        ThriftStruct header = outer.struct(8);
-        int count = limit(header.integer(1));
-        ByteBuffer repetition = slice(page, header.integer(6));
-        ByteBuffer definition = slice(page, header.integer(5));
-        int size = outer.integer(2) - header.integer(6) - header.integer(5);
-        boolean compressed = !header.has(7) || header.number(7) == 1;
+    private List<String> readPageV2(ByteBuffer page, PageHeader outer) {
+        DataPageHeaderV2 header = outer.getData_page_header_v2();
+        int count = limit(header.getNum_values());
+        ByteBuffer repetition = slice(page, header.getRepetition_levels_byte_length());
+        ByteBuffer definition = slice(page, header.getDefinition_levels_byte_length());
+        int size = outer.getUncompressed_page_size() - repetition.remaining() - definition.remaining();
         return rows(
                 integers(repetition, width(column.maxRepetition()), count),
                 integers(definition, width(column.maxDefinition()), count),
-                compressed ? decompress(page, size) : page,
-                header.integer(4),
-                count < header.integer(1));
+                header.isIs_compressed() ? decompress(page, size) : page,
+                header.getEncoding(),
+                count < header.getNum_values());
     }
 
     /**
@@ -135,7 +153,7 @@ final class FirstPageDecoder {
      * @param definitions for each value how many of its optional ancestors and itself exist
      * @param more whether the page contains more values, so that the last row may be incomplete
      */
-    private List<String> rows(int[] repetitions, int[] definitions, ByteBuffer in, int encoding, boolean more) {
+    private List<String> rows(int[] repetitions, int[] definitions, ByteBuffer in, Encoding encoding, boolean more) {
         int present = 0;
         for (int definition : definitions) {
             present += definition == column.maxDefinition() ? 1 : 0;
@@ -174,14 +192,14 @@ final class FirstPageDecoder {
 
     /** Returns how many values of a page are decoded. */
     private int limit(int values) {
-        return Math.min(values, column.maxRepetition() > 0 ? MAX_ELEMENTS : rows);
+        return Math.clamp(values, 0, column.maxRepetition() > 0 ? MAX_ELEMENTS : rows);
     }
 
-    private List<String> values(ByteBuffer in, int encoding, int count) {
+    private List<String> values(ByteBuffer in, Encoding encoding, int count) {
         if (count == 0) {
             return List.of();
         }
-        if (encoding == PLAIN_DICTIONARY || encoding == RLE_DICTIONARY) {
+        if (encoding == Encoding.PLAIN_DICTIONARY || encoding == Encoding.RLE_DICTIONARY) {
             int[] indices = integers(in, in.get(), count);
             int largest = -1;
             for (int index : indices) {
@@ -200,15 +218,15 @@ final class FirstPageDecoder {
             }
             return values;
         }
-        if (column.element().integer(1) == BOOLEAN && (encoding == PLAIN || encoding == RLE)) {
-            int[] bits = encoding == RLE ? integers(slice(in, in.getInt()), 1, count) : packed(in, 1, count);
+        if (column.element().getType() == Type.BOOLEAN && (encoding == Encoding.PLAIN || encoding == Encoding.RLE)) {
+            int[] bits = encoding == Encoding.RLE ? integers(slice(in, in.getInt()), 1, count) : packed(in, 1, count);
             List<String> values = new ArrayList<>(count);
             for (int bit : bits) {
                 values.add(Boolean.toString(bit == 1));
             }
             return values;
         }
-        if (encoding != PLAIN) {
+        if (encoding != Encoding.PLAIN) {
             throw new IllegalArgumentException("the encoding " + encoding + " is not supported");
         }
         return plain(in, count);
@@ -232,7 +250,7 @@ final class FirstPageDecoder {
             return integers;
         }
         for (int i = 0; i < count; ) {
-            long head = ThriftStruct.unsigned(in);
+            long head = varint(in);
             long run = Math.min(head >>> 1, count);
             int length = (int) Math.min(count - i, (head & 1) == 0 ? run : run * 8);
             if (length <= 0) {
@@ -247,6 +265,17 @@ final class FirstPageDecoder {
             i += length;
         }
         return integers;
+    }
+
+    private static long varint(ByteBuffer in) {
+        long number = 0;
+        for (int shift = 0; ; shift += 7) {
+            byte next = in.get();
+            number |= (next & 0x7fL) << shift;
+            if (next >= 0) {
+                return number;
+            }
+        }
     }
 
     /** Reads integers of a few bits each, the lowest bit first. */
@@ -289,9 +318,9 @@ final class FirstPageDecoder {
         int from = page.arrayOffset() + page.position();
         int length = page.remaining();
         switch (codec) {
-            case 0 -> page.get(content);
-            case 1 -> new SnappyJavaDecompressor().decompress(page.array(), from, length, content, 0, size);
-            case 2 -> {
+            case UNCOMPRESSED -> page.get(content);
+            case SNAPPY -> new SnappyJavaDecompressor().decompress(page.array(), from, length, content, 0, size);
+            case GZIP -> {
                 try (var gzip = new GZIPInputStream(new ByteArrayInputStream(page.array(), from, length))) {
                     if (gzip.readNBytes(content, 0, size) < size) {
                         throw new IllegalArgumentException("the page is shorter than declared");
@@ -301,8 +330,8 @@ final class FirstPageDecoder {
                     throw new IllegalArgumentException("the page is damaged", e);
                 }
             }
-            case 6 -> new ZstdJavaDecompressor().decompress(page.array(), from, length, content, 0, size);
-            case 7 -> new Lz4JavaDecompressor().decompress(page.array(), from, length, content, 0, size);
+            case ZSTD -> new ZstdJavaDecompressor().decompress(page.array(), from, length, content, 0, size);
+            case LZ4_RAW -> new Lz4JavaDecompressor().decompress(page.array(), from, length, content, 0, size);
             default -> throw new IllegalArgumentException("the compression " + codec + " is not supported");
         }
         return ByteBuffer.wrap(content).order(ByteOrder.LITTLE_ENDIAN);

@@ -14,20 +14,25 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
+import org.apache.parquet.format.FieldRepetitionType;
+import org.apache.parquet.format.LogicalType;
+import org.apache.parquet.format.SchemaElement;
+import org.apache.parquet.format.TimeUnit;
 
 /**
  * A column of a Parquet file.
  *
  * @param path the names of the structures that contain it, and its own
- * @param element its <a href="https://github.com/apache/parquet-format/blob/master/src/main/thrift/parquet.thrift">
- *     SchemaElement</a>
  * @param maxDefinition the number of its ancestors and itself that can be null or empty
  * @param maxRepetition the number of nested lists that it is in
  * @param elementDefinition the definition level from which on the innermost list has an element
  */
-record ParquetColumn(String path, ThriftStruct element, int maxDefinition, int maxRepetition, int elementDefinition) {
+record ParquetColumn(String path, SchemaElement element, int maxDefinition, int maxRepetition, int elementDefinition) {
     static final int MAX_COLUMNS = 500;
     static final int MAX_TEXT = 200;
 
@@ -37,58 +42,13 @@ record ParquetColumn(String path, ThriftStruct element, int maxDefinition, int m
     private static final int MAX_SCALE = 100;
     private static final int JULIAN_DAY_OF_1970 = 2_440_588;
 
-    private static final int REQUIRED = 0;
-    private static final int REPEATED = 2;
-
-    private static final List<String> TYPES =
-            List.of("boolean", "int32", "int64", "int96", "float", "double", "binary", "fixed binary");
-
-    /** The numbers of LogicalType, without those that say no more than the type. */
-    private static final Map<Integer, String> LOGICAL_TYPES = Map.of(
-            1,
-            "string",
-            4,
-            "enum",
-            5,
-            "decimal",
-            6,
-            "date",
-            7,
-            "time",
-            8,
-            "timestamp",
-            12,
-            "json",
-            13,
-            "bson",
-            14,
-            "uuid");
-
-    /** The numbers of ConvertedType, which older programs write instead. */
-    private static final Map<Integer, String> CONVERTED_TYPES = Map.of(
-            0,
-            "string",
-            4,
-            "enum",
-            5,
-            "decimal",
-            6,
-            "date",
-            7,
-            "time",
-            8,
-            "time",
-            9,
-            "timestamp",
-            10,
-            "timestamp",
-            19,
-            "json");
+    /** The logical types that say more than the physical type. */
+    private static final Set<String> LOGICAL_TYPES = Set.of("string", "enum", "decimal", "date", "time", "timestamp", "json", "bson", "uuid");
 
     /** Returns at most one column more than {@link #MAX_COLUMNS}. */
-    static List<ParquetColumn> of(List<ThriftStruct> schema) {
+    static List<ParquetColumn> of(List<SchemaElement> schema) {
         List<ParquetColumn> columns = new ArrayList<>();
-        Iterator<ThriftStruct> elements = schema.iterator();
+        Iterator<SchemaElement> elements = schema.iterator();
         if (elements.hasNext()) {
             add(elements, new ParquetColumn("", elements.next(), 0, 0, 0), 0, columns);
         }
@@ -97,26 +57,26 @@ record ParquetColumn(String path, ThriftStruct element, int maxDefinition, int m
 
     /** @param elements the elements after the parent, each followed by its children */
     private static void add(
-            Iterator<ThriftStruct> elements, ParquetColumn parent, int depth, List<ParquetColumn> columns) {
+            Iterator<SchemaElement> elements, ParquetColumn parent, int depth, List<ParquetColumn> columns) {
         if (depth > MAX_DEPTH) {
             throw new IllegalArgumentException("the columns are nested too deeply");
         }
-        long children = parent.element.number(5);
+        long children = parent.element.getNum_children();
         for (long i = 0; i < children && elements.hasNext() && columns.size() <= MAX_COLUMNS; i++) {
-            ThriftStruct element = elements.next();
-            String path = parent.path.isEmpty() ? element.text(4) : parent.path + "." + element.text(4);
+            SchemaElement element = elements.next();
+            String path = parent.path.isEmpty() ? element.getName() : parent.path + "." + element.getName();
             if (path.length() > MAX_PATH) {
                 throw new IllegalArgumentException("the name of a column is too long");
             }
-            int repetition = element.integer(3);
-            int definition = parent.maxDefinition + (repetition == REQUIRED ? 0 : 1);
+            FieldRepetitionType repetition = element.getRepetition_type();
+            int definition = parent.maxDefinition + (repetition == FieldRepetitionType.REQUIRED ? 0 : 1);
             ParquetColumn column = new ParquetColumn(
                     path,
                     element,
                     definition,
-                    parent.maxRepetition + (repetition == REPEATED ? 1 : 0),
-                    repetition == REPEATED ? definition : parent.elementDefinition);
-            if (element.number(5) > 0) {
+                    parent.maxRepetition + (repetition == FieldRepetitionType.REPEATED ? 1 : 0),
+                    repetition == FieldRepetitionType.REPEATED ? definition : parent.elementDefinition);
+            if (element.getNum_children() > 0) {
                 add(elements, column, depth + 1, columns);
             } else {
                 columns.add(column);
@@ -130,42 +90,55 @@ record ParquetColumn(String path, ThriftStruct element, int maxDefinition, int m
     }
 
     boolean isNullable() {
-        return element.integer(3) != REQUIRED;
+        return element.getRepetition_type() != FieldRepetitionType.REQUIRED;
     }
 
     String type() {
         String kind = kind();
-        return kind.equals("decimal") ? "decimal(" + element.number(8) + ", " + element.number(7) + ")" : kind;
+        return kind.equals("decimal") ? "decimal(" + element.getPrecision() + ", " + element.getScale() + ")" : kind;
     }
 
     private String kind() {
-        ThriftStruct logical = element.struct(10);
-        String kind = logical.fields().isEmpty()
-                ? element.has(6) ? CONVERTED_TYPES.get(element.integer(6)) : null
-                : LOGICAL_TYPES.get(logical.fields().keySet().iterator().next());
-        if (kind != null) {
+        LogicalType._Fields logical = logicalType().getSetField();
+        String name = logical == null ? convertedType().replace("UTF8", "STRING").split("_", 2)[0] : logical.name();
+        String kind = name.toLowerCase(Locale.ROOT);
+        if (LOGICAL_TYPES.contains(kind)) {
             return kind;
         }
-        return element.integer(1) < TYPES.size() ? TYPES.get(element.integer(1)) : "unknown";
+        return switch (element.getType()) {
+            case null -> "unknown";
+            case BYTE_ARRAY -> "binary";
+            case FIXED_LEN_BYTE_ARRAY -> "fixed binary";
+            default -> element.getType().name().toLowerCase(Locale.ROOT);
+        };
+    }
+
+    private LogicalType logicalType() {
+        return element.isSetLogicalType() ? element.getLogicalType() : new LogicalType();
+    }
+
+    /** Returns what older programs write instead of a logical type, for example TIME_MILLIS, or an empty text. */
+    private String convertedType() {
+        return Objects.toString(element.getConverted_type(), "");
     }
 
     /** Reads a value in the encoding PLAIN. */
     String read(ByteBuffer in) {
-        return switch (element.integer(1)) {
-            case 1 -> {
+        return switch (element.getType()) {
+            case INT32 -> {
                 int number = in.getInt();
                 yield text(isUnsigned() ? Integer.toUnsignedLong(number) : number);
             }
-            case 2 -> {
+            case INT64 -> {
                 long number = in.getLong();
                 yield isUnsigned() ? Long.toUnsignedString(number) : text(number);
             }
-            case 3 -> legacyTimestamp(in);
-            case 4 -> Float.toString(in.getFloat());
-            case 5 -> Double.toString(in.getDouble());
-            case 6 -> text(bytes(in, in.getInt()));
-            case 7 -> text(bytes(in, element.integer(2)));
-            default -> throw new IllegalArgumentException("unexpected type " + type());
+            case INT96 -> legacyTimestamp(in);
+            case FLOAT -> Float.toString(in.getFloat());
+            case DOUBLE -> Double.toString(in.getDouble());
+            case BYTE_ARRAY -> text(bytes(in, in.getInt()));
+            case FIXED_LEN_BYTE_ARRAY -> text(bytes(in, element.getType_length()));
+            case null, default -> throw new IllegalArgumentException("unexpected type " + type());
         };
     }
 
@@ -184,12 +157,11 @@ record ParquetColumn(String path, ThriftStruct element, int maxDefinition, int m
             case "date" -> LocalDate.ofEpochDay(number).toString();
             case "time" ->
                 LocalTime.MIDNIGHT
-                        .plus(number, unit(element.struct(10).struct(7)))
+                        .plus(number, unit())
                         .toString();
             case "timestamp" -> {
-                ThriftStruct type = element.struct(10).struct(8);
-                String instant = Instant.EPOCH.plus(number, unit(type)).toString();
-                boolean isLocal = type.has(1) && type.number(1) == 0;
+                String instant = Instant.EPOCH.plus(number, unit()).toString();
+                boolean isLocal = logicalType().isSetTIMESTAMP() && !logicalType().getTIMESTAMP().isIsAdjustedToUTC();
                 yield isLocal ? instant.replace("Z", "") : instant;
             }
             default -> Long.toString(number);
@@ -197,19 +169,16 @@ record ParquetColumn(String path, ThriftStruct element, int maxDefinition, int m
     }
 
     private boolean isUnsigned() {
-        ThriftStruct integer = element.struct(10).struct(10);
-        int converted = element.integer(6);
-        return integer.has(2) ? integer.number(2) == 0 : converted >= 11 && converted <= 14;
+        return logicalType().isSetINTEGER() ? !logicalType().getINTEGER().isIsSigned() : convertedType().startsWith("UINT");
     }
 
-    /** @param type the logical type of a time, or an empty structure if there is only a ConvertedType */
-    private ChronoUnit unit(ThriftStruct type) {
-        ThriftStruct unit = type.struct(2);
-        if (unit.has(3)) {
-            return ChronoUnit.NANOS;
+    private ChronoUnit unit() {
+        LogicalType type = logicalType();
+        if (!type.isSetTIME() && !type.isSetTIMESTAMP()) {
+            return convertedType().endsWith("MILLIS") ? ChronoUnit.MILLIS : ChronoUnit.MICROS;
         }
-        boolean millis = unit.has(1) || unit.fields().isEmpty() && (element.integer(6) == 7 || element.integer(6) == 9);
-        return millis ? ChronoUnit.MILLIS : ChronoUnit.MICROS;
+        TimeUnit unit = type.isSetTIME() ? type.getTIME().getUnit() : type.getTIMESTAMP().getUnit();
+        return unit.isSetNANOS() ? ChronoUnit.NANOS : unit.isSetMILLIS() ? ChronoUnit.MILLIS : ChronoUnit.MICROS;
     }
 
     /** Nanoseconds of the day and the Julian day, as older versions of Spark and Impala write them. */
@@ -244,9 +213,9 @@ record ParquetColumn(String path, ThriftStruct element, int maxDefinition, int m
     }
 
     private int scale() {
-        if (element.integer(7) > MAX_SCALE) {
+        if (element.getScale() < 0 || element.getScale() > MAX_SCALE) {
             throw new IllegalArgumentException("a decimal number has too many digits");
         }
-        return element.integer(7);
+        return element.getScale();
     }
 }

@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.apache.parquet.format.ColumnChunk;
+import org.apache.parquet.format.FileMetaData;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,13 +70,12 @@ public final class ParquetPreview {
             if (trailer.getInt() != MAGIC || length <= 0 || start < 0) {
                 return null;
             }
-            // The schema, the number of rows and the first row group come first. The rest can be much larger.
-            ByteBuffer footer = ByteBuffer.wrap(file.read(start, Math.min(length, MAX_FOOTER_BYTES)));
-            ThriftStruct metadata = ThriftStruct.read(footer, 3);
-            List<ParquetColumn> columns = ParquetColumn.of(metadata.structs(2));
-            long total = metadata.number(3);
+            FileMetaData metadata = metadata(file.read(start, Math.min(length, MAX_FOOTER_BYTES)));
+            List<ParquetColumn> columns = ParquetColumn.of(metadata.getSchema());
+            long total = metadata.getNum_rows();
+            List<ColumnChunk> chunks = metadata.getRow_groupsSize() == 0 ? List.of() : metadata.getRow_groups().getFirst().getColumns();
             List<Table> tables = new ArrayList<>();
-            List<List<String>> rows = rows(file, firstRowGroup(footer), columns);
+            List<List<String>> rows = rows(file, chunks, columns);
             if (rows.size() > 1) {
                 tables.add(new Table("First %d of %,d rows".formatted(rows.size() - 1, total), rows));
             }
@@ -83,7 +84,7 @@ public final class ParquetPreview {
             String remark = rows.size() <= 1
                     ? "%,d rows".formatted(total)
                     : shown < columns.size() ? "The rows are shown without some of the columns." : "";
-            return new Preview("", remark, tables, columns.size() > ParquetColumn.MAX_COLUMNS);
+            return new Preview(remark, tables, columns.size() > ParquetColumn.MAX_COLUMNS);
         } catch (BufferUnderflowException | IllegalArgumentException _) {
             return null;
         }
@@ -98,20 +99,21 @@ public final class ParquetPreview {
         return rows;
     }
 
-    /** Returns the ColumnChunks of the first row group, or an empty list if the file or this part of it has none. */
-    private static List<ThriftStruct> firstRowGroup(ByteBuffer footer) {
+    /** The schema, the number of rows and the first row group come first, so the rest of the footer may be missing. */
+    private static FileMetaData metadata(byte[] footer) {
+        FileMetaData metadata = new FileMetaData();
         try {
-            boolean isList = (footer.get() & 15) == ThriftStruct.LIST;
-            return isList && ThriftStruct.sizeOfList(footer, footer.get() & 0xff) > 0
-                    ? ThriftStruct.read(footer, 1).structs(1)
-                    : List.of();
-        } catch (BufferUnderflowException _) {
-            return List.of();
+            FirstPageDecoder.readThrift(ByteBuffer.wrap(footer), metadata);
+        } catch (BufferUnderflowException e) {
+            if (!metadata.isSetSchema() || !metadata.isSetNum_rows()) {
+                throw e;
+            }
         }
+        return metadata;
     }
 
     /** Returns the names of the columns and the rows that all of them have in their first page. */
-    private static List<List<String>> rows(ByteRangeReader file, List<ThriftStruct> chunks, List<ParquetColumn> columns)
+    private static List<List<String>> rows(ByteRangeReader file, List<ColumnChunk> chunks, List<ParquetColumn> columns)
             throws IOException {
         List<String> names = new ArrayList<>();
         List<List<String>> values = new ArrayList<>();
@@ -119,7 +121,7 @@ public final class ParquetPreview {
         int count = Math.min(MAX_COLUMNS, Math.min(chunks.size(), columns.size()));
         for (int i = 0; i < count && System.nanoTime() - startNanos < MAX_READ_NANOS; i++) {
             try {
-                values.add(FirstPageDecoder.read(file, chunks.get(i).struct(3), columns.get(i), MAX_ROWS));
+                values.add(FirstPageDecoder.read(file, chunks.get(i).getMeta_data(), columns.get(i), MAX_ROWS));
                 names.add(columns.get(i).title());
             } catch (BufferUnderflowException
                     | IllegalArgumentException

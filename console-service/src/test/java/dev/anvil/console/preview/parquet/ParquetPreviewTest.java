@@ -7,15 +7,20 @@ import dev.anvil.console.preview.Preview.Table;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Seed;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import org.apache.parquet.format.FileMetaData;
+import org.apache.parquet.format.Util;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,6 +86,21 @@ class ParquetPreviewTest {
                                         "2026-12-01T08:30:02Z",
                                         "-0.01",
                                         "[c, null]"))));
+    }
+
+    @Test
+    void showsRowsAlthoughOnlyTheBeginningOfTheFooterIsRead() throws IOException {
+        byte[] file = file("none.parquet");
+        int length = ByteBuffer.wrap(file).order(ByteOrder.LITTLE_ENDIAN).getInt(file.length - 8);
+        FileMetaData footer = Util.readFileMetaData(new ByteArrayInputStream(file, file.length - 8 - length, length));
+        footer.setRow_groups(Collections.nCopies(1_000, footer.getRow_groups().getFirst()));
+        ByteArrayOutputStream large = new ByteArrayOutputStream();
+        large.write(file);
+        Util.writeFileMetaData(footer, large);
+        large.write(ByteBuffer.allocate(4).putInt(Integer.reverseBytes(large.size() - file.length)).array());
+        large.write(file, file.length - 4, 4);
+
+        assertThat(read(large.toByteArray())).isEqualTo(read(file));
     }
 
     /** A list of billions of elements in a few bytes, and lists nested 200,000 deep. */

@@ -521,6 +521,63 @@ class ConsoleIT {
         assertThat(dialogs).isEmpty();
     }
 
+    @Test
+    void markdownRunsNoScriptAndLoadsNothing() {
+        signIn();
+        createBucket("markdown");
+        upload("notes.md", """
+                # Costs in $& and $'
+                <script>alert(1)</script>
+
+                Text <code><img/src=/loaded onerror=alert(2)// </code></pre>
+                <meta http-equiv="refresh" content="0;url=/loaded">
+
+                [script](javascript:alert(3)) ![outside](http://127.0.0.1:9/loaded) ![<img src=/loaded>](/loaded)
+                [quoted](https://example.com/"onclick="a 'b" onclick="c') ![" onerror="d](data:image/png,)
+
+                - [ ] open
+                - [x] done
+
+                | size |
+                | ---- |
+                | 12   |
+                """);
+        List<String> requests = new ArrayList<>();
+        page.onRequest(request -> requests.add(request.url()));
+        link("notes.md").click();
+
+        assertThat(content().locator("h1")).hasText("Costs in $& and $'");
+        assertThat(content().locator("li")).hasText(new String[] {"☐ open", "☑ done"});
+        assertThat(content().locator("td")).hasText("12");
+        assertThat(content().locator("article")).containsText("<script>alert(1)</script>");
+        assertThat(content().locator("[href]:not(link)")).hasText("quoted");
+        assertThat(content().locator("script, body meta, img:not([src^=data]), [onclick], [onerror]")).hasCount(0);
+        assertThat(page.locator("iframe")).hasAttribute("sandbox", "allow-popups allow-popups-to-escape-sandbox");
+        assertThat(requests).noneMatch(url -> url.contains("loaded"));
+        page.screenshot(new Page.ScreenshotOptions().setPath(Path.of("/tmp/w/browser.d/md.png"))); // SHOT
+        page.goBack();
+        assertThat(page.getByLabel("Select notes.md")).isVisible();
+    }
+
+    /** Each of them would need gigabytes, minutes or a deep stack. */
+    @Test
+    void complexMarkdownIsShownAsText() {
+        signIn();
+        createBucket("complex");
+        Map<String, String> files = Map.of(
+                "wide.md", "|a".repeat(5_000) + "\n" + "|-".repeat(5_000) + "\n" + "a\n".repeat(5_000),
+                "cells.md", "|a".repeat(50) + "\n" + "|-".repeat(50) + "\n" + ("|a".repeat(50) + "\n").repeat(1_500),
+                "address.md", "[a]: http://host/" + "%".repeat(60_000) + "\n\n" + "[a] ".repeat(15_000),
+                "quotations.md", ">".repeat(60_000));
+        files.forEach(this::upload);
+        for (String name : files.keySet()) {
+            page.navigate("/buckets/complex/object?key=" + name);
+            assertThat(page.locator("iframe")).isVisible();
+            assertThat(content().locator("div > pre")).isVisible();
+            page.waitForCondition(() -> page.workers().isEmpty());
+        }
+    }
+
     /** The attributes would create a bucket if htmx processed them. */
     @Test
     void contentOfUsersIsNeverAPartOfAPage() {
