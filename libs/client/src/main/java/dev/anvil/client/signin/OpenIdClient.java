@@ -116,10 +116,12 @@ public final class OpenIdClient implements AutoCloseable {
 
     /** Redeems the code of the redirected request. */
     public SignInTokens redeem(BrowserSignIn signIn, String code) {
-        if (code.isBlank()) {
-            throw new ClientFailure(provider.name() + " has sent no code");
+        AuthorizationGrant grant;
+        try {
+            grant = new AuthorizationCodeGrant(new AuthorizationCode(code), signIn.redirect(), new CodeVerifier(signIn.verifier()));
+        } catch (IllegalArgumentException e) {
+            throw new ClientFailure("the browser has sent a malformed code or verifier", e);
         }
-        AuthorizationGrant grant = new AuthorizationCodeGrant(new AuthorizationCode(code), signIn.redirect(), new CodeVerifier(signIn.verifier()));
         return tokens(send(tokenRequest(grant)), "");
     }
 
