@@ -21,6 +21,9 @@ public final class AnvilCli {
     private AnvilCli() {}
 
     public static void main(String[] arguments) {
+        // AWS's SDK and Netty log through SLF4J, which would search for a provider and report the result.
+        System.setProperty("slf4j.provider", "org.slf4j.helpers.NOP_FallbackServiceProvider");
+        System.setProperty("slf4j.internal.verbosity", "WARN");
         System.exit(execute(arguments));
     }
 

@@ -121,7 +121,7 @@ final class ImportMinioCommand implements Callable<Integer> {
                 required("MINIO_ROOT_USER"),
                 required("MINIO_ROOT_PASSWORD"),
                 "",
-                CaFile.context(caFile == null ? null : new CaFile(caFile)));
+                caFile == null ? null : new CaFile(caFile));
         Consumer<String> log = System.err::println;
         try (MinioImport copy = new MinioImport(minio, admin.s3(), concurrency, log)) {
             MinioImport.Result result = admin.send(server -> run(copy, server));

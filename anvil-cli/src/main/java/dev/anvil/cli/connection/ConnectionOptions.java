@@ -59,10 +59,6 @@ public final class ConnectionOptions {
         return search().clusterSecret(data, profile, endpoint);
     }
 
-    public RequestSigner signer(String region) {
-        return settings().signer(region);
-    }
-
     /**
      * Returns the address for links: the port of S3 alone if it is known, because that is the one that gets published.
      */

@@ -65,17 +65,12 @@ record ConnectionSettings(
 
     /** The gateway answers requests of S3 on the same port. */
     S3EndpointAndCredentials s3() {
-        return new S3EndpointAndCredentials(
-                url(), region, clientId, clientSecret, sessionToken, CaFile.context(caFile.orElse(null)));
+        return new S3EndpointAndCredentials(url(), region, clientId, clientSecret, sessionToken, caFile.orElse(null));
     }
 
     /** Returns the address of S3 on the same port. */
     URI url() {
         return URI.create((tls ? "https://" : "http://") + host + ":" + port);
-    }
-
-    RequestSigner signer(String bucketRegion) {
-        return new RequestSigner(bucketRegion, clientId, clientSecret, sessionToken);
     }
 
     /** Returns whether the server answers HTTP/1.1, but not HTTP/2, like the port of S3 alone. */

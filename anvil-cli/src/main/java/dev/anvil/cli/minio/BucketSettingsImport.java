@@ -1,15 +1,18 @@
 package dev.anvil.cli.minio;
 
 import com.google.gson.JsonElement;
+import dev.anvil.cli.minio.S3Store.RefusedException;
 import dev.anvil.client.AdminServiceClient;
+import dev.anvil.client.ClientFailure;
 import dev.anvil.client.Json;
 import dev.anvil.client.QuotaUpdate;
-import dev.anvil.client.XmlResponseElement;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import software.amazon.awssdk.http.HttpStatusCode;
+import software.amazon.awssdk.services.s3.model.Tag;
 
 /**
  * Creates a bucket of MinIO in Anvil, with its settings. The import marks it with a tag and changes only marked
@@ -20,13 +23,13 @@ final class BucketSettingsImport {
     private static final String MARK_ELEMENT = "<Tag><Key>" + MARK + "</Key><Value>running</Value></Tag>";
     private static final List<String> COPIED = List.of("encryption", "policy", "object-lock");
 
-    private final S3StoreClient minio;
-    private final S3StoreClient anvil;
+    private final S3Store minio;
+    private final S3Store anvil;
     private final String bucket;
     private final List<String> problems;
 
     /** @param problems receives the settings that cannot be copied */
-    BucketSettingsImport(S3StoreClient minio, S3StoreClient anvil, String bucket, List<String> problems) {
+    BucketSettingsImport(S3Store minio, S3Store anvil, String bucket, List<String> problems) {
         this.minio = minio;
         this.anvil = anvil;
         this.bucket = bucket;
@@ -34,12 +37,12 @@ final class BucketSettingsImport {
     }
 
     /** Returns whether an import of the bucket has begun and was not finished. */
-    boolean isMarked() throws IOException, InterruptedException {
+    boolean isMarked() {
         try {
-            return find(anvil, "tagging").orElse("").contains("<Key>" + MARK + "</Key>");
-        } catch (S3StoreRequestException e) {
+            return anvil.setting(bucket, "tagging").orElse("").contains("<Key>" + MARK + "</Key>");
+        } catch (RefusedException e) {
             // The import could not have marked such a bucket.
-            if (e.isForbidden()) {
+            if (e.status() == HttpStatusCode.FORBIDDEN) {
                 return false;
             }
             throw e;
@@ -47,78 +50,68 @@ final class BucketSettingsImport {
     }
 
     /** Returns whether the bucket can be imported. Otherwise applications may use it, even if it is empty now. */
-    boolean prepare(boolean again) throws IOException, InterruptedException {
-        if (anvil.find(S3StoreRequest.of("HEAD", bucket)).isEmpty()) {
-            anvil.send(
-                    S3StoreRequest.of("PUT", bucket)
-                            .with(hasObjectLock() ? Map.of("x-amz-bucket-object-lock-enabled", "true") : Map.of()),
-                    "<CreateBucketConfiguration><Tags>" + MARK_ELEMENT + "</Tags></CreateBucketConfiguration>");
+    boolean prepare(boolean again) {
+        if (S3Store.find(() -> anvil.client().headBucket(head -> head.bucket(bucket)))
+                .isEmpty()) {
+            Tag mark = Tag.builder().key(MARK).value("running").build();
+            anvil.client()
+                    .createBucket(create -> create.bucket(bucket)
+                            .objectLockEnabledForBucket(hasObjectLock())
+                            .createBucketConfiguration(configuration -> configuration.tags(mark)));
         } else if (!again && !isMarked()) {
             return false;
         }
-        String tagging = find(minio, "tagging").orElse("<Tagging><TagSet></TagSet></Tagging>");
-        anvil.send(put("tagging"), tagging.replace("</TagSet>", MARK_ELEMENT + "</TagSet>"));
+        String tagging = minio.setting(bucket, "tagging").orElse("<Tagging><TagSet></TagSet></Tagging>");
+        anvil.putSetting(bucket, "tagging", tagging.replace("</TagSet>", MARK_ELEMENT + "</TagSet>"));
         if (!versioning().isEmpty()) {
-            anvil.send(put("versioning"), versioning("Enabled"));
+            setVersioning("Enabled");
         }
         COPIED.forEach(setting -> copy(setting, ""));
         // Lifecycle rules are disabled until the end, because their deletions would look like those of applications.
         copy("lifecycle", "Disabled");
-        if (find(minio, "notification").orElse("").contains("<Event>")) {
+        if (minio.setting(bucket, "notification").orElse("").contains("<Event>")) {
             problems.add("bucket " + bucket + ": notifications; see docs/operations/notifications.md");
         }
         return true;
     }
 
-    boolean hasObjectLock() throws IOException, InterruptedException {
-        return find(minio, "object-lock").isPresent();
+    boolean hasObjectLock() {
+        return minio.setting(bucket, "object-lock").isPresent();
     }
 
-    private String versioning() throws IOException, InterruptedException {
-        Optional<String> document = find(minio, "versioning");
-        return document.isEmpty()
-                ? ""
-                : XmlResponseElement.parse(document.get()).text("Status");
+    private String versioning() {
+        return Objects.toString(
+                minio.client().getBucketVersioning(get -> get.bucket(bucket)).statusAsString(), "");
     }
 
-    private static String versioning(String status) {
-        return "<VersioningConfiguration><Status>" + status + "</Status></VersioningConfiguration>";
-    }
-
-    private S3StoreRequest put(String setting) {
-        return S3StoreRequest.of("PUT", bucket).with(setting, "");
-    }
-
-    private Optional<String> find(S3StoreClient store, String setting) throws IOException, InterruptedException {
-        return store.find(S3StoreRequest.of("GET", bucket).with(setting, ""));
+    private void setVersioning(String status) {
+        anvil.client().putBucketVersioning(put -> put.bucket(bucket).versioningConfiguration(to -> to.status(status)));
     }
 
     /** @param status replaces that of the rules, unless it is empty */
     private void copy(String setting, String status) {
         try {
-            Optional<String> document = find(minio, setting);
+            Optional<String> document = minio.setting(bucket, setting);
             if (document.isPresent()) {
-                anvil.send(
-                        put(setting),
+                anvil.putSetting(
+                        bucket,
+                        setting,
                         status.isEmpty()
                                 ? document.get()
                                 : document.get()
                                         .replace("<Status>Enabled</Status>", "<Status>" + status + "</Status>"));
-            } else if (find(anvil, setting).isPresent()) {
+            } else if (anvil.setting(bucket, setting).isPresent()) {
                 // It was deleted in MinIO since the last import, for example to close a public bucket.
-                anvil.send(S3StoreRequest.of("DELETE", bucket).with(setting, ""));
+                anvil.deleteSetting(bucket, setting);
             }
-        } catch (IOException e) {
+        } catch (ClientFailure e) {
             problems.add("bucket " + bucket + ": " + setting + ": " + e.getMessage());
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
         }
     }
 
-    private void copyQuota(AdminServiceClient server) throws IOException, InterruptedException {
-        JsonElement bytes = Json.parseObject(
-                        minio.send(new S3StoreRequest("GET", "/minio/admin/v3/get-bucket-quota").with("bucket", bucket))
-                                .body())
+    private void copyQuota(AdminServiceClient server) {
+        JsonElement bytes = Json.parseObject(minio.admin("get-bucket-quota", Map.of("bucket", bucket))
+                        .asUtf8String())
                 .get("quota");
         if (bytes != null && bytes.getAsLong() > 0) {
             var _ = server.updateBucket(bucket, new QuotaUpdate(OptionalLong.of(bytes.getAsLong()), null));
@@ -126,23 +119,23 @@ final class BucketSettingsImport {
     }
 
     /** Copies the settings that would have disturbed the import, and removes the mark. */
-    void finish(AdminServiceClient server) throws IOException, InterruptedException {
+    void finish(AdminServiceClient server) {
         copy("lifecycle", "");
         copyQuota(server);
         if (versioning().equals("Suspended")) {
             try {
-                anvil.send(put("versioning"), versioning("Suspended"));
-            } catch (S3StoreRequestException e) {
+                setVersioning("Suspended");
+            } catch (RefusedException e) {
                 problems.add("bucket " + bucket + ": its versioning is still enabled, because objects were copied"
                         + " in the last minutes. Suspend it later: aws s3api put-bucket-versioning --bucket " + bucket
                         + " --versioning-configuration Status=Suspended");
             }
         }
-        Optional<String> tagging = find(minio, "tagging");
+        Optional<String> tagging = minio.setting(bucket, "tagging");
         if (tagging.isPresent()) {
-            anvil.send(put("tagging"), tagging.get());
+            anvil.putSetting(bucket, "tagging", tagging.get());
         } else {
-            anvil.send(S3StoreRequest.of("DELETE", bucket).with("tagging", ""));
+            anvil.deleteSetting(bucket, "tagging");
         }
     }
 }

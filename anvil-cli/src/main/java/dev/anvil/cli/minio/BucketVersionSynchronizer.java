@@ -107,15 +107,12 @@ final class BucketVersionSynchronizer {
     }
 
     private interface Step {
-        void run() throws IOException, InterruptedException;
+        void run() throws IOException;
     }
 
     private void attempt(Object subject, Step step) {
         try {
             step.run();
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            progress.missing(subject, "interrupted");
         } catch (IOException | RuntimeException e) {
             progress.missing(subject, String.valueOf(e.getMessage()));
         }
@@ -136,8 +133,7 @@ final class BucketVersionSynchronizer {
         }
     }
 
-    private void deleteUnlessHidden(ListedVersion copy, boolean keyIsUnlisted)
-            throws IOException, InterruptedException {
+    private void deleteUnlessHidden(ListedVersion copy, boolean keyIsUnlisted) throws IOException {
         if (transfer.isMissingInSource(copy)) {
             transfer.delete(copy);
             progress.deleted();
@@ -146,7 +142,7 @@ final class BucketVersionSynchronizer {
         }
     }
 
-    private void synchronizeHidden(String key) throws IOException, InterruptedException {
+    private void synchronizeHidden(String key) throws IOException {
         Optional<ListedVersion> current = transfer.currentVersion(key);
         if (current.isEmpty()) {
             return;
@@ -175,7 +171,7 @@ final class BucketVersionSynchronizer {
             this.newest = newest;
         }
 
-        void append(ListedVersion original, @Nullable ListedVersion copy) throws IOException, InterruptedException {
+        void append(ListedVersion original, @Nullable ListedVersion copy) throws IOException {
             Instant previous = newest;
             newest = original.modified().isAfter(previous) ? original.modified() : previous.plusMillis(1);
             ListedVersion placed = original.withModified(newest);

@@ -1,5 +1,6 @@
 package dev.anvil.cli.minio;
 
+import dev.anvil.model.VersionId;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,14 @@ record ListedVersion(
 
     boolean isNull() {
         return id.equals("null");
+    }
+
+    String hyphenatedId() {
+        return new VersionId(id).hyphenated();
+    }
+
+    boolean hasTag(String quoted) {
+        return quoted.replace("\"", "").equals(etag);
     }
 
     boolean isMultipart() {

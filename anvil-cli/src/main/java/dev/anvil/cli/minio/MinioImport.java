@@ -1,17 +1,20 @@
 package dev.anvil.cli.minio;
 
-import dev.anvil.cli.connection.RequestSigner;
 import dev.anvil.cli.connection.S3EndpointAndCredentials;
+import dev.anvil.cli.minio.S3Store.RefusedException;
 import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.ClientFailure;
-import dev.anvil.client.XmlResponseElement;
+import dev.anvil.client.LazyPages;
+import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -20,6 +23,7 @@ import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.services.s3.model.Bucket;
 
 /**
  * Copies users, buckets and objects from MinIO, which is only read. Everything is compared each time, so it can be
@@ -125,10 +129,10 @@ public final class MinioImport implements AutoCloseable {
         }
     }
 
-    private final S3StoreClient minio;
+    private final S3Store minio;
     private final String rootUser;
     private final String rootSecret;
-    private final S3StoreClient anvil;
+    private final S3Store anvil;
     private final int concurrency;
     private final Consumer<String> log;
     private final List<String> problems = new ArrayList<>();
@@ -142,19 +146,14 @@ public final class MinioImport implements AutoCloseable {
      */
     public MinioImport(
             S3EndpointAndCredentials minio, S3EndpointAndCredentials anvil, int concurrency, Consumer<String> log) {
-        this.minio = store(minio);
+        // A copy can ask for tags while its download is open, and the listing needs a connection too.
+        int connections = 2 * concurrency + 1;
+        this.minio = new S3Store(minio, connections);
         this.rootUser = minio.accessKey();
         this.rootSecret = minio.secretKey();
-        this.anvil = store(anvil);
+        this.anvil = new S3Store(anvil, connections);
         this.concurrency = concurrency;
         this.log = log;
-    }
-
-    private static S3StoreClient store(S3EndpointAndCredentials access) {
-        return new S3StoreClient(
-                access.endpoint(),
-                new RequestSigner(access.region(), access.accessKey(), access.secretKey(), access.sessionToken()),
-                access.tls());
     }
 
     /**
@@ -179,20 +178,12 @@ public final class MinioImport implements AutoCloseable {
         return importAll(mode, selected, drives, tenant, server);
     }
 
-    private static List<String> buckets(S3StoreClient store) throws IOException, InterruptedException {
-        String document = store.send(new S3StoreRequest("GET", "/")).body();
-        try {
-            return XmlResponseElement.parse(document)
-                    .findAll("Name")
-                    .map(XmlResponseElement::text)
-                    .toList();
-        } catch (IOException e) {
-            throw new IOException(store + " is no S3 store: " + e.getMessage(), e);
-        }
+    private static List<String> buckets(S3Store store) {
+        return store.client().listBuckets().buckets().stream().map(Bucket::name).toList();
     }
 
     /** They are not deleted, because they may come from another MinIO. */
-    private void reportBucketsThatOnlyAnvilHas(List<String> ofMinio) throws IOException, InterruptedException {
+    private void reportBucketsThatOnlyAnvilHas(List<String> ofMinio) {
         Set<String> known = Set.copyOf(ofMinio);
         for (String bucket : buckets(anvil)) {
             if (!known.contains(bucket) && new BucketSettingsImport(minio, anvil, bucket, problems).isMarked()) {
@@ -221,7 +212,7 @@ public final class MinioImport implements AutoCloseable {
                             + " still use MinIO, import it with --again --bucket " + bucket + ", which deletes objects"
                             + " that exist only in Anvil");
                 }
-            } catch (S3StoreRequestException e) {
+            } catch (RefusedException e) {
                 // For example, another tenant has a bucket with this name.
                 problems.add("bucket " + bucket + ": " + e.getMessage());
             }
@@ -239,7 +230,7 @@ public final class MinioImport implements AutoCloseable {
             }
             results.add(compare(minio, anvil, bucket, prepared.get(i).hasObjectLock(), mode, hidden));
         }
-        Result result = new Result(users, results, removedIdentities(identities), problems);
+        Result result = new Result(users, results, removedIdentities(identities, tenant, server), problems);
         if (mode == Mode.FINISH_WITHOUT_MISSING || (mode == Mode.FINISH && result.isEqual())) {
             for (BucketSettingsImport settings : prepared) {
                 settings.finish(server);
@@ -248,10 +239,10 @@ public final class MinioImport implements AutoCloseable {
         return result;
     }
 
-    private MinioIdentities identities() throws IOException, InterruptedException {
+    private MinioIdentities identities() throws IOException {
         try {
-            return MinioIdentities.read(minio.download(new S3StoreRequest("GET", "/minio/admin/v3/export-iam")));
-        } catch (S3StoreRequestException e) {
+            return MinioIdentities.read(minio.admin("export-iam", Map.of()).asByteArray());
+        } catch (RefusedException e) {
             throw new IOException(
                     minio + " is not MinIO, or " + rootUser + " is not its root user: " + e.getMessage(), e);
         }
@@ -265,22 +256,27 @@ public final class MinioImport implements AutoCloseable {
                 .run(rootUser, Optional.of(rootSecret));
     }
 
-    private List<String> removedIdentities(MinioIdentities identities) throws IOException, InterruptedException {
+    private List<String> removedIdentities(MinioIdentities identities, String tenant, AdminServiceClient server) {
+        RemovedIdentityFinder.Lists lists = (action, list, parameters) -> LazyPages.of(
+                        server.callIam(tenant, action, parameters),
+                        page -> !page.find("Marker").text().isEmpty(),
+                        page -> {
+                            Map<String, String> next = new HashMap<>(parameters);
+                            next.put("Marker", page.find("Marker").text());
+                            return server.callIam(tenant, action, next);
+                        })
+                .flatMap(page -> page.find(list).children().stream())
+                .toList();
         try {
-            return new RemovedIdentityFinder(anvil::listIam, identities, rootUser).find();
-        } catch (S3StoreRequestException e) {
+            return new RemovedIdentityFinder(lists, identities, rootUser).find();
+        } catch (StatusRuntimeException e) {
             problems.add("users: those of Anvil could not be compared with those of MinIO: " + e.getMessage());
             return List.of();
         }
     }
 
     private ImportProgress.Result compare(
-            S3StoreClient from,
-            S3StoreClient to,
-            String bucket,
-            boolean objectLock,
-            Mode mode,
-            Collection<String> hiddenKeys)
+            S3Store from, S3Store to, String bucket, boolean objectLock, Mode mode, Collection<String> hiddenKeys)
             throws IOException, InterruptedException {
         ImportProgress progress = new ImportProgress(bucket, log);
         ObjectVersionTransfer transfer = new ObjectVersionTransfer(from, to, bucket, objectLock, mode);

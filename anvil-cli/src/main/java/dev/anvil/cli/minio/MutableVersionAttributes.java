@@ -81,13 +81,6 @@ record MutableVersionAttributes(
         return Objects.equals(retentionMode, other.retentionMode) && Objects.equals(retainUntil, other.retainUntil);
     }
 
-    String retentionDocument() {
-        return retentionMode == null
-                ? "<Retention/>"
-                : "<Retention><Mode>" + retentionMode + "</Mode><RetainUntilDate>" + retainUntil
-                        + "</RetainUntilDate></Retention>";
-    }
-
     /** Returns the headers that give these settings to a new version. */
     Map<String, String> toHeaders() {
         Map<String, String> headers = new TreeMap<>();

@@ -1,26 +1,37 @@
 package dev.anvil.cli.minio;
 
 import dev.anvil.cli.minio.MinioImport.Mode;
-import dev.anvil.cli.minio.S3StoreClient.Response;
-import dev.anvil.client.XmlResponseElement;
-import dev.anvil.s3.xml.XmlText;
+import dev.anvil.cli.minio.S3Store.RefusedException;
+import dev.anvil.client.ClientFailure;
+import dev.anvil.s3.http.ReplicaHeaders;
+import dev.anvil.s3.http.Rfc2047HeaderCodec;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.time.ZonedDateTime;
-import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.function.Consumer;
+import software.amazon.awssdk.awscore.AwsRequestOverrideConfiguration;
+import software.amazon.awssdk.core.ResponseInputStream;
+import software.amazon.awssdk.core.SdkResponse;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.http.HttpStatusCode;
+import software.amazon.awssdk.services.s3.model.ChecksumMode;
+import software.amazon.awssdk.services.s3.model.CompletedPart;
+import software.amazon.awssdk.services.s3.model.GetObjectRequest;
+import software.amazon.awssdk.services.s3.model.GetObjectResponse;
+import software.amazon.awssdk.services.s3.model.ObjectAttributes;
+import software.amazon.awssdk.services.s3.model.ObjectPart;
+import software.amazon.awssdk.services.s3.model.PutObjectResponse;
+import software.amazon.awssdk.services.s3.model.Tag;
 
 /**
  * Copies versions of a bucket from one store to the other. The copies keep ids, times, parts and entity tags, because
@@ -34,17 +45,13 @@ final class ObjectVersionTransfer {
         }
     }
 
-    private static final String REPLICA = "x-minio-source-replication-request";
-    private static final String MODIFIED = "x-minio-source-mtime";
+    /** Uploads must be faster than this. */
+    private static final long MIN_BYTES_PER_SECOND = 128 << 10;
 
-    /** Anvil then stores the version even if it was deleted there. */
-    private static final Map<String, String> RESTORE = Map.of("x-amz-anvil-restores", "true");
-
-    private static final String STATUS = "x-amz-replication-status";
+    private static final int RANGE_NOT_SATISFIABLE = 416;
     private static final String ENCRYPTION = "x-amz-server-side-encryption";
     private static final int MAX_PARTS = 10_000;
     private static final String CHECKSUM = "x-amz-checksum-";
-    private static final Map<String, String> WITH_CHECKSUMS = Map.of(CHECKSUM + "mode", "ENABLED");
     private static final List<String> METADATA = List.of(
             "content-type",
             "cache-control",
@@ -55,15 +62,15 @@ final class ObjectVersionTransfer {
             "x-amz-storage-class",
             "x-amz-website-redirect-location");
 
-    private final S3StoreClient from;
-    private final S3StoreClient to;
+    private final S3Store from;
+    private final S3Store to;
     private final String bucket;
     private final boolean objectLock;
     private final Mode mode;
     private final InstantSource clock = InstantSource.system();
 
     /** @param objectLock whether the bucket has object lock */
-    ObjectVersionTransfer(S3StoreClient from, S3StoreClient to, String bucket, boolean objectLock, Mode mode) {
+    ObjectVersionTransfer(S3Store from, S3Store to, String bucket, boolean objectLock, Mode mode) {
         this.from = from;
         this.to = to;
         this.bucket = bucket;
@@ -71,17 +78,17 @@ final class ObjectVersionTransfer {
         this.mode = mode;
     }
 
-    void copy(ListedVersion version) throws IOException, InterruptedException {
+    void copy(ListedVersion version) throws IOException {
         if (version.deleteMarker()) {
-            to.send(S3StoreRequest.of("DELETE", bucket, version)
-                    .with(original(version))
-                    .with(RESTORE)
-                    .with(Map.of("x-minio-source-deletemarker", "true")));
+            var replica = replica(version, ReplicaHeaders.ofDeleteMarker()).build();
+            to.client()
+                    .deleteObject(
+                            delete -> delete.bucket(bucket).key(version.key()).overrideConfiguration(replica));
         } else if (version.isMultipart()) {
             try {
                 copyParts(version, List.of());
-            } catch (S3StoreRequestException e) {
-                if (!e.isMissingPart()) {
+            } catch (RefusedException e) {
+                if (e.status() != RANGE_NOT_SATISFIABLE) {
                     throw e;
                 }
                 copyParts(version, rangesOfParts(version));
@@ -91,55 +98,97 @@ final class ObjectVersionTransfer {
         }
     }
 
-    private static Map<String, String> original(ListedVersion version) {
-        return Map.of(REPLICA, "true", MODIFIED, version.modified().toString(), STATUS, "REPLICA");
+    /** Returns the additions to a request with which the copy gets the id and the time of the version. */
+    private static AwsRequestOverrideConfiguration.Builder replica(ListedVersion version, Map<String, String> headers) {
+        var request = original(version, headers).putRawQueryParameter("versionId", version.hyphenatedId());
+        ReplicaHeaders.ofRestoredVersion().forEach(request::putHeader);
+        Rfc2047HeaderCodec.encode(request.headers()).forEach(request::putHeader);
+        return request;
     }
 
-    private void copyWhole(ListedVersion version) throws IOException, InterruptedException {
-        Response<InputStream> source = open(version, S3StoreRequest.of("GET", bucket, version));
-        try (InputStream content = source.body()) {
-            Response<String> stored = to.upload(
-                    S3StoreRequest.of("PUT", bucket, version)
-                            .with(headers(version, source))
-                            .with(checksum(source, false)),
-                    content,
-                    version.size());
-            requireSameTag(version, source, stored.header("etag"));
-        }
+    private static AwsRequestOverrideConfiguration.Builder original(
+            ListedVersion version, Map<String, String> headers) {
+        var request = AwsRequestOverrideConfiguration.builder();
+        ReplicaHeaders.ofVersion(version.modified()).forEach(request::putHeader);
+        headers.forEach(request::putHeader);
+        return request;
     }
 
-    private Response<InputStream> open(ListedVersion version, S3StoreRequest request)
-            throws IOException, InterruptedException {
+    private void copyWhole(ListedVersion version) throws IOException {
+        ResponseInputStream<GetObjectResponse> content = open(version, _ -> {});
         try {
-            Response<InputStream> source = from.open(request.with(WITH_CHECKSUMS));
-            if (!source.header("etag").replace("\"", "").equals(version.etag())) {
-                source.body().close();
-                throw new ChangedException(version);
-            }
-            return source;
-        } catch (S3StoreRequestException e) {
-            if (e.isNotFound()) {
-                throw new ChangedException(version);
-            }
-            throw e;
+            Map<String, String> source = headers(content.response());
+            var replica = replica(version, headersOfCopy(version, source)).apiCallTimeout(timeout(version.size()));
+            checksum(source, false).forEach(replica::putHeader);
+            PutObjectResponse stored = to.uploads()
+                    .putObject(
+                            put -> put.bucket(bucket).key(version.key()).overrideConfiguration(replica.build()),
+                            body(content));
+            content.close();
+            requireSameTag(version, source, stored.eTag());
+        } finally {
+            content.abort();
         }
+    }
+
+    private static RequestBody body(ResponseInputStream<GetObjectResponse> content) {
+        return RequestBody.fromInputStream(content, content.response().contentLength());
+    }
+
+    private static Duration timeout(long bytes) {
+        return S3Store.TIMEOUT.plusSeconds(bytes / MIN_BYTES_PER_SECOND);
+    }
+
+    /** Starts a download. Closing it keeps the connection but reads the rest, so after a failure it is aborted. */
+    private ResponseInputStream<GetObjectResponse> open(ListedVersion version, Consumer<GetObjectRequest.Builder> part)
+            throws ChangedException {
+        GetObjectRequest request = GetObjectRequest.builder()
+                .bucket(bucket)
+                .key(version.key())
+                .versionId(version.hyphenatedId())
+                // With checksumMode(), the SDK would verify the checksum, which the other store does anyway.
+                .overrideConfiguration(get -> get.putHeader(CHECKSUM + "mode", "ENABLED"))
+                .applyMutation(part)
+                .build();
+        var content =
+                S3Store.find(() -> from.client().getObject(request)).orElseThrow(() -> new ChangedException(version));
+        if (!version.hasTag(content.response().eTag())) {
+            content.abort();
+            throw new ChangedException(version);
+        }
+        return content;
+    }
+
+    private Map<String, String> head(S3Store store, ListedVersion version) {
+        return headers(store.client()
+                .headObject(head -> head.bucket(bucket)
+                        .key(version.key())
+                        .versionId(version.hyphenatedId())
+                        .checksumMode(ChecksumMode.ENABLED)));
+    }
+
+    /** Returns the headers with names in lower case. The stores write UTF-8, but the HTTP client reads Latin-1. */
+    private static Map<String, String> headers(SdkResponse response) {
+        Map<String, String> headers = new TreeMap<>();
+        response.sdkHttpResponse().forEachHeader((name, values) -> {
+            byte[] value = String.join(",", values).getBytes(StandardCharsets.ISO_8859_1);
+            headers.put(name.toLowerCase(Locale.ROOT), new String(value, StandardCharsets.UTF_8));
+        });
+        return headers;
     }
 
     /** If the numbers of the parts have gaps, MinIO does not return the parts by their numbers. */
-    private List<String> rangesOfParts(ListedVersion version) throws IOException, InterruptedException {
-        String attributes = from.send(S3StoreRequest.of("GET", bucket, version)
-                        .with("attributes", "")
-                        .with(Map.of(
-                                "x-amz-object-attributes",
-                                "ObjectParts",
-                                "x-amz-max-parts",
-                                String.valueOf(MAX_PARTS))))
-                .body();
+    private List<String> rangesOfParts(ListedVersion version) throws IOException {
+        var attributes = from.client()
+                .getObjectAttributes(get -> get.bucket(bucket)
+                        .key(version.key())
+                        .versionId(version.hyphenatedId())
+                        .objectAttributes(ObjectAttributes.OBJECT_PARTS)
+                        .maxParts(MAX_PARTS));
         List<String> ranges = new ArrayList<>();
         long start = 0;
-        for (XmlResponseElement size :
-                XmlResponseElement.parse(attributes).findAll("Size").toList()) {
-            long end = start + Long.parseLong(size.text());
+        for (ObjectPart part : attributes.objectParts().parts()) {
+            long end = start + part.size();
             ranges.add("bytes=" + start + "-" + (end - 1));
             start = end;
         }
@@ -152,77 +201,92 @@ final class ObjectVersionTransfer {
     }
 
     /** @param ranges those of the parts, which are then copied without checksums; empty to read them by number */
-    private void copyParts(ListedVersion version, List<String> ranges) throws IOException, InterruptedException {
-        S3StoreRequest source = S3StoreRequest.of("GET", bucket, version);
-        Response<InputStream> head = open(version, S3StoreRequest.of("HEAD", bucket, version));
-        head.body().close();
-        String upload = XmlResponseElement.parse(to.send(S3StoreRequest.of("POST", bucket, version)
-                                .with("uploads", "")
-                                .with(headers(version, head))
-                                .with(ranges.isEmpty() ? checksum(head, true) : Map.of()))
-                        .body())
-                .findAll("UploadId")
-                .map(XmlResponseElement::text)
-                .findFirst()
-                .orElseThrow(() -> new IOException(to + " has sent no upload id"));
-        S3StoreRequest target = S3StoreRequest.of("", bucket, version.key()).with("uploadId", upload);
+    private void copyParts(ListedVersion version, List<String> ranges) throws IOException {
+        Map<String, String> source = S3Store.find(() -> head(from, version))
+                .filter(head -> version.hasTag(head.getOrDefault("etag", "")))
+                .orElseThrow(() -> new ChangedException(version));
+        var replica = replica(version, headersOfCopy(version, source));
+        if (ranges.isEmpty()) {
+            checksum(source, true).forEach(replica::putHeader);
+        }
+        String upload = to.client()
+                .createMultipartUpload(
+                        create -> create.bucket(bucket).key(version.key()).overrideConfiguration(replica.build()))
+                .uploadId();
         try {
-            StringBuilder parts = new StringBuilder("<CompleteMultipartUpload>");
-            int count = 1;
-            for (int number = 1; number <= count; number++) {
-                Response<InputStream> part;
-                if (ranges.isEmpty()) {
-                    part = open(version, source.with("partNumber", String.valueOf(number)));
-                    count = Integer.parseInt(part.headers().getOrDefault("x-amz-mp-parts-count", "1"));
-                } else {
-                    part = open(version, source.with(Map.of("range", ranges.get(number - 1))));
-                    count = ranges.size();
-                }
-                try (InputStream content = part.body()) {
-                    Response<String> stored = to.upload(
-                            target.as("PUT")
-                                    .with("partNumber", String.valueOf(number))
-                                    .with(Map.of(REPLICA, "true"))
-                                    .with(checksum(part, false)),
-                            content,
-                            Long.parseLong(part.header("content-length")));
-                    parts.append("<Part><PartNumber>")
-                            .append(number)
-                            .append("</PartNumber><ETag>")
-                            .append(stored.header("etag").replace("\"", ""))
-                            .append("</ETag>")
-                            .append(checksumElement(part))
-                            .append("</Part>");
-                }
+            List<CompletedPart> parts = new ArrayList<>();
+            for (int count = 1; parts.size() < count; ) {
+                int number = parts.size() + 1;
+                var part = open(
+                        version,
+                        ranges.isEmpty() ? get -> get.partNumber(number) : get -> get.range(ranges.get(number - 1)));
+                count = ranges.isEmpty()
+                        ? Objects.requireNonNullElse(part.response().partsCount(), 1)
+                        : ranges.size();
+                parts.add(copyPart(version, upload, number, part));
             }
-            String completed = to.send(
-                            target.as("POST").with(original(version)),
-                            parts.append("</CompleteMultipartUpload>").toString())
-                    .body();
-            requireSameTag(version, head, XmlResponseElement.parse(completed).text("ETag"));
-        } catch (IOException | InterruptedException | RuntimeException e) {
-            abort(target.as("DELETE"), e);
+            var completed = to.client()
+                    .completeMultipartUpload(complete -> complete.bucket(bucket)
+                            .key(version.key())
+                            .uploadId(upload)
+                            .multipartUpload(all -> all.parts(parts))
+                            .overrideConfiguration(original(version, Map.of()).build()));
+            requireSameTag(version, source, completed.eTag());
+        } catch (IOException | RuntimeException e) {
+            abort(version, upload, e);
             throw e;
         }
     }
 
-    private void abort(S3StoreRequest request, Exception cause) throws InterruptedException {
+    private CompletedPart copyPart(
+            ListedVersion version, String upload, int number, ResponseInputStream<GetObjectResponse> content)
+            throws IOException {
         try {
-            to.send(request);
-        } catch (IOException e) {
+            GetObjectResponse part = content.response();
+            var original =
+                    original(version, checksum(headers(part), false)).apiCallTimeout(timeout(part.contentLength()));
+            var stored = to.uploads()
+                    .uploadPart(
+                            put -> put.bucket(bucket)
+                                    .key(version.key())
+                                    .uploadId(upload)
+                                    .partNumber(number)
+                                    .overrideConfiguration(original.build()),
+                            body(content));
+            content.close();
+            return CompletedPart.builder()
+                    .partNumber(number)
+                    .eTag(stored.eTag())
+                    .checksumCRC32(part.checksumCRC32())
+                    .checksumCRC32C(part.checksumCRC32C())
+                    .checksumCRC64NVME(part.checksumCRC64NVME())
+                    .checksumSHA1(part.checksumSHA1())
+                    .checksumSHA256(part.checksumSHA256())
+                    .build();
+        } finally {
+            content.abort();
+        }
+    }
+
+    private void abort(ListedVersion version, String upload, Exception cause) {
+        try {
+            to.client()
+                    .abortMultipartUpload(
+                            abort -> abort.bucket(bucket).key(version.key()).uploadId(upload));
+        } catch (ClientFailure e) {
             cause.addSuppressed(e);
         }
     }
 
     /** Returns whether a copy that exists already has the content of the version. */
-    boolean hasSameContent(ListedVersion version, ListedVersion copy) throws IOException, InterruptedException {
+    boolean hasSameContent(ListedVersion version, ListedVersion copy) {
         return copy.deleteMarker() == version.deleteMarker()
                 && copy.size() == version.size()
-                && (copy.etag().equals(version.etag())
-                        || hasNamedKey(from.send(S3StoreRequest.of("HEAD", bucket, version))));
+                && (copy.etag().equals(version.etag()) || hasNamedKey(head(from, version)));
     }
 
-    private static void requireSameTag(ListedVersion version, Response<?> source, String stored) throws IOException {
+    private static void requireSameTag(ListedVersion version, Map<String, String> source, String stored)
+            throws IOException {
         String tag = stored.replace("\"", "");
         if (!tag.equals(version.etag()) && !hasNamedKey(source)) {
             throw new IOException("the copy has the entity tag " + tag + " instead of " + version.etag());
@@ -230,13 +294,13 @@ final class ObjectVersionTransfer {
     }
 
     /** The entity tag of an object that is encrypted with a named key does not follow from its content. */
-    private static boolean hasNamedKey(Response<?> source) {
-        return source.header(ENCRYPTION).equals("aws:kms");
+    private static boolean hasNamedKey(Map<String, String> source) {
+        return "aws:kms".equals(source.get(ENCRYPTION));
     }
 
-    private static Map<String, String> checksum(Response<?> source, boolean isUpload) {
+    private static Map<String, String> checksum(Map<String, String> source, boolean isUpload) {
         Map<String, String> checksum = new TreeMap<>();
-        source.headers().forEach((name, value) -> {
+        source.forEach((name, value) -> {
             if (name.startsWith(CHECKSUM)) {
                 checksum.put(name, value);
                 // MinIO needs the algorithm as well when an upload in parts is created.
@@ -250,80 +314,42 @@ final class ObjectVersionTransfer {
         return checksum;
     }
 
-    /** Returns an element such as {@code <ChecksumCRC32>}, or nothing. */
-    private static String checksumElement(Response<?> part) {
-        return checksum(part, false).entrySet().stream()
-                .filter(checksum -> !checksum.getKey().equals(CHECKSUM + "type"))
-                .map(checksum -> {
-                    String element = "Checksum"
-                            + checksum.getKey().substring(CHECKSUM.length()).toUpperCase(Locale.ROOT);
-                    return "<" + element + ">" + checksum.getValue() + "</" + element + ">";
-                })
-                .collect(Collectors.joining());
-    }
-
-    private Map<String, String> headers(ListedVersion version, Response<?> source)
-            throws IOException, InterruptedException {
-        Map<String, String> headers = new TreeMap<>(original(version));
-        headers.putAll(RESTORE);
-        source.headers().forEach((name, value) -> {
+    private Map<String, String> headersOfCopy(ListedVersion version, Map<String, String> source) {
+        Map<String, String> headers = new TreeMap<>();
+        source.forEach((name, value) -> {
             if (METADATA.contains(name) || name.startsWith("x-amz-meta-")) {
                 headers.put(name, value);
             }
         });
         // MinIO cannot encrypt without a key server.
-        if (mode != Mode.BACK && !source.header(ENCRYPTION).isEmpty()) {
-            headers.put(ENCRYPTION, source.header(ENCRYPTION));
+        if (mode != Mode.BACK && source.containsKey(ENCRYPTION)) {
+            headers.put(ENCRYPTION, source.get(ENCRYPTION));
         }
         MutableVersionAttributes settings = version.settings();
         headers.putAll((settings == null ? settings(from, version) : settings).toHeaders());
         if (objectLock) {
             // Otherwise the copy would get the default retention of the bucket.
-            headers.put(
-                    "x-minio-source-replication-retention-timestamp",
-                    version.modified().toString());
-        }
-        return encoded(headers);
-    }
-
-    /** HTTP clients do not send other characters than those of ASCII correctly. Anvil decodes the named headers. */
-    private static Map<String, String> encoded(Map<String, String> headers) {
-        TreeSet<String> names = new TreeSet<>();
-        headers.replaceAll((name, value) -> {
-            byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
-            if (bytes.length == value.length()) {
-                return value;
-            }
-            names.add(name);
-            return "=?UTF-8?B?" + Base64.getEncoder().encodeToString(bytes) + "?=";
-        });
-        if (!names.isEmpty()) {
-            headers.put("x-amz-anvil-encoded-headers", String.join(",", names));
+            headers.put(ReplicaHeaders.RETENTION_CHANGED, version.modified().toString());
         }
         return headers;
     }
 
     /** Returns the tags and the object lock of a version. */
-    MutableVersionAttributes settings(S3StoreClient store, ListedVersion version)
-            throws IOException, InterruptedException {
-        Response<String> head = store.send(S3StoreRequest.of("HEAD", bucket, version));
-        return MutableVersionAttributes.of(
-                head.headers(),
-                head.header("x-amz-tagging-count").isEmpty()
-                        ? Map.of()
-                        : tags(store.send(S3StoreRequest.of("GET", bucket, version)
-                                        .with("tagging", ""))
-                                .body()));
-    }
-
-    private static Map<String, String> tags(String document) throws IOException {
+    private MutableVersionAttributes settings(S3Store store, ListedVersion version) {
+        Map<String, String> head = head(store, version);
         Map<String, String> tags = new TreeMap<>();
-        XmlResponseElement.parse(document).findAll("Tag").forEach(tag -> tags.put(tag.text("Key"), tag.text("Value")));
-        return tags;
+        if (head.containsKey("x-amz-tagging-count")) {
+            store.client()
+                    .getObjectTagging(
+                            get -> get.bucket(bucket).key(version.key()).versionId(version.hyphenatedId()))
+                    .tagSet()
+                    .forEach(tag -> tags.put(tag.key(), tag.value()));
+        }
+        return MutableVersionAttributes.of(head, tags);
     }
 
     /** Gives the copy the present settings of its original. Returns whether they were different. */
-    boolean changeSettings(ListedVersion version, ListedVersion copy) throws IOException, InterruptedException {
+    boolean changeSettings(ListedVersion version, ListedVersion copy) throws IOException {
         MutableVersionAttributes listed = version.settings();
         MutableVersionAttributes wanted = listed == null ? settings(from, version) : listed;
         MutableVersionAttributes present = settings(to, version);
@@ -333,95 +359,98 @@ final class ObjectVersionTransfer {
             replace(copy, version.withModified(copy.modified()));
             return true;
         }
-        S3StoreRequest put = S3StoreRequest.of("PUT", bucket, version);
         boolean changed = false;
         if (!wanted.tags().equals(present.tags())) {
-            to.send(put.with("tagging", ""), taggingDocument(wanted.tags()));
+            List<Tag> tags = new ArrayList<>();
+            wanted.tags()
+                    .forEach((key, value) ->
+                            tags.add(Tag.builder().key(key).value(value).build()));
+            to.client()
+                    .putObjectTagging(put -> put.bucket(bucket)
+                            .key(version.key())
+                            .versionId(version.hyphenatedId())
+                            .tagging(tagging -> tagging.tagSet(tags)));
             changed = true;
         }
         if (wanted.legalHold() != present.legalHold()) {
-            to.send(
-                    put.with("legal-hold", ""),
-                    "<LegalHold><Status>" + (wanted.legalHold() ? "ON" : "OFF") + "</Status></LegalHold>");
+            to.client()
+                    .putObjectLegalHold(put -> put.bucket(bucket)
+                            .key(version.key())
+                            .versionId(version.hyphenatedId())
+                            .legalHold(hold -> hold.status(wanted.legalHold() ? "ON" : "OFF")));
             changed = true;
         }
         if (!wanted.hasSameRetention(present)) {
-            to.send(
-                    put.with("retention", "").with(Map.of("x-amz-bypass-governance-retention", "true")),
-                    wanted.retentionDocument());
+            to.client()
+                    .putObjectRetention(put -> put.bucket(bucket)
+                            .key(version.key())
+                            .versionId(version.hyphenatedId())
+                            .bypassGovernanceRetention(true)
+                            .retention(
+                                    lock -> lock.mode(wanted.retentionMode()).retainUntilDate(wanted.retainUntil())));
             changed = true;
         }
         return changed;
     }
 
-    private static String taggingDocument(Map<String, String> tags) {
-        return tags.entrySet().stream()
-                .map(tag -> "<Tag><Key>" + XmlText.escape(tag.getKey()) + "</Key><Value>"
-                        + XmlText.escape(tag.getValue()) + "</Value></Tag>")
-                .collect(Collectors.joining("", "<Tagging><TagSet>", "</TagSet></Tagging>"));
-    }
-
     /** Returns the current version of a key that the source does not list. Its time is not exact. */
-    Optional<ListedVersion> currentVersion(String key) throws IOException, InterruptedException {
+    Optional<ListedVersion> currentVersion(String key) {
         try {
-            Response<String> head = from.send(S3StoreRequest.of("HEAD", bucket, key));
+            var head =
+                    from.client().headObject(request -> request.bucket(bucket).key(key));
+            String id = Objects.requireNonNullElse(head.versionId(), "null").replace("-", "");
             return Optional.of(new ListedVersion(
-                    key,
-                    head.headers().getOrDefault("x-amz-version-id", "null").replace("-", ""),
-                    false,
-                    ZonedDateTime.parse(head.header("last-modified"), DateTimeFormatter.RFC_1123_DATE_TIME)
-                            .toInstant(),
-                    head.header("etag").replace("\"", ""),
-                    Long.parseLong(head.header("content-length")),
-                    null));
-        } catch (S3StoreRequestException e) {
-            if (!e.isNotFound()) {
+                    key, id, false, head.lastModified(), head.eTag().replace("\"", ""), head.contentLength(), null));
+        } catch (RefusedException e) {
+            if (e.status() != HttpStatusCode.NOT_FOUND) {
                 throw e;
             }
             Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
-            return e.deleteMarker().map(id -> new ListedVersion(key, id.replace("-", ""), true, now, "", 0, null));
+            String id = e.header("x-amz-version-id").orElse("null").replace("-", "");
+            return e.header("x-amz-delete-marker")
+                    .filter("true"::equals)
+                    .map(_ -> new ListedVersion(key, id, true, now, "", 0, null));
         }
     }
 
-    List<ListedVersion> copiesOf(String key) throws IOException, InterruptedException {
+    List<ListedVersion> copiesOf(String key) throws IOException {
         return VersionListing.of(to, bucket, key);
     }
 
-    boolean isMissingInSource(ListedVersion version) throws IOException, InterruptedException {
+    boolean isMissingInSource(ListedVersion version) {
         try {
-            from.send(S3StoreRequest.of("HEAD", bucket, version));
-            return false;
-        } catch (S3StoreRequestException e) {
-            if (e.isNotFound() || e.isDeleteMarker()) {
-                return e.isNotFound();
+            return S3Store.find(() -> head(from, version)).isEmpty();
+        } catch (RefusedException e) {
+            // This is the response for a delete marker that exists.
+            if (e.status() == HttpStatusCode.METHOD_NOT_ALLOWED) {
+                return false;
             }
             throw e;
         }
     }
 
-    void replace(ListedVersion copy, ListedVersion version) throws IOException, InterruptedException {
+    void replace(ListedVersion copy, ListedVersion version) throws IOException {
         delete(copy);
         copy(version);
     }
 
     /** Deletes a copy. What applications have written to Anvil is only deleted with {@link Mode#AGAIN}. */
-    void delete(ListedVersion copy) throws IOException, InterruptedException {
+    void delete(ListedVersion copy) throws IOException {
         if (mode != Mode.AGAIN && isWrittenToAnvil(copy)) {
             throw new IOException("it was written to Anvil and is kept. To delete it, use --again");
         }
         try {
-            to.send(S3StoreRequest.of("DELETE", bucket, copy)
-                    .with(Map.of("x-amz-bypass-governance-retention", "true")));
-        } catch (IOException e) {
+            to.client()
+                    .deleteObject(delete -> delete.bucket(bucket)
+                            .key(copy.key())
+                            .versionId(copy.hyphenatedId())
+                            .bypassGovernanceRetention(true));
+        } catch (ClientFailure e) {
             throw new IOException("the outdated copy in Anvil cannot be deleted: " + e.getMessage(), e);
         }
     }
 
-    private boolean isWrittenToAnvil(ListedVersion copy) throws IOException, InterruptedException {
-        return copy.deleteMarker()
-                ? copy.hasIdOfAnvil()
-                : to.send(S3StoreRequest.of("HEAD", bucket, copy))
-                        .header(STATUS)
-                        .isEmpty();
+    private boolean isWrittenToAnvil(ListedVersion copy) {
+        return copy.deleteMarker() ? copy.hasIdOfAnvil() : !head(to, copy).containsKey("x-amz-replication-status");
     }
 }

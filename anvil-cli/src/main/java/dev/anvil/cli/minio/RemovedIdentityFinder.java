@@ -4,7 +4,6 @@ import dev.anvil.cli.minio.MinioIdentities.Group;
 import dev.anvil.cli.minio.MinioIdentities.ServiceAccount;
 import dev.anvil.cli.minio.MinioIdentities.User;
 import dev.anvil.client.XmlResponseElement;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -20,8 +19,7 @@ import java.util.stream.Collectors;
 final class RemovedIdentityFinder {
     /** Returns the items of a list of IAM in Anvil. */
     interface Lists {
-        List<XmlResponseElement> get(String action, String list, Map<String, String> parameters)
-                throws IOException, InterruptedException;
+        List<XmlResponseElement> get(String action, String list, Map<String, String> parameters);
     }
 
     private static final Map<String, String> IMPORTED = Map.of("PathPrefix", IdentityImport.PATH);
@@ -46,7 +44,7 @@ final class RemovedIdentityFinder {
     }
 
     /** Returns a line for each, with the command that takes it away. */
-    List<String> find() throws IOException, InterruptedException {
+    List<String> find() {
         for (XmlResponseElement user : anvil.get("ListUsers", "Users", IMPORTED)) {
             compareUser(user.text("UserName"));
         }
@@ -58,7 +56,7 @@ final class RemovedIdentityFinder {
         return found;
     }
 
-    private void compareUser(String name) throws IOException, InterruptedException {
+    private void compareUser(String name) {
         User user = users.get(name);
         Map<String, String> named = Map.of("UserName", name);
         for (XmlResponseElement key : anvil.get("ListAccessKeys", "AccessKeyMetadata", named)) {
@@ -84,8 +82,7 @@ final class RemovedIdentityFinder {
         }
     }
 
-    private void comparePolicies(String kind, String name, List<String> inMinio)
-            throws IOException, InterruptedException {
+    private void comparePolicies(String kind, String name, List<String> inMinio) {
         for (XmlResponseElement policy :
                 anvil.get("ListAttached" + kind + "Policies", "AttachedPolicies", Map.of(kind + "Name", name))) {
             String policyName = policy.text("PolicyName");

@@ -13,8 +13,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads all versions in a bucket, key by key. Keeps one page in memory. */
 final class VersionListing {
-    private final S3StoreClient store;
-    private final S3StoreRequest request;
+    private final S3Store store;
+    private final String bucket;
+    private final String prefix;
+
     /** An extension of MinIO, with which listings include tags and object lock. */
     private boolean withMetadata = true;
 
@@ -23,26 +25,25 @@ final class VersionListing {
     private String versionMarker = "";
     private boolean more = true;
 
-    VersionListing(S3StoreClient store, String bucket) {
-        this(store, S3StoreRequest.of("GET", bucket));
+    VersionListing(S3Store store, String bucket) {
+        this(store, bucket, "");
     }
 
-    private VersionListing(S3StoreClient store, S3StoreRequest request) {
+    private VersionListing(S3Store store, String bucket, String prefix) {
         this.store = store;
-        this.request = request.with("versions", "").with("encoding-type", "url");
+        this.bucket = bucket;
+        this.prefix = prefix;
     }
 
     /** Returns the versions of one key. */
-    static List<ListedVersion> of(S3StoreClient store, String bucket, String key)
-            throws IOException, InterruptedException {
-        VersionListing listing =
-                new VersionListing(store, S3StoreRequest.of("GET", bucket).with("prefix", key));
+    static List<ListedVersion> of(S3Store store, String bucket, String key) throws IOException {
+        VersionListing listing = new VersionListing(store, bucket, key);
         List<ListedVersion> versions = listing.next();
         return versions.isEmpty() || !versions.getFirst().key().equals(key) ? List.of() : versions;
     }
 
     /** Returns the versions of the next key, newest first, or an empty list at the end. */
-    List<ListedVersion> next() throws IOException, InterruptedException {
+    List<ListedVersion> next() throws IOException {
         List<ListedVersion> versions = new ArrayList<>();
         while (true) {
             if (page.isEmpty() && more) {
@@ -57,15 +58,18 @@ final class VersionListing {
         }
     }
 
-    private void fetch() throws IOException, InterruptedException {
-        S3StoreRequest next = withMetadata ? request.with("metadata", "true") : request;
+    private void fetch() throws IOException {
+        Map<String, String> query = new HashMap<>(Map.of("versions", "", "encoding-type", "url", "prefix", prefix));
+        if (withMetadata) {
+            query.put("metadata", "true");
+        }
         if (!keyMarker.isEmpty()) {
-            next = next.with("key-marker", keyMarker);
+            query.put("key-marker", keyMarker);
         }
         if (!versionMarker.isEmpty()) {
-            next = next.with("version-id-marker", versionMarker);
+            query.put("version-id-marker", versionMarker);
         }
-        String document = store.send(next).body();
+        String document = store.document(bucket, query);
         try {
             parse(document);
         } catch (IOException e) {

@@ -12,7 +12,7 @@ import dev.anvil.s3.xml.UrlEncoding;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
+import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +20,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import software.amazon.awssdk.http.SdkHttpMethod;
+import software.amazon.awssdk.http.SdkHttpRequest;
+import software.amazon.awssdk.http.auth.aws.signer.AwsV4FamilyHttpSigner.AuthLocation;
+import software.amazon.awssdk.http.auth.aws.signer.AwsV4HttpSigner;
+import software.amazon.awssdk.http.auth.spi.signer.SignedRequest;
 
 /** Prints a presigned URL. */
 @Command(
@@ -86,22 +91,36 @@ public final class ShareCommand implements Callable<Integer> {
                     .find(TransferLocation.Remote.of(object), version.id())
                     .entry();
         }
-        Instant now = Instant.now();
-        Link link = new Link(
-                connection
-                        .signer(entry.region())
-                        .presign(
-                                endpoint,
-                                "/" + UrlEncoding.encodePath(object.toString()),
-                                version.id().isEmpty() ? Map.of() : Map.of("versionId", version.id()),
-                                validity,
-                                now),
-                now.plus(validity));
+        Link link = new Link(presign(endpoint, entry.region()), Instant.now().plus(validity));
         output.show(link, link::url);
         output.remark("valid until " + HumanReadableText.localTime(link.expires())
                 + (LOOPBACK.contains(endpoint.getHost())
                         ? ", and only on this machine; --url sets another address"
                         : ""));
         return 0;
+    }
+
+    /** Uses the signer alone, because {@code S3Presigner} would load most of the SDK. */
+    private String presign(URI endpoint, String region) {
+        SdkHttpRequest.Builder get = SdkHttpRequest.builder()
+                .method(SdkHttpMethod.GET)
+                .uri(endpoint)
+                // Browsers send the host in lower case.
+                .host(endpoint.getHost().toLowerCase(Locale.ROOT))
+                .encodedPath("/" + UrlEncoding.encodePath(object.toString()));
+        if (!version.id().isEmpty()) {
+            get.putRawQueryParameter("versionId", version.id());
+        }
+        SignedRequest signed = AwsV4HttpSigner.create()
+                .sign(request -> request.identity(connection.s3().credentials())
+                        .request(get.build())
+                        .putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, "s3")
+                        .putProperty(AwsV4HttpSigner.REGION_NAME, region)
+                        .putProperty(AwsV4HttpSigner.AUTH_LOCATION, AuthLocation.QUERY_STRING)
+                        .putProperty(AwsV4HttpSigner.EXPIRATION_DURATION, validity)
+                        .putProperty(AwsV4HttpSigner.PAYLOAD_SIGNING_ENABLED, false)
+                        .putProperty(AwsV4HttpSigner.DOUBLE_URL_ENCODE, false)
+                        .putProperty(AwsV4HttpSigner.NORMALIZE_PATH, false));
+        return signed.request().getUri().toString();
     }
 }

@@ -70,6 +70,7 @@ final class AotTrainingStubServer implements AutoCloseable {
     private static List<Message> responses(String method) {
         ObjectInfo info = ObjectInfo.newBuilder()
                 .setKey("a")
+                .setRegion("training")
                 .setContentLength(1)
                 .setLastModified(Timestamp.getDefaultInstance())
                 .build();

@@ -112,7 +112,8 @@ class TerminalOidcSignInTest {
     private void token(HttpExchange exchange, Map<String, String> form) throws IOException {
         String tokens = """
                 {"access_token":"a","token_type":"Bearer","id_token":"%s","refresh_token":"again"}""".formatted(ID_TOKEN);
-        byte[] hash = Hashes.digest("SHA-256").digest(form.getOrDefault("code_verifier", "").getBytes(StandardCharsets.UTF_8));
+        byte[] hash = Hashes.digest("SHA-256")
+                .digest(form.getOrDefault("code_verifier", "").getBytes(StandardCharsets.UTF_8));
         boolean sameClient =
                 Base64.getUrlEncoder().withoutPadding().encodeToString(hash).equals(challenge);
         boolean granted = switch (form.getOrDefault("grant_type", "")) {
