@@ -111,7 +111,8 @@ class TerminalOidcSignInTest {
 
     private void token(HttpExchange exchange, Map<String, String> form) throws IOException {
         String tokens = """
-                {"access_token":"a","token_type":"Bearer","id_token":"%s","refresh_token":"again"}""".formatted(ID_TOKEN);
+                {"access_token":"a","token_type":"Bearer",
+                 "id_token":"%s","refresh_token":"again"}""".formatted(ID_TOKEN);
         byte[] hash = Hashes.digest("SHA-256")
                 .digest(form.getOrDefault("code_verifier", "").getBytes(StandardCharsets.UTF_8));
         boolean sameClient =

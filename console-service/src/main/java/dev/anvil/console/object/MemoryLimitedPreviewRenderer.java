@@ -53,7 +53,9 @@ final class MemoryLimitedPreviewRenderer {
     }
 
     private static long memoryFor(FileKind kind, long size) {
-        return kind == FileKind.PARQUET ? ParquetPreview.MAX_MEMORY_BYTES : Math.min(size, Preview.MAX_BYTES) * MEMORY_PER_TEXT_BYTE;
+        return kind == FileKind.PARQUET
+                ? ParquetPreview.MAX_MEMORY_BYTES
+                : Math.min(size, Preview.MAX_BYTES) * MEMORY_PER_TEXT_BYTE;
     }
 
     private static @Nullable Preview parquet(long size, ObjectByteRangeReader content) throws IOException {

@@ -41,7 +41,8 @@ public final class TextDiff {
     /** Returns the changed lines with their surroundings, or empty if there are too many changes. */
     public static Optional<List<Line>> of(String before, String after) {
         try {
-            return Optional.of(shortened(new TextDiff().compare(before.lines().toList(), after.lines().toList())));
+            return Optional.of(shortened(new TextDiff()
+                    .compare(before.lines().toList(), after.lines().toList())));
         } catch (TooDifferentException _) {
             return Optional.empty();
         }

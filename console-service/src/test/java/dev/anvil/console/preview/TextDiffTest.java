@@ -71,7 +71,9 @@ class TextDiffTest {
     void longTextsAreComparedUpToAThousandChanges() {
         String before = numbers(50_002);
         String after = before.replace("00\n", "00 changed\n");
-        assertThat(diff(before, after)).filteredOn(line -> line.startsWith("ADDED")).hasSize(500);
+        assertThat(diff(before, after))
+                .filteredOn(line -> line.startsWith("ADDED"))
+                .hasSize(500);
         assertThat(TextDiff.of(before, after + "\nmore")).isEmpty();
         assertThat(TextDiff.of("a\n".repeat(130_000), "b\n".repeat(130_000))).isEmpty();
     }

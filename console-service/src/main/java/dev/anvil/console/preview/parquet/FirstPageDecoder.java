@@ -63,10 +63,10 @@ final class FirstPageDecoder {
     static List<String> read(ByteRangeReader file, @Nullable ColumnMetaData chunk, ParquetColumn column, int rows)
             throws IOException {
         if (chunk == null) {
-throw new IllegalArgumentException("the column has no metadata");
-}
-long dictionary = chunk.getDictionary_page_offset();
-long start = dictionary > 0 ? Math.min(dictionary, chunk.getData_page_offset()) : chunk.getData_page_offset();
+            throw new IllegalArgumentException("the column has no metadata");
+        }
+        long dictionary = chunk.getDictionary_page_offset();
+        long start = dictionary > 0 ? Math.min(dictionary, chunk.getData_page_offset()) : chunk.getData_page_offset();
         if (column.maxRepetition() > 1) {
             throw new IllegalArgumentException("lists of lists are not supported");
         }

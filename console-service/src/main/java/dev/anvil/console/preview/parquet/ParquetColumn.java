@@ -15,7 +15,6 @@ import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
@@ -43,7 +42,8 @@ record ParquetColumn(String path, SchemaElement element, int maxDefinition, int 
     private static final int JULIAN_DAY_OF_1970 = 2_440_588;
 
     /** The logical types that say more than the physical type. */
-    private static final Set<String> LOGICAL_TYPES = Set.of("string", "enum", "decimal", "date", "time", "timestamp", "json", "bson", "uuid");
+    private static final Set<String> LOGICAL_TYPES =
+            Set.of("string", "enum", "decimal", "date", "time", "timestamp", "json", "bson", "uuid");
 
     /** Returns at most one column more than {@link #MAX_COLUMNS}. */
     static List<ParquetColumn> of(List<SchemaElement> schema) {
@@ -100,7 +100,8 @@ record ParquetColumn(String path, SchemaElement element, int maxDefinition, int 
 
     private String kind() {
         LogicalType._Fields logical = logicalType().getSetField();
-        String name = logical == null ? convertedType().replace("UTF8", "STRING").split("_", 2)[0] : logical.name();
+        String name =
+                logical == null ? convertedType().replace("UTF8", "STRING").split("_", 2)[0] : logical.name();
         String kind = name.toLowerCase(Locale.ROOT);
         if (LOGICAL_TYPES.contains(kind)) {
             return kind;
@@ -155,13 +156,11 @@ record ParquetColumn(String path, SchemaElement element, int maxDefinition, int 
         return switch (kind()) {
             case "decimal" -> BigDecimal.valueOf(number, scale()).toPlainString();
             case "date" -> LocalDate.ofEpochDay(number).toString();
-            case "time" ->
-                LocalTime.MIDNIGHT
-                        .plus(number, unit())
-                        .toString();
+            case "time" -> LocalTime.MIDNIGHT.plus(number, unit()).toString();
             case "timestamp" -> {
                 String instant = Instant.EPOCH.plus(number, unit()).toString();
-                boolean isLocal = logicalType().isSetTIMESTAMP() && !logicalType().getTIMESTAMP().isIsAdjustedToUTC();
+                boolean isLocal = logicalType().isSetTIMESTAMP()
+                        && !logicalType().getTIMESTAMP().isIsAdjustedToUTC();
                 yield isLocal ? instant.replace("Z", "") : instant;
             }
             default -> Long.toString(number);
@@ -169,7 +168,9 @@ record ParquetColumn(String path, SchemaElement element, int maxDefinition, int 
     }
 
     private boolean isUnsigned() {
-        return logicalType().isSetINTEGER() ? !logicalType().getINTEGER().isIsSigned() : convertedType().startsWith("UINT");
+        return logicalType().isSetINTEGER()
+                ? !logicalType().getINTEGER().isIsSigned()
+                : convertedType().startsWith("UINT");
     }
 
     private ChronoUnit unit() {
@@ -177,7 +178,9 @@ record ParquetColumn(String path, SchemaElement element, int maxDefinition, int 
         if (!type.isSetTIME() && !type.isSetTIMESTAMP()) {
             return convertedType().endsWith("MILLIS") ? ChronoUnit.MILLIS : ChronoUnit.MICROS;
         }
-        TimeUnit unit = type.isSetTIME() ? type.getTIME().getUnit() : type.getTIMESTAMP().getUnit();
+        TimeUnit unit = type.isSetTIME()
+                ? type.getTIME().getUnit()
+                : type.getTIMESTAMP().getUnit();
         return unit.isSetNANOS() ? ChronoUnit.NANOS : unit.isSetMILLIS() ? ChronoUnit.MILLIS : ChronoUnit.MICROS;
     }
 

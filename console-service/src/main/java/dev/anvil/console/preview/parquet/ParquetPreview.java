@@ -73,7 +73,9 @@ public final class ParquetPreview {
             FileMetaData metadata = metadata(file.read(start, Math.min(length, MAX_FOOTER_BYTES)));
             List<ParquetColumn> columns = ParquetColumn.of(metadata.getSchema());
             long total = metadata.getNum_rows();
-            List<ColumnChunk> chunks = metadata.getRow_groupsSize() == 0 ? List.of() : metadata.getRow_groups().getFirst().getColumns();
+            List<ColumnChunk> chunks = metadata.getRow_groupsSize() == 0
+                    ? List.of()
+                    : metadata.getRow_groups().getFirst().getColumns();
             List<Table> tables = new ArrayList<>();
             List<List<String>> rows = rows(file, chunks, columns);
             if (rows.size() > 1) {

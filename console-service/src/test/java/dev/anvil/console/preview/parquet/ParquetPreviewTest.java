@@ -97,7 +97,9 @@ class ParquetPreviewTest {
         ByteArrayOutputStream large = new ByteArrayOutputStream();
         large.write(file);
         Util.writeFileMetaData(footer, large);
-        large.write(ByteBuffer.allocate(4).putInt(Integer.reverseBytes(large.size() - file.length)).array());
+        large.write(ByteBuffer.allocate(4)
+                .putInt(Integer.reverseBytes(large.size() - file.length))
+                .array());
         large.write(file, file.length - 4, 4);
 
         assertThat(read(large.toByteArray())).isEqualTo(read(file));

@@ -1,7 +1,5 @@
 package dev.anvil.client.signin;
 
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
 import com.nimbusds.oauth2.sdk.AuthorizationCode;
 import com.nimbusds.oauth2.sdk.AuthorizationCodeGrant;
 import com.nimbusds.oauth2.sdk.AuthorizationGrant;
@@ -32,15 +30,10 @@ import com.nimbusds.oauth2.sdk.token.RefreshToken;
 import com.nimbusds.openid.connect.sdk.OIDCTokenResponseParser;
 import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
 import dev.anvil.client.ClientFailure;
-import dev.anvil.model.crypto.Hashes;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.Base64;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
@@ -118,7 +111,8 @@ public final class OpenIdClient implements AutoCloseable {
     public SignInTokens redeem(BrowserSignIn signIn, String code) {
         AuthorizationGrant grant;
         try {
-            grant = new AuthorizationCodeGrant(new AuthorizationCode(code), signIn.redirect(), new CodeVerifier(signIn.verifier()));
+            grant = new AuthorizationCodeGrant(
+                    new AuthorizationCode(code), signIn.redirect(), new CodeVerifier(signIn.verifier()));
         } catch (IllegalArgumentException e) {
             throw new ClientFailure("the browser has sent a malformed code or verifier", e);
         }
@@ -137,7 +131,9 @@ public final class OpenIdClient implements AutoCloseable {
     public DeviceSignIn beginDeviceSignIn() {
         CodeVerifier verifier = new CodeVerifier();
         CodeChallenge challenge = CodeChallenge.compute(CodeChallengeMethod.S256, verifier);
-        DeviceAuthorizationRequest.Builder request = provider.clientSecret().isEmpty() ? new DeviceAuthorizationRequest.Builder(clientId()) : new DeviceAuthorizationRequest.Builder(clientSecret());
+        DeviceAuthorizationRequest.Builder request = provider.clientSecret().isEmpty()
+                ? new DeviceAuthorizationRequest.Builder(clientId())
+                : new DeviceAuthorizationRequest.Builder(clientSecret());
         request.endpointURI(endpoint("device authorization", endpoints.getDeviceAuthorizationEndpointURI()))
                 .scope(Scope.parse(provider.scopes()))
                 .customParameter("code_challenge", challenge.getValue())
@@ -148,12 +144,20 @@ public final class OpenIdClient implements AutoCloseable {
         }
         var codes = response.toSuccessResponse();
         URI page = Objects.requireNonNullElse(codes.getVerificationURIComplete(), codes.getVerificationURI());
-        return new DeviceSignIn(codes.getUserCode().getValue(), page.toString(), codes.getDeviceCode().getValue(), verifier.getValue(), Duration.ofSeconds(codes.getInterval()), Duration.ofSeconds(codes.getLifetime()));
+        return new DeviceSignIn(
+                codes.getUserCode().getValue(),
+                page.toString(),
+                codes.getDeviceCode().getValue(),
+                verifier.getValue(),
+                Duration.ofSeconds(codes.getInterval()),
+                Duration.ofSeconds(codes.getLifetime()));
     }
 
     public DevicePoll poll(DeviceSignIn signIn) {
-        TokenResponse response = send(tokenRequest(new DeviceCodeGrant(new DeviceCode(signIn.deviceCode()))).customParameter("code_verifier", signIn.verifier()));
-        ErrorObject error = response.indicatesSuccess() ? null : response.toErrorResponse().getErrorObject();
+        TokenResponse response = send(tokenRequest(new DeviceCodeGrant(new DeviceCode(signIn.deviceCode())))
+                .customParameter("code_verifier", signIn.verifier()));
+        ErrorObject error =
+                response.indicatesSuccess() ? null : response.toErrorResponse().getErrorObject();
         boolean tooFast = DeviceAuthorizationGrantError.SLOW_DOWN.equals(error);
         boolean pending = tooFast || DeviceAuthorizationGrantError.AUTHORIZATION_PENDING.equals(error);
         return new DevicePoll(pending ? Optional.empty() : Optional.of(tokens(response, "")), tooFast);
@@ -161,7 +165,9 @@ public final class OpenIdClient implements AutoCloseable {
 
     private TokenRequest.Builder tokenRequest(AuthorizationGrant grant) {
         URI url = endpoint("token", endpoints.getTokenEndpointURI());
-        return provider.clientSecret().isEmpty() ? new TokenRequest.Builder(url, clientId(), grant) : new TokenRequest.Builder(url, clientSecret(), grant);
+        return provider.clientSecret().isEmpty()
+                ? new TokenRequest.Builder(url, clientId(), grant)
+                : new TokenRequest.Builder(url, clientSecret(), grant);
     }
 
     private ClientID clientId() {
@@ -180,7 +186,10 @@ public final class OpenIdClient implements AutoCloseable {
         try {
             return parser.parse(web.send(request));
         } catch (ParseException e) {
-            throw new ClientFailure(request.getURI() + " does not answer as the OpenID Connect provider " + provider.issuer() + ": " + e.getMessage(), e);
+            throw new ClientFailure(
+                    request.getURI() + " does not answer as the OpenID Connect provider " + provider.issuer() + ": "
+                            + e.getMessage(),
+                    e);
         }
     }
 
@@ -198,7 +207,8 @@ public final class OpenIdClient implements AutoCloseable {
     }
 
     private ClientFailure refused(ErrorObject error) {
-        return new ClientFailure(provider.name() + " has refused the sign-in: " + Objects.toString(error.getCode(), "status " + error.getHTTPStatusCode())
+        return new ClientFailure(provider.name() + " has refused the sign-in: "
+                + Objects.toString(error.getCode(), "status " + error.getHTTPStatusCode())
                 + (error.getDescription() == null ? "" : " (" + error.getDescription() + ")"));
     }
 

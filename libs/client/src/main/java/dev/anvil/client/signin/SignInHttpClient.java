@@ -1,22 +1,16 @@
 package dev.anvil.client.signin;
 
-import com.google.gson.JsonObject;
 import com.nimbusds.oauth2.sdk.http.HTTPRequest;
 import com.nimbusds.oauth2.sdk.http.HTTPResponse;
 import dev.anvil.client.ClientFailure;
-import dev.anvil.client.Json;
 import dev.anvil.model.FailureMessage;
 import java.io.IOException;
 import java.net.URI;
-import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Map;
-import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 
 /** Sends forms and reads small documents. */
@@ -33,7 +27,9 @@ final class SignInHttpClient implements AutoCloseable {
 
     /** Sends a request of Nimbus, whose own client reads responses of any size. */
     HTTPResponse send(HTTPRequest request) {
-        HttpResponse<String> received = request.getMethod() == HTTPRequest.Method.GET ? send(HttpRequest.newBuilder(request.getURI())) : post(request.getURI(), request.getBody());
+        HttpResponse<String> received = request.getMethod() == HTTPRequest.Method.GET
+                ? send(HttpRequest.newBuilder(request.getURI()))
+                : post(request.getURI(), request.getBody());
         HTTPResponse response = new HTTPResponse(received.statusCode());
         // A provider may serve its configuration as a file without this type.
         response.setHeader("Content-Type", "application/json");

@@ -1,13 +1,8 @@
 package dev.anvil.client.signin;
 
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
-import dev.anvil.client.Json;
-import java.nio.charset.StandardCharsets;
 import java.text.ParseException;
-import java.util.Base64;
 import java.util.Objects;
 import java.util.stream.Stream;
 

@@ -82,7 +82,8 @@ public final class StsClient implements AutoCloseable {
 
     private XmlResponseElement call(String action, Map<String, String> parameters) {
         StringBuilder form = new StringBuilder("Action=" + action + "&Version=2011-06-15");
-        parameters.forEach((name, value) -> form.append("&" + name + "=" + URLEncoder.encode(value, StandardCharsets.UTF_8)));
+        parameters.forEach(
+                (name, value) -> form.append("&" + name + "=" + URLEncoder.encode(value, StandardCharsets.UTF_8)));
         HttpResponse<String> response = web.post(gateway, form.toString());
         XmlResponseElement document = parse(response.body());
         if (response.statusCode() != 200) {

@@ -551,10 +551,10 @@ class ConsoleIT {
         assertThat(content().locator("td")).hasText("12");
         assertThat(content().locator("article")).containsText("<script>alert(1)</script>");
         assertThat(content().locator("[href]:not(link)")).hasText("quoted");
-        assertThat(content().locator("script, body meta, img:not([src^=data]), [onclick], [onerror]")).hasCount(0);
+        assertThat(content().locator("script, body meta, img:not([src^=data]), [onclick], [onerror]"))
+                .hasCount(0);
         assertThat(page.locator("iframe")).hasAttribute("sandbox", "allow-popups allow-popups-to-escape-sandbox");
         assertThat(requests).noneMatch(url -> url.contains("loaded"));
-        page.screenshot(new Page.ScreenshotOptions().setPath(Path.of("/tmp/w/browser.d/md.png"))); // SHOT
         page.goBack();
         assertThat(page.getByLabel("Select notes.md")).isVisible();
     }

@@ -43,7 +43,7 @@ record ConsolePage(String name, String address, Consumer<Page> action) {
             }),
             page("keys", BUCKET, page -> page.keyboard().press("?")),
             page("objects-empty", "/buckets/" + SampleData.EMPTY_BUCKET),
-            page("file-markdown", FILE + "README.md"),
+            page("file-markdown", FILE + "README.md", awaited("iframe")),
             page("file-image", FILE + "headquarters.jpg"),
             page("file-table", FILE + "customers.csv"),
             page("file-other", FILE + "sales.xlsx"),
