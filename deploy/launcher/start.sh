@@ -47,7 +47,7 @@ start_tests() {
 choose_coder() {
     local library
     server_java=("$jdk/bin/java")
-    for library in "$root"/libs/erasure-coding/target/classes/META-INF/native/*/libisal.so.2 /usr/lib*/libisal.so.2 /usr/lib/*/libisal.so.2; do
+    for library in "$root"/libs/erasure-coding/target/classes/META-INF/native/*/libisal.so.2; do
         if [ -e "$library" ]; then
             cache=$app/isa-l.aot
             return

@@ -9,10 +9,10 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>erasure-coding</artifactId>
-  <description>Reed-Solomon over GF(2^8): ISA-L through JNI, Vector API, plain Java on words</description>
+  <description>Reed-Solomon over GF(2^8): ISA-L through JNI, and Java with the Vector API</description>
 
   <properties>
-    <!-- These tests need the C2 compiler, without which the Vector API is slow. -->
+    <!-- These tests need the C2 compiler, without which the Java kernel is slow. -->
     <anvil.test.jvm/>
     <jmh.version>1.37</jmh.version>
   </properties>
@@ -54,15 +54,14 @@
 
   <profiles>
     <profile>
-      <!-- Adds the native coder to the jar if the headers of ISA-L are installed. Otherwise a Java coder is used. -->
+      <!-- Adds the native coder to the jar if gcc and ISA-L are installed. Otherwise the Java coder is used. -->
       <id>isa-l</id>
       <activation>
         <os>
           <name>linux</name>
-          <arch>amd64</arch>
         </os>
         <file>
-          <exists>/usr/include/isa-l.h</exists>
+          <exists>/usr/bin/gcc</exists>
         </file>
       </activation>
       <build>
@@ -81,7 +80,7 @@
                   <target>
                     <exec executable="sh" failonerror="true">
                       <arg value="${project.basedir}/src/main/native/build.sh"/>
-                      <arg value="${project.build.outputDirectory}/META-INF/native/linux-x86_64"/>
+                      <arg value="${project.build.outputDirectory}/META-INF/native"/>
                       <arg value="${java.home}"/>
                     </exec>
                   </target>

@@ -1,13 +1,12 @@
 /* The JNI functions of NativeKernel, which call ISA-L. The Java callers check all arguments. */
 #include <jni.h>
-#include <isa-l.h>
 
 #define MAX_UNITS 32
-#define TABLE_BYTES 32
 
-JNIEXPORT jint JNICALL Java_dev_anvil_erasure_NativeKernel_tableBytes(JNIEnv *env, jclass type) {
-    return TABLE_BYTES;
-}
+/* The interface of libisal.so.2. It is declared here so that the build needs only the library, not its headers. */
+void ec_init_tables(int sources, int targets, unsigned char *coefficients, unsigned char *tables);
+void ec_encode_data(
+        int length, int sources, int targets, unsigned char *tables, unsigned char **in, unsigned char **out);
 
 JNIEXPORT void JNICALL Java_dev_anvil_erasure_NativeKernel_initTables(
         JNIEnv *env, jclass type, jint sources, jint targets, jbyteArray coefficients, jbyteArray tables) {
@@ -72,6 +71,6 @@ JNIEXPORT void JNICALL Java_dev_anvil_erasure_NativeKernel_multiply(
         (*env)->ReleasePrimitiveArrayCritical(env, tables, table, JNI_ABORT);
     }
     if (!ready) {
-        fail(env, "this JVM does not pin arrays; set the coder to VECTOR");
+        fail(env, "this JVM does not pin arrays; set the coder to JAVA");
     }
 }

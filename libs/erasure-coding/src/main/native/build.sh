@@ -1,19 +1,20 @@
 #!/bin/sh
-# Builds the JNI library and copies it with ISA-L into the given folder. If the compiler or jni.h is missing, it prints a
-# message and succeeds, and the jar contains only the Java coders.
+# Builds the JNI library and copies it with ISA-L into a subfolder for this platform. If the compiler, ISA-L or jni.h is
+# missing, it prints a message and succeeds, and the jar contains only the Java coder.
 # Usage: build.sh TARGET_FOLDER [JAVA_HOME...]
 set -eu
-target=$1
+target=$1/linux-$(uname -m)
 shift
 here=$(cd "$(dirname "$0")" && pwd)
 
 skip() {
-  echo "ISA-L coder not built: $1. The Vector API coder will be used." >&2
+  echo "ISA-L coder not built: $1. The Java coder will be used." >&2
   rm -rf "$target"
   exit 0
 }
 
-command -v "${CC:-gcc}" >/dev/null 2>&1 || skip "no ${CC:-gcc}"
+echo '#include <stdio.h>' | "${CC:-gcc}" -shared -x c - -l:libisal.so.2 -o /dev/null 2>/dev/null ||
+  skip "it needs gcc, the C headers and ISA-L (Debian: apt install gcc libc6-dev libisal-dev)"
 
 javac=$(command -v javac || true)
 [ -z "$javac" ] || javac=$(dirname "$(dirname "$(readlink -f "$javac")")")
@@ -29,7 +30,7 @@ done
 mkdir -p "$target"
 library=$target/libanvilerasure.so
 "${CC:-gcc}" -O2 -Wall -shared -fPIC -I"$include" -I"$include/linux" "$here/anvil_erasure.c" \
-  -Wl,-rpath,'$ORIGIN' -Wl,-z,relro -Wl,-z,now -lisal -o "$library.new"
+  -Wl,-rpath,'$ORIGIN' -Wl,-z,relro -Wl,-z,now -l:libisal.so.2 -o "$library.new"
 strip "$library.new" 2>/dev/null || true
 mv "$library.new" "$library"
 isal=$(ldd "$library" | sed -n 's/.*libisal\.so\.2 => \([^ ]*\).*/\1/p')

@@ -47,7 +47,7 @@ class GcWorkerIT {
                     "--anvil.membership-link.addresses=" + suite.address(),
                     "--anvil.metadata.addresses=" + suite.address(),
                     "--anvil.metadata.region=test-region",
-                    "--ANVIL_CODER=words",
+                    "--ANVIL_CODER=java",
                     "--anvil.sweep.every=0s");
 
     @AfterEach
@@ -58,7 +58,7 @@ class GcWorkerIT {
 
     @Test
     void repairUsesTheConfiguredCoder() {
-        assertThat(worker.getBean(ErasureCoderFactory.class).name()).isEqualTo("words");
+        assertThat(worker.getBean(ErasureCoderFactory.class).name()).matches("vector-[0-9]+|bytes");
     }
 
     @Test

@@ -82,7 +82,6 @@ final class InstanceLifecycle {
             " (killed; anvil.out has the reason if it did not answer)");
 
     private static final Set<Status.Code> UNREACHABLE = Set.of(Status.Code.UNAVAILABLE, Status.Code.DEADLINE_EXCEEDED);
-    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
     /** How long the message with the addresses waits for the console. */
     private static final Duration CONSOLE_TIMEOUT = Duration.ofMinutes(1);
@@ -337,19 +336,17 @@ final class InstanceLifecycle {
     private static Optional<InitialTenantCreator.InitialAccessKey> runFirstStart(
             InitialTenantCreator firstStart, UpSettings settings, List<HostPort> metadata) throws InterruptedException {
         StartupWaitLog wait = new StartupWaitLog("the metadata service at " + metadata, InstantSource.system());
-        while (true) {
-            try {
-                Optional<InitialTenantCreator.InitialAccessKey> accessKey =
-                        firstStart.runUnlessDeleted(settings.region());
-                wait.succeeded();
-                return accessKey;
-            } catch (StatusRuntimeException e) {
-                if (!UNREACHABLE.contains(e.getStatus().getCode())) {
-                    throw e;
-                }
-                wait.failed(FailureMessage.of(e));
-                Thread.sleep(RETRY_INTERVAL);
+        try {
+            return wait.await(
+                    () -> firstStart.runUnlessDeleted(settings.region()),
+                    failure -> failure instanceof StatusRuntimeException e
+                            && UNREACHABLE.contains(e.getStatus().getCode()),
+                    FailureMessage::of);
+        } catch (StatusRuntimeException e) {
+            if (Thread.interrupted()) {
+                throw (InterruptedException) new InterruptedException().initCause(e);
             }
+            throw e;
         }
     }
 

@@ -208,8 +208,8 @@ record InstanceStatus(
     }
 
     private static String withAdvice(String coder) {
-        return coder.startsWith("vector") || coder.equals("words")
-                ? coder + " (install the package libisal2 for ISA-L, which is faster)"
+        return coder.startsWith("vector") || coder.equals("bytes")
+                ? coder + " (a build with gcc and libisal-dev installed has ISA-L, which is faster)"
                 : coder;
     }
 }

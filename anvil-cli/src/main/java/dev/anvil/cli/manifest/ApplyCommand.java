@@ -1,10 +1,14 @@
 package dev.anvil.cli.manifest;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.anvil.cli.argument.DurationConverter;
 import dev.anvil.cli.connection.ConnectionOptions;
 import dev.anvil.cli.output.CommandOutputMixin;
 import dev.anvil.cli.output.ErrorMessageFormatter;
 import dev.anvil.client.GatewayConnection;
+import io.github.resilience4j.retry.Retry;
+import io.github.resilience4j.retry.RetryConfig;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.nio.file.Path;
@@ -68,22 +72,28 @@ public final class ApplyCommand implements Callable<Integer> {
     private Duration wait = Duration.ZERO;
 
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() {
         ManifestFile manifest = ManifestFile.read(file, System.getenv());
         Instant deadline = Instant.now().plus(wait);
-        while (true) {
+        Retry untilReady = Retry.of(
+                "apply",
+                RetryConfig.custom()
+                        .maxAttempts(Integer.MAX_VALUE)
+                        .waitDuration(PAUSE)
+                        .retryOnException(failure -> failure instanceof StatusRuntimeException e
+                                && NOT_READY.contains(e.getStatus().getCode())
+                                && Instant.now().isBefore(deadline))
+                        .build());
+        untilReady.getEventPublisher().onRetry(event -> {
+            Throwable failure = requireNonNull(event.getLastThrowable());
+            output.remark("Waiting for the store: " + ErrorMessageFormatter.of(failure));
+        });
+        return untilReady.executeSupplier(() -> {
             try (GatewayConnection server = connection.open()) {
                 ManifestReport report = manifest.apply(server.administration(), prune, dryRun);
                 output.show(report, report::text);
                 return 0;
-            } catch (StatusRuntimeException e) {
-                if (!NOT_READY.contains(e.getStatus().getCode())
-                        || !Instant.now().isBefore(deadline)) {
-                    throw e;
-                }
-                output.remark("Waiting for the store: " + ErrorMessageFormatter.of(e));
-                Thread.sleep(PAUSE);
             }
-        }
+        });
     }
 }

@@ -6,6 +6,9 @@ import dev.anvil.client.ClientFailure;
 import dev.anvil.client.ObjectServiceClient;
 import dev.anvil.client.UploadedPartSummary;
 import dev.anvil.model.io.BulkInputStream;
+import io.github.resilience4j.core.IntervalFunction;
+import io.github.resilience4j.retry.Retry;
+import io.github.resilience4j.retry.RetryConfig;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -13,6 +16,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +32,14 @@ import java.util.function.LongConsumer;
 
 /** Uploads the parts of a file in parallel, and resumes an interrupted upload. */
 final class ParallelUpload {
-    private static final int MAX_ATTEMPTS = 4;
+    private static final Retry PART_RETRY = Retry.of(
+            "part",
+            RetryConfig.custom()
+                    .maxAttempts(4)
+                    .intervalFunction(IntervalFunction.ofExponentialBackoff(Duration.ofSeconds(1), 2))
+                    .retryOnException(failure -> failure instanceof StatusRuntimeException e
+                            && (e.getStatus().getCode() == Status.Code.UNAVAILABLE || SlowDownRetry.isThrottled(e)))
+                    .build());
     private static final int CHUNK_BYTES = 256 << 10;
 
     private final ObjectServiceClient objects;
@@ -112,7 +123,7 @@ final class ParallelUpload {
 
     private UploadedPartSummary putWithRetries(FileChannel file, String uploadId, int number)
             throws IOException, InterruptedException {
-        for (int attempt = 1; ; attempt++) {
+        return SlowDownRetry.call(PART_RETRY, () -> {
             AtomicLong attemptBytes = new AtomicLong();
             try (InputStream body = new FileSection(file, sizes.offset(number), sizes.length(number))) {
                 LongConsumer sent = bytes -> {
@@ -123,13 +134,9 @@ final class ParallelUpload {
                         target.bucket(), target.key(), uploadId, number, body, sizes.length(number), sent);
             } catch (StatusRuntimeException e) {
                 progress.accept(-attemptBytes.get());
-                boolean temporary = e.getStatus().getCode() == Status.Code.UNAVAILABLE || SlowDownRetry.isThrottled(e);
-                if (attempt == MAX_ATTEMPTS || !temporary) {
-                    throw e;
-                }
-                Thread.sleep(500L << attempt);
+                throw e;
             }
-        }
+        });
     }
 
     private static ClientFailure resumableFailure(Throwable cause) {

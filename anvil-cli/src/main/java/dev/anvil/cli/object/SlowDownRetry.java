@@ -1,12 +1,21 @@
 package dev.anvil.cli.object;
 
 import dev.anvil.client.RefusalReasonTrailer;
+import io.github.resilience4j.core.IntervalFunction;
+import io.github.resilience4j.retry.Retry;
+import io.github.resilience4j.retry.RetryConfig;
 import io.grpc.StatusRuntimeException;
+import java.time.Duration;
 
 /** Repeats calls for half a minute while the server asks to slow down, because parallel transfers reach rate limits. */
 final class SlowDownRetry {
-    private static final long FIRST_PAUSE_MILLIS = 125;
-    private static final int MAX_ATTEMPTS = 9;
+    private static final Retry WHILE_THROTTLED = Retry.of(
+            "slow-down",
+            RetryConfig.custom()
+                    .maxAttempts(9)
+                    .intervalFunction(IntervalFunction.ofExponentialBackoff(Duration.ofMillis(125), 2))
+                    .retryOnException(failure -> failure instanceof StatusRuntimeException e && isThrottled(e))
+                    .build());
 
     private SlowDownRetry() {}
 
@@ -15,15 +24,15 @@ final class SlowDownRetry {
     }
 
     static <T, X extends Exception> T call(Call<T, X> call) throws X, InterruptedException {
-        for (int attempt = 1; ; attempt++) {
-            try {
-                return call.run();
-            } catch (StatusRuntimeException e) {
-                if (attempt == MAX_ATTEMPTS || !isThrottled(e)) {
-                    throw e;
-                }
-                Thread.sleep(FIRST_PAUSE_MILLIS << (attempt - 1));
-            }
+        return call(WHILE_THROTTLED, call);
+    }
+
+    @SuppressWarnings("unchecked") // Resilience4j declares Exception, but throws only what the call has thrown.
+    static <T, X extends Exception> T call(Retry retry, Call<T, X> call) throws X, InterruptedException {
+        try {
+            return retry.executeCallable(call::run);
+        } catch (Exception e) {
+            throw (X) e;
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.anvil.gateway.admission;
 
 import dev.anvil.model.AppId;
+import dev.anvil.model.TenantId;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import io.grpc.Context;
@@ -31,13 +32,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>While a request waits, slow transfers are ended for it, so that clients that send a byte now and then cannot block
  * others. {@link SlowTransferAbortThreshold} defines which ones.
+ *
+ * <p>Queries of S3 Select wait in the same queue, behind all requests. They also compete for processors, so they take
+ * turns by tenant: the one with the fewest running queries comes first.
  */
 public final class FairRequestMemoryLimiter {
     /** The number of places for a gRPC upload, which also buffers 1 MiB and a chunk of up to 4 MiB. */
     public static final int GRPC_UPLOAD = 3;
-
-    /** The additional places for a query of S3 Select, whose memory depends on the content of the object. */
-    public static final int QUERY = 16;
 
     /** The size of a response that one place covers. The other half of the place is for the data behind it. */
     public static final int RESPONSE_BYTES_PER_PLACE = 1536 << 10;
@@ -51,12 +52,17 @@ public final class FairRequestMemoryLimiter {
     private static final Duration STUCK_AFTER = Duration.ofSeconds(5);
     private static final long NOT_FULL = 0;
 
+    private static final Comparator<Waiter> FAIR_ORDER = Comparator.comparing((Waiter waiter) -> waiter.place.isQuery())
+            .thenComparingInt(waiter -> waiter.place.line.held)
+            .thenComparingLong(waiter -> waiter.arrival);
+
     private final int capacity;
     /** The number of places for apps with few of them. */
     private final int reserved;
 
     private final Duration timeout;
     private final MinRate minRate;
+    private final QueryLimits queryLimits;
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Client anonymous;
@@ -64,15 +70,23 @@ public final class FairRequestMemoryLimiter {
     /** Apps with places or waiting requests. */
     private final Map<AppId, Client> apps = new HashMap<>();
 
+    /** Tenants with running or waiting queries. */
+    private final Map<TenantId, Client> tenants = new HashMap<>();
+
     private final Set<Client> queued = new HashSet<>();
-    private final Condition released = lock.newCondition();
     private int free;
     private int waiting;
+    private int queries;
     private long arrivals;
     /** When the first request started to wait since a place was last released. */
     private long fullSinceNanos = NOT_FULL;
 
     public FairRequestMemoryLimiter(int places, Duration timeout, MinRate minRate) {
+        this(places, timeout, minRate, QueryLimits.DEFAULT);
+    }
+
+    FairRequestMemoryLimiter(int places, Duration timeout, MinRate minRate, QueryLimits queryLimits) {
+        this.queryLimits = queryLimits;
         this.capacity = places;
         this.reserved = places / 8;
         this.free = places;
@@ -82,7 +96,17 @@ public final class FairRequestMemoryLimiter {
         this.unverified = new Client(null);
     }
 
-    /** An app, or all anonymous or all unverified requests together. */
+    /**
+     * @param concurrent how many queries may run; a tenant can run half of them, but at least one
+     * @param places the additional places for a query, whose memory depends on the content of the object
+     */
+    record QueryLimits(int concurrent, int places, Duration timeout) {
+        /** Leaves half of the processors to other requests. */
+        static final QueryLimits DEFAULT = new QueryLimits(
+                Math.max(1, Runtime.getRuntime().availableProcessors() / 2), 16, Duration.ofSeconds(10));
+    }
+
+    /** An app, all anonymous or all unverified requests together, or a tenant, which holds queries, not places. */
     private static final class Client {
         private final @Nullable AppId app;
         private final Set<Place> places = new HashSet<>();
@@ -121,12 +145,20 @@ public final class FairRequestMemoryLimiter {
     public final class Place implements AutoCloseable {
         private final Client client;
         private final SlowTransferDetector transfer;
+        /** The client in whose line the request waits: its tenant for a query, and otherwise the same one. */
+        private final Client line;
+
         private int count;
 
-        private Place(Client client, int count, SlowTransferDetector transfer) {
+        private Place(Client client, Client line, int count, SlowTransferDetector transfer) {
             this.client = client;
+            this.line = line;
             this.count = count;
             this.transfer = transfer;
+        }
+
+        private boolean isQuery() {
+            return line != client;
         }
 
         /**
@@ -156,10 +188,13 @@ public final class FairRequestMemoryLimiter {
                 if (client.places.remove(this)) {
                     client.held -= count;
                     free += count;
+                    if (isQuery()) {
+                        line.held--;
+                        queries--;
+                    }
                     fullSinceNanos = NOT_FULL;
                     admitWaiting();
-                    released.signalAll();
-                    removeIfUnused(client);
+                    removeUnusedClients(this);
                 }
             } finally {
                 lock.unlock();
@@ -194,27 +229,16 @@ public final class FairRequestMemoryLimiter {
     }
 
     /**
-     * For a request that already has a place and needs many more. It waits until all of them are free, without keeping
-     * other requests from taking them.
+     * For a query, whose request already has a place and needs many more. It waits until all of them are free, without
+     * keeping other requests from taking them.
      */
-    public Place enterWhenFree(AppId app, SlowTransferDetector transfer, int count) {
-        int needed = Math.clamp(capacity - reserved - 1L, 0, count);
+    public Place enterQuery(AppId app, TenantId tenant) {
+        int count = Math.clamp(capacity - reserved - 1L, 0, queryLimits.places());
+        SlowTransferDetector transfer = transfer(SlowTransferDetector.Connection.NONE);
         lock.lock();
         try {
-            long left = timeout.toNanos();
-            // Requests that wait although so many places are free have reached a limit of their own.
-            while (free < needed + reserved) {
-                if (left <= 0) {
-                    throw new S3ErrorException(S3ErrorCode.SLOW_DOWN);
-                }
-                left = released.awaitNanos(left);
-            }
-            Place place = new Place(apps.computeIfAbsent(app, Client::new), needed, transfer);
-            admit(place);
-            return place;
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw new S3ErrorException(S3ErrorCode.SERVICE_UNAVAILABLE);
+            Client line = tenants.computeIfAbsent(tenant, _ -> new Client(null));
+            return take(new Place(apps.computeIfAbsent(app, Client::new), line, count, transfer), Kept.NOTHING);
         } finally {
             lock.unlock();
         }
@@ -240,9 +264,13 @@ public final class FairRequestMemoryLimiter {
     }
 
     private Place take(Client client, SlowTransferDetector transfer, int count, Kept kept) {
-        Place place = new Place(client, count, transfer);
+        return take(new Place(client, client, count, transfer), kept);
+    }
+
+    private Place take(Place place, Kept kept) {
+        Client client = place.line;
         // No waiting request may enter, because each is admitted as soon as it may.
-        if (mayEnter(client)) {
+        if (mayEnter(place)) {
             admit(place);
             return place;
         }
@@ -270,7 +298,7 @@ public final class FairRequestMemoryLimiter {
             Context.current().removeListener(cancellation);
             if (!waiter.admitted) {
                 leaveQueue(waiter);
-                removeIfUnused(client);
+                removeUnusedClients(place);
             }
         }
     }
@@ -299,9 +327,10 @@ public final class FairRequestMemoryLimiter {
     }
 
     private void await(Waiter waiter) throws InterruptedException {
+        boolean query = waiter.place.isQuery();
         int evicted = 0;
         for (int i = 0; i < EVICTION_CHECKS && !waiter.cancelled; i++) {
-            if (!waiter.admitted) {
+            if (!waiter.admitted && !query) {
                 if (fullSinceNanos == NOT_FULL && free <= 0) {
                     fullSinceNanos = System.nanoTime() | 1;
                 }
@@ -309,7 +338,7 @@ public final class FairRequestMemoryLimiter {
                     evicted++;
                 }
             }
-            long left = timeout.toNanos() / EVICTION_CHECKS;
+            long left = (query ? queryLimits.timeout() : timeout).toNanos() / EVICTION_CHECKS;
             while (!waiter.admitted && !waiter.cancelled && left > 0) {
                 left = waiter.changed.awaitNanos(left);
             }
@@ -320,11 +349,14 @@ public final class FairRequestMemoryLimiter {
         throw new S3ErrorException(S3ErrorCode.SLOW_DOWN);
     }
 
-    /**
-     * The last free place is enough for a request that needs several, so that no place stays unused while it waits for
-     * more.
-     */
-    private boolean mayEnter(Client client) {
+    private boolean mayEnter(Place place) {
+        if (place.isQuery()) {
+            return queries < queryLimits.concurrent()
+                    && place.line.held < Math.max(1, queryLimits.concurrent() / 2)
+                    && free >= place.count + reserved;
+        }
+        // One free place is enough for a request that needs several, so that none stays unused while it waits for more.
+        Client client = place.client;
         int unavailable = client.held < capacity / 4 ? 0 : reserved;
         return free > unavailable && client.held < limitOf(client);
     }
@@ -345,15 +377,18 @@ public final class FairRequestMemoryLimiter {
         free -= place.count;
         place.client.held += place.count;
         place.client.places.add(place);
+        if (place.isQuery()) {
+            place.line.held++;
+            queries++;
+        }
     }
 
     private void admitWaiting() {
         while (free > 0 && !queued.isEmpty()) {
             Optional<Waiter> next = queued.stream()
-                    .filter(this::mayEnter)
-                    .min(Comparator.<Client>comparingInt(client -> client.held)
-                            .thenComparingLong(client -> client.waiters.element().arrival))
-                    .map(client -> client.waiters.element());
+                    .map(client -> client.waiters.element())
+                    .filter(waiter -> mayEnter(waiter.place))
+                    .min(FAIR_ORDER);
             if (next.isEmpty()) {
                 return;
             }
@@ -366,7 +401,7 @@ public final class FairRequestMemoryLimiter {
     }
 
     private void leaveQueue(Waiter waiter) {
-        Client client = waiter.place.client;
+        Client client = waiter.place.line;
         if (client.waiters.remove(waiter)) {
             waiting--;
         }
@@ -375,9 +410,13 @@ public final class FairRequestMemoryLimiter {
         }
     }
 
-    private void removeIfUnused(Client client) {
+    private void removeUnusedClients(Place place) {
+        Client client = place.client;
         if (client.app != null && client.places.isEmpty() && client.waiters.isEmpty()) {
-            apps.remove(client.app);
+            apps.remove(client.app, client);
+        }
+        if (place.isQuery() && place.line.held == 0 && place.line.waiters.isEmpty()) {
+            tenants.values().remove(place.line);
         }
     }
 

@@ -21,10 +21,10 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.List;
 import java.util.Optional;
-import org.springframework.stereotype.Component;
+import org.springframework.grpc.server.service.GrpcService;
 
 /** Issues access tokens for client ids and secrets, and tells callers what they may do. */
-@Component
+@GrpcService
 final class AccessTokenGrpcService extends AuthServiceImplBase {
     private static final int MAX_SCOPES = 100;
     private static final int MAX_SCOPE_CHARACTERS = 1_250;

@@ -36,10 +36,10 @@ import dev.anvil.runtime.failure.ServiceFailure;
 import io.grpc.stub.StreamObserver;
 import java.util.Arrays;
 import java.util.Map;
-import org.springframework.stereotype.Component;
+import org.springframework.grpc.server.service.GrpcService;
 
 /** Creates, lists and deletes buckets. */
-@Component
+@GrpcService
 final class BucketGrpcService extends BucketServiceImplBase {
     private static final int MAX_PAGE = 1000;
 

@@ -5,10 +5,10 @@ import dev.anvil.api.v1.HistoryServiceGrpc;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.stub.ServerCalls;
-import org.springframework.stereotype.Component;
+import org.springframework.grpc.server.service.GrpcService;
 
 /** Serves the {@link AuthorizingHistoryApi} by gRPC. */
-@Component
+@GrpcService
 final class HistoryGrpcService implements BindableService, HistoryServiceGrpc.AsyncService {
     private final AuthorizingHistoryApi methods;
 

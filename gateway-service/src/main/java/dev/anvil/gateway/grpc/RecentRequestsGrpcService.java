@@ -6,10 +6,10 @@ import dev.anvil.api.v1.RequestServiceGrpc.RequestServiceImplBase;
 import dev.anvil.metadata.v1.FindRequestsRequest;
 import dev.anvil.runtime.failure.RefusalReason;
 import io.grpc.stub.StreamObserver;
-import org.springframework.stereotype.Component;
+import org.springframework.grpc.server.service.GrpcService;
 
 /** Shows a tenant its recent requests. */
-@Component
+@GrpcService
 final class RecentRequestsGrpcService extends RequestServiceImplBase {
     /** Not an action of S3, so that policies with {@code s3:List*} do not include it. */
     private static final String PERMISSION = "anvil:ListRequests";

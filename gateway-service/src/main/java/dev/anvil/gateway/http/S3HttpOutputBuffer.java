@@ -76,7 +76,7 @@ final class S3HttpOutputBuffer extends Http11OutputBuffer {
         }
     }
 
-    /** Tomcat has no API for replacing its output buffer. */
+    /** Tomcat has no API for replacing its output buffer (ADR 49). */
     static void install(Http11Processor processor, Response response, int headerBytes) {
         try {
             Field field = Http11Processor.class.getDeclaredField("outputBuffer");

@@ -25,9 +25,6 @@ final class GrpcCatalogueAvailability implements CatalogueAvailability {
     private static final Duration OUTAGE_CHECK_INTERVAL = Duration.ofMillis(250);
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-    /** The replicas are called in turn, so that the gateway stays ready if only one of them has failed. */
-    private static final int MAX_ATTEMPTS = 2;
-
     private final CatalogueHealthBlockingStub stub;
     private volatile @Nullable String problem = "no answer from metadata-service yet";
     private volatile boolean full;
@@ -48,13 +45,8 @@ final class GrpcCatalogueAvailability implements CatalogueAvailability {
 
     /** Updates the state and returns the delay until the next check. */
     Duration check() {
-        Optional<String> result = Optional.empty();
-        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-            result = checkOnce();
-            if (result.isEmpty()) {
-                break;
-            }
-        }
+        // The replicas are called in turn, so a second check keeps the gateway ready if only one of them has failed.
+        Optional<String> result = checkOnce().flatMap(_ -> checkOnce());
         problem = result.orElse(null);
         return result.isEmpty() ? CHECK_INTERVAL : OUTAGE_CHECK_INTERVAL;
     }

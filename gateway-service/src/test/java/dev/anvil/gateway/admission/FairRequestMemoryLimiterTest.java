@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.anvil.model.AppId;
+import dev.anvil.model.TenantId;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import io.grpc.Context;
@@ -13,6 +14,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -24,6 +27,9 @@ import org.junit.jupiter.api.Test;
 class FairRequestMemoryLimiterTest {
     private static final AppId APP = AppId.create();
     private static final AppId OTHER = AppId.create();
+    private static final TenantId TENANT = new TenantId(new UUID(0, 1));
+    private static final TenantId OTHER_TENANT = new TenantId(new UUID(0, 2));
+    private static final TenantId THIRD_TENANT = new TenantId(new UUID(0, 3));
     private static final Duration SHORT = Duration.ofMillis(40);
     private static final Duration LONG = Duration.ofSeconds(30);
 
@@ -117,10 +123,10 @@ class FairRequestMemoryLimiterTest {
 
     @Test
     void aQueryWaitsForAllItsPlacesWithoutDelayingOthers() throws InterruptedException {
-        FairRequestMemoryLimiter admission = new FairRequestMemoryLimiter(8, LONG, MinRate.NONE);
+        FairRequestMemoryLimiter admission = forQueries(8, 1, LONG);
         FairRequestMemoryLimiter.Place request = enter(admission, APP, 1);
         FairRequestMemoryLimiter.Place other = enter(admission, OTHER, 1);
-        Thread query = Thread.ofVirtual().start(() -> admission.enterWhenFree(APP, transfer(), 6));
+        Thread query = Thread.ofVirtual().start(() -> admission.enterQuery(APP, TENANT));
         while (query.getState() != Thread.State.TIMED_WAITING) {
             Thread.onSpinWait();
         }
@@ -134,14 +140,14 @@ class FairRequestMemoryLimiterTest {
 
     @Test
     void aQueryDoesNotWaitBehindRequestsThatHaveReachedTheirOwnLimit() {
-        FairRequestMemoryLimiter admission = new FairRequestMemoryLimiter(16, LONG, MinRate.NONE);
+        FairRequestMemoryLimiter admission = forQueries(16, 1, LONG);
         for (int i = 0; i < 8; i++) {
             admission.enterAnonymously(transfer());
         }
         Thread stranger = Thread.ofVirtual().start(() -> admission.enterAnonymously(transfer()));
         await().until(() -> admission.waiting() == 1);
 
-        admission.enterWhenFree(APP, transfer(), 4);
+        admission.enterQuery(APP, TENANT);
 
         assertThat(admission.waiting()).isEqualTo(1);
         stranger.interrupt();
@@ -222,10 +228,10 @@ class FairRequestMemoryLimiterTest {
 
     @Test
     void aQueryIsRefusedIfItsPlacesDoNotBecomeFree() {
-        FairRequestMemoryLimiter admission = new FairRequestMemoryLimiter(8, SHORT, MinRate.NONE);
+        FairRequestMemoryLimiter admission = forQueries(8, 1, SHORT);
         enter(admission, APP, 1);
         enter(admission, OTHER, 1);
-        assertSlowDown(() -> admission.enterWhenFree(APP, transfer(), 6));
+        assertSlowDown(() -> admission.enterQuery(APP, TENANT));
         assertThat(admission.placesInUse()).isEqualTo(2);
     }
 
@@ -396,6 +402,66 @@ class FairRequestMemoryLimiterTest {
         }
         assertSlowDown(() -> enter(admission, OTHER, 1));
         assertThat(upload.transfer.isEvicted()).isFalse();
+    }
+
+    @Test
+    void aTenantCanRunHalfOfTheQueries() {
+        var admission = forQueries(100, 5, SHORT);
+        admission.enterQuery(APP, TENANT);
+        var second = admission.enterQuery(APP, TENANT);
+        assertSlowDown(() -> admission.enterQuery(AppId.create(), TENANT));
+        admission.enterQuery(OTHER, OTHER_TENANT);
+        admission.enterQuery(OTHER, OTHER_TENANT);
+        assertSlowDown(() -> admission.enterQuery(OTHER, OTHER_TENANT));
+        second.close();
+        admission.enterQuery(APP, TENANT);
+        admission.enterQuery(AppId.create(), THIRD_TENANT);
+        assertSlowDown(() -> admission.enterQuery(AppId.create(), THIRD_TENANT));
+    }
+
+    @Test
+    void aTenantCanRunTheOnlyQuery() {
+        var admission = forQueries(100, 1, SHORT);
+        var place = admission.enterQuery(APP, TENANT);
+        assertSlowDown(() -> admission.enterQuery(OTHER, OTHER_TENANT));
+        place.close();
+        admission.enterQuery(OTHER, OTHER_TENANT);
+    }
+
+    @Test
+    void theTenantWithTheFewestQueriesStartsWhenAQueryEnds() {
+        var admission = forQueries(100, 4, LONG);
+        var ending = admission.enterQuery(APP, TENANT);
+        admission.enterQuery(APP, TENANT);
+        admission.enterQuery(OTHER, OTHER_TENANT);
+        admission.enterQuery(OTHER, OTHER_TENANT);
+        var earlier =
+                CompletableFuture.supplyAsync(() -> admission.enterQuery(APP, TENANT), Thread::startVirtualThread);
+        await().until(() -> admission.waiting() == 1);
+        var later = CompletableFuture.supplyAsync(
+                () -> admission.enterQuery(AppId.create(), THIRD_TENANT), Thread::startVirtualThread);
+        await().until(() -> admission.waiting() == 2);
+
+        ending.close();
+
+        assertThat(later).succeedsWithin(LONG);
+        assertThat(earlier).isNotDone();
+        later.join().close();
+        assertThat(earlier).succeedsWithin(LONG);
+    }
+
+    @Test
+    void anAppWithAQueryLeavesTheReservedPlacesToOthers() {
+        var admission = forQueries(8, 1, SHORT);
+        enter(admission, APP, 1);
+        admission.enterQuery(APP, TENANT);
+        assertSlowDown(() -> enter(admission, APP, 1));
+        enter(admission, OTHER, 1);
+    }
+
+    private static FairRequestMemoryLimiter forQueries(int places, int queries, Duration timeout) {
+        return new FairRequestMemoryLimiter(
+                places, timeout, MinRate.NONE, new FairRequestMemoryLimiter.QueryLimits(queries, 6, timeout));
     }
 
     private SlowTransferDetector transfer() {

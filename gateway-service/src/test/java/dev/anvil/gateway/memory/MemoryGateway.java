@@ -149,7 +149,7 @@ public final class MemoryGateway implements AutoCloseable {
         buckets.judgeEmptinessBy(objects::isEmpty);
         BlobIoFactory blobs = new BlobIoFactory(
                 drives,
-                ErasureCoderFactory.choose(CodingKernelType.WORDS),
+                ErasureCoderFactory.choose(CodingKernelType.AUTO),
                 BlobIoSettings.DEFAULT,
                 new BufferPool(1 << 20),
                 InstantSource.system());

@@ -4,19 +4,23 @@ import dev.anvil.erasure.CodingKernelType;
 import dev.anvil.erasure.ErasureCoderFactory;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import java.util.Locale;
+import java.util.Set;
 
 /** Parses the setting {@code ANVIL_CODER} for all services that use erasure coding. */
 public final class CodingKernelSettingParser {
     private static final String VARIABLE = "ANVIL_CODER";
+
+    /** Existing settings may still name these. */
+    private static final Set<String> FORMER_JAVA_KERNELS = Set.of("TABLE", "VECTOR", "WORDS");
 
     private CodingKernelSettingParser() {}
 
     public static CodingKernelType type(String value) {
         String name = value.strip().toUpperCase(Locale.ROOT).replace('-', '_');
         try {
-            return CodingKernelType.valueOf(name);
+            return FORMER_JAVA_KERNELS.contains(name) ? CodingKernelType.JAVA : CodingKernelType.valueOf(name);
         } catch (IllegalArgumentException _) {
-            throw new InvalidSettingException(VARIABLE, "'" + value + "'", "give AUTO, ISA_L, VECTOR or WORDS");
+            throw new InvalidSettingException(VARIABLE, "'" + value + "'", "give AUTO, ISA_L or JAVA");
         }
     }
 

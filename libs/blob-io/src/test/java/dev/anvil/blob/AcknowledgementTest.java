@@ -243,7 +243,7 @@ final class AcknowledgementTest extends OnFakeDrives {
         Duration brief = Patience.INTERVAL;
         return new BlobIoFactory(
                 drives,
-                ErasureCoderFactory.choose(CodingKernelType.WORDS),
+                ErasureCoderFactory.choose(CodingKernelType.AUTO),
                 new BlobIoSettings(UNIT, SMALL, hangTimeout, NEVER, NEVER, brief, NEVER, brief, NEVER, NEVER, 2),
                 buffers,
                 CLOCK);

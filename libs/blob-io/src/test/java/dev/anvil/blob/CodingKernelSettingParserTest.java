@@ -10,15 +10,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class CodingKernelSettingParserTest {
     @ParameterizedTest
-    @ValueSource(strings = {"WORDS", "words", " Table "})
+    @ValueSource(strings = {"JAVA", "words", " Table ", "VECTOR"})
     void selectsTheConfiguredCoder(String value) {
-        assertThat(CodingKernelSettingParser.coding(value).name()).isEqualTo("words");
+        assertThat(CodingKernelSettingParser.coding(value).name()).matches("vector-[0-9]+|bytes");
     }
 
     @Test
     void unknownCoderIsRefusedWithTheListOfKnownOnes() {
         assertThatThrownBy(() -> CodingKernelSettingParser.coding("isal"))
                 .isInstanceOf(InvalidSettingException.class)
-                .hasMessage("ANVIL_CODER is 'isal': give AUTO, ISA_L, VECTOR or WORDS");
+                .hasMessage("ANVIL_CODER is 'isal': give AUTO, ISA_L or JAVA");
     }
 }

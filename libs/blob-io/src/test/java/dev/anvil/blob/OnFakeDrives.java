@@ -43,7 +43,7 @@ abstract class OnFakeDrives {
     final FakeDrives drives = new FakeDrives();
     final BufferPool buffers = new BufferPool(1 << 20);
     final BlobIoFactory io =
-            new BlobIoFactory(drives, ErasureCoderFactory.choose(CodingKernelType.WORDS), SETTINGS, buffers, CLOCK);
+            new BlobIoFactory(drives, ErasureCoderFactory.choose(CodingKernelType.AUTO), SETTINGS, buffers, CLOCK);
     final List<ShardDamage> damages = new ArrayList<>();
     final Random random = Seed.random();
 

@@ -11,8 +11,6 @@ import org.slf4j.LoggerFactory;
 /** The erasure coding implementation of this process, chosen once at start. */
 public final class ErasureCoderFactory {
     private static final Logger LOG = LoggerFactory.getLogger(ErasureCoderFactory.class);
-    private static final String MISSING_ISA_L =
-            "no working ISA-L is installed (install the package libisal2 or isa-l for faster coding)";
     private static final int WARM_UP_LENGTH = 64 * 1024;
     private static final long WARM_UP_LIMIT_NANOS = 3_000_000_000L;
     /** Long enough for several blocks of a kernel and for a remainder. */
@@ -34,51 +32,24 @@ public final class ErasureCoderFactory {
      * why
      */
     public static ErasureCoderFactory choose(CodingKernelType choice) {
-        return switch (choice) {
-            case AUTO -> automatic();
-            case ISA_L ->
-                isaL().map(kernel -> new ErasureCoderFactory(kernel, "selected in the settings"))
-                        .orElseThrow(() -> new IllegalStateException("the coder ISA_L was selected, but "
-                                + MISSING_ISA_L + "; or set the coder to AUTO, VECTOR or WORDS"));
-            case VECTOR -> {
-                try {
-                    yield new ErasureCoderFactory(new VectorKernel(), "selected in the settings");
-                } catch (LinkageError e) {
-                    throw new IllegalStateException(
-                            "the coder VECTOR was selected, but the Vector API is not available:"
-                                    + " start Java with --add-modules jdk.incubator.vector, or set it to AUTO or WORDS",
-                            e);
-                }
-            }
-            case WORDS, TABLE -> new ErasureCoderFactory(new PlainJavaKernel(), "selected in the settings");
-        };
-    }
-
-    private static ErasureCoderFactory automatic() {
-        Optional<CodingKernel> isaL = isaL();
-        if (isaL.isPresent()) {
+        if (choice == CodingKernelType.JAVA) {
+            return inJava("selected in the settings");
+        }
+        Optional<CodingKernel> isaL = NativeKernel.load();
+        if (isaL.isPresent() && isCorrect(isaL.get())) {
             return new ErasureCoderFactory(isaL.get(), "the fastest");
         }
-        if (!hasC2Compiler()) {
-            return new ErasureCoderFactory(
-                    new PlainJavaKernel(), MISSING_ISA_L + "; the Vector API requires the C2 compiler of the JVM");
+        String problem = isaL.isPresent() ? "ISA-L computes wrong parity" : NativeKernel.LIBRARIES.reason();
+        if (choice == CodingKernelType.ISA_L) {
+            throw new IllegalStateException("give AUTO or JAVA, because " + problem);
         }
-        try {
-            return new ErasureCoderFactory(new VectorKernel(), MISSING_ISA_L);
-        } catch (LinkageError _) {
-            return new ErasureCoderFactory(
-                    new PlainJavaKernel(),
-                    MISSING_ISA_L + "; the Vector API requires --add-modules jdk.incubator.vector");
-        }
+        return inJava(problem);
     }
 
-    /** ISA-L from this build, which the JNI bridge uses at full speed, or else as the operating system installed it. */
-    private static Optional<CodingKernel> isaL() {
-        Optional<CodingKernel> bundled =
-                BundledIsaL.load().<CodingKernel>map(NativeKernel::new).filter(ErasureCoderFactory::isCorrect);
-        return bundled.isPresent()
-                ? bundled
-                : InstalledIsaLKernel.load().<CodingKernel>map(kernel -> kernel).filter(ErasureCoderFactory::isCorrect);
+    private static ErasureCoderFactory inJava(String reason) {
+        JavaKernel kernel = JavaKernel.forThisJvm();
+        String advice = "; Java is much faster with --add-modules jdk.incubator.vector and the C2 compiler";
+        return new ErasureCoderFactory(kernel, kernel.usesVectors() ? reason : reason + advice);
     }
 
     /**
@@ -86,7 +57,7 @@ public final class ErasureCoderFactory {
      * data has to be reconstructed from it.
      */
     static boolean isCorrect(CodingKernel kernel) {
-        boolean correct = Arrays.deepEquals(parityOfCheckStripe(kernel), parityOfCheckStripe(new PlainJavaKernel()));
+        boolean correct = Arrays.deepEquals(parityOfCheckStripe(kernel), parityOfCheckStripe(new JavaKernel(false)));
         if (!correct) {
             LOG.warn("Coder {} is not used, because it computes wrong parity on this machine", kernel.name());
         }
@@ -109,13 +80,7 @@ public final class ErasureCoderFactory {
         return Arrays.stream(arrays).map(UnitBuffer::of).toArray(UnitBuffer[]::new);
     }
 
-    /** Without the C2 compiler each vector is an object on the heap, which makes the Vector API unusably slow. */
-    private static boolean hasC2Compiler() {
-        String jvm = System.getProperty("java.vm.info", "");
-        return !jvm.contains("emulated-client") && !jvm.contains("interpreted");
-    }
-
-    /** The name in logs, status and metrics, such as {@code isa-l}, {@code vector-512} or {@code words}. */
+    /** The name in logs, status and metrics, such as {@code isa-l}, {@code vector-512} or {@code bytes}. */
     public String name() {
         return kernel.name();
     }

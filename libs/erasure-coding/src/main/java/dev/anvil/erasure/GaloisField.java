@@ -5,6 +5,7 @@ final class GaloisField {
     private static final int POLYNOMIAL = 0x11d;
     private static final int[] LOG = new int[256];
     private static final int[] EXP = new int[510];
+    private static final byte[][] PRODUCTS = new byte[256][256];
 
     static {
         int power = 1;
@@ -17,9 +18,19 @@ final class GaloisField {
                 power ^= POLYNOMIAL;
             }
         }
+        for (int a = 0; a < 256; a++) {
+            for (int b = 0; b < 256; b++) {
+                PRODUCTS[a][b] = (byte) multiply(a, b);
+            }
+        }
     }
 
     private GaloisField() {}
+
+    /** Returns the products of the factor with each byte. The caller must not change them. */
+    static byte[] productsOf(int factor) {
+        return PRODUCTS[factor];
+    }
 
     static int multiply(int a, int b) {
         return a == 0 || b == 0 ? 0 : EXP[LOG[a] + LOG[b]];

@@ -78,13 +78,16 @@ final class Matrix {
      */
     void multiplyBytes(UnitBuffer[] sources, UnitBuffer[] targets, int from, int to) {
         for (int row = 0; row < targets.length; row++) {
-            for (int i = from; i < to; i++) {
-                int sum = 0;
-                for (int column = 0; column < sources.length; column++) {
-                    UnitBuffer source = sources[column];
-                    sum ^= GaloisField.multiply(get(row, column), source.array()[source.offset() + i] & 0xff);
+            byte[] sums = targets[row].array();
+            int offset = targets[row].offset();
+            Arrays.fill(sums, offset + from, offset + to, (byte) 0);
+            for (int column = 0; column < sources.length; column++) {
+                byte[] products = GaloisField.productsOf(get(row, column));
+                byte[] source = sources[column].array();
+                int sourceOffset = sources[column].offset();
+                for (int i = from; i < to; i++) {
+                    sums[offset + i] ^= products[source[sourceOffset + i] & 0xff];
                 }
-                targets[row].array()[targets[row].offset() + i] = (byte) sum;
             }
         }
     }

@@ -1,15 +1,24 @@
 package dev.anvil.erasure;
 
+import dev.anvil.nativecode.BundledNativeLibraries;
+import java.util.List;
+import java.util.Optional;
+
 /** ISA-L through JNI. Heap arrays are pinned, not copied. */
 final class NativeKernel implements CodingKernel {
     /** The size to which ISA-L expands one coefficient. */
     private static final int TABLE_BYTES = 32;
 
-    NativeKernel(BundledIsaL loaded) {
-        // The parameter guarantees that the native methods below are bound.
-        if (TABLE_BYTES != tableBytes()) {
-            throw new IllegalStateException(loaded + " was built for tables of " + tableBytes() + " bytes");
-        }
+    static final BundledNativeLibraries LIBRARIES = BundledNativeLibraries.load(
+            NativeKernel.class,
+            List.of("libisal.so.2", "libanvilerasure.so"),
+            "ISA-L",
+            "build with libisal-dev and gcc installed to include it");
+
+    private NativeKernel() {}
+
+    static Optional<CodingKernel> load() {
+        return LIBRARIES.isLoaded() ? Optional.of(new NativeKernel()) : Optional.empty();
     }
 
     @Override
@@ -43,8 +52,6 @@ final class NativeKernel implements CodingKernel {
             multiply(length, sources.length, targets.length, tables, arrays, offsets);
         }
     }
-
-    private static native int tableBytes();
 
     private static native void initTables(int sources, int targets, byte[] coefficients, byte[] tables);
 

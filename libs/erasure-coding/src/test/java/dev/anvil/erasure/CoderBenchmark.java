@@ -14,7 +14,7 @@ public class CoderBenchmark {
     static final int DATA = 4;
     static final int PARITY = 2;
 
-    @Param({"ISA_L", "VECTOR", "WORDS"})
+    @Param({"ISA_L", "JAVA"})
     CodingKernelType choice;
 
     @Param({"65536", "262144", "1048576"})

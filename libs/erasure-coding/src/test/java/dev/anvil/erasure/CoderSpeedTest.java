@@ -33,10 +33,10 @@ class CoderSpeedTest {
     @TempDir
     static Path folder;
 
-    private record Speeds(double limit, double limitOfArrays, double isaL, double vector, double words) {
+    private record Speeds(double limit, double limitOfArrays, double isaL, double vector) {
         @Override
         public String toString() {
-            return "C %.1f, C where arrays lie %.1f, JNI %.1f (%.2f, %.2f), vector %.1f (%.2f, %.2f), words %.2f GB/s"
+            return "C %.1f, C where arrays lie %.1f, JNI %.1f (%.2f, %.2f), vector %.1f (%.2f, %.2f) GB/s"
                     .formatted(
                             limit,
                             limitOfArrays,
@@ -45,8 +45,7 @@ class CoderSpeedTest {
                             isaL / limitOfArrays,
                             vector,
                             vector / limit,
-                            vector / limitOfArrays,
-                            words);
+                            vector / limitOfArrays);
         }
     }
 
@@ -60,7 +59,6 @@ class CoderSpeedTest {
             if (length == DECISIVE_LENGTH) {
                 soft.assertThat(speeds.isaL()).as("JNI").isGreaterThan(0.9 * speeds.limit());
                 soft.assertThat(speeds.vector()).as("vector").isGreaterThan(0.8 * speeds.limit());
-                soft.assertThat(speeds.words()).as("words").isGreaterThan(2);
             }
         }
         soft.assertAll();
@@ -74,14 +72,12 @@ class CoderSpeedTest {
         double limit = limitOf(program, length, 0);
         double limitOfArrays = limitOf(program, length, OF_ARRAYS);
         double isaL = speedOf(CodingKernelType.ISA_L, length);
-        double vector = speedOf(CodingKernelType.VECTOR, length);
-        double words = speedOf(CodingKernelType.WORDS, length);
+        double vector = speedOf(CodingKernelType.JAVA, length);
         return new Speeds(
                 Math.max(limit, limitOf(program, length, 0)),
                 Math.max(limitOfArrays, limitOf(program, length, OF_ARRAYS)),
                 isaL,
-                vector,
-                words);
+                vector);
     }
 
     private static double speedOf(CodingKernelType choice, int length) throws RunnerException {

@@ -7,7 +7,6 @@ import dev.anvil.testkit.Seed;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -23,17 +22,9 @@ final class ErasureCoderTest {
     private static final int[] LENGTHS = {1, 7, 63, 64, 65, 1000, 4096, 20_011};
 
     private static List<ErasureCoderFactory> all() {
-        List<ErasureCoderFactory> all = new ArrayList<>(List.of(
-                ErasureCoderFactory.choose(CodingKernelType.VECTOR),
-                ErasureCoderFactory.choose(CodingKernelType.WORDS)));
-        BundledIsaL.load()
-                .map(NativeKernel::new)
+        return Stream.concat(Stream.of(new JavaKernel(true), new JavaKernel(false)), NativeKernel.load().stream())
                 .map(kernel -> new ErasureCoderFactory(kernel, "selected"))
-                .ifPresent(all::add);
-        InstalledIsaLKernel.load()
-                .map(kernel -> new ErasureCoderFactory(kernel, "selected"))
-                .ifPresent(all::add);
-        return all;
+                .toList();
     }
 
     static Stream<ErasureCoderFactory> codings() {
@@ -151,26 +142,26 @@ final class ErasureCoderTest {
     @ParameterizedTest
     @EnumSource(CodingKernelType.class)
     void warmsUp(CodingKernelType choice) {
-        if (choice == CodingKernelType.ISA_L && BundledIsaL.load().isEmpty()) {
+        if (choice == CodingKernelType.ISA_L && NativeKernel.load().isEmpty()) {
             return;
         }
         ErasureCoderFactory coding = ErasureCoderFactory.choose(choice);
         coding.warmUp(4, 2);
-        assertThat(coding.name()).matches("isa-l|vector-[0-9]+|words");
+        assertThat(coding.name()).matches("isa-l|vector-[0-9]+|bytes");
     }
 
     @Test
-    void prefersIsalIfItIsIncludedOrInstalled() {
-        boolean available =
-                BundledIsaL.load().isPresent() || InstalledIsaLKernel.load().isPresent();
+    void prefersIsalIfItIsIncluded() {
+        boolean available = NativeKernel.load().isPresent();
         ErasureCoderFactory chosen = ErasureCoderFactory.choose(CodingKernelType.AUTO);
-        assertThat(chosen.name()).startsWith(available ? "isa-l" : "vector-");
-        assertThat(chosen.explanation()).contains(available ? "fastest" : "libisal2");
+        assertThat(chosen.name())
+                .startsWith(available ? "isa-l" : JavaKernel.forThisJvm().name());
+        assertThat(chosen.explanation()).contains(available ? "fastest" : "ISA-L");
     }
 
     @Test
     void kernelWithWrongProductsIsRejected() {
-        CodingKernel correct = new PlainJavaKernel();
+        CodingKernel correct = new JavaKernel(false);
         CodingKernel wrong = new CodingKernel() {
             @Override
             public String name() {

@@ -1,13 +1,13 @@
 package dev.anvil.metadata.database;
 
 import dev.anvil.runtime.failure.RefusalReason;
+import io.github.resilience4j.core.IntervalFunction;
+import io.github.resilience4j.retry.Retry;
+import io.github.resilience4j.retry.RetryConfig;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -32,15 +32,22 @@ public final class RegionalDatabase {
                 jsonb_build_object('id', replication_id, 'endpoint', endpoint, 'filters', filters)
                 order by replication_id), '[]')::text""";
 
-    private static final int MAX_ATTEMPTS = 6;
     private static final int ROWS_PER_BATCH = 10_000;
-    private static final long FIRST_PAUSE_MILLIS = 2;
     private static final String SERIALIZATION_FAILURE = "40001";
 
     /** Raised by the function {@code refuse}. */
     private static final String REFUSED = "AN002";
 
     private static final Set<String> RETRYABLE_STATES = Set.of(SERIALIZATION_FAILURE, SqlState.DEADLOCK);
+
+    private static final Retry AFTER_CONFLICT = Retry.of(
+            "transaction",
+            RetryConfig.custom()
+                    .maxAttempts(6)
+                    .intervalFunction(IntervalFunction.ofExponentialRandomBackoff(Duration.ofMillis(2), 2, 0.9))
+                    .retryOnException(failure -> failure instanceof ConcurrencyFailureException e
+                            && RETRYABLE_STATES.contains(SqlState.of(e)))
+                    .build());
 
     /** As long as statements wait for a lock by default. */
     private static final Duration KEY_TIMEOUT = Duration.ofSeconds(5);
@@ -123,22 +130,15 @@ public final class RegionalDatabase {
     }
 
     private static <T> T retry(Supplier<T> work) {
-        for (int attempt = 1; ; attempt++) {
-            try {
-                return work.get();
-            } catch (ConcurrencyFailureException e) {
-                if (attempt == MAX_ATTEMPTS || !RETRYABLE_STATES.contains(SqlState.of(e))) {
-                    throw e;
-                }
-                pause(attempt);
-            } catch (UncategorizedSQLException e) {
-                throw switch (SqlState.of(e)) {
-                    case SqlState.LOCK_TIMEOUT ->
-                        new CannotAcquireLockException("timed out waiting for a lock in the database", e);
-                    case REFUSED -> refusal(e);
-                    default -> e;
-                };
-            }
+        try {
+            return AFTER_CONFLICT.executeSupplier(work);
+        } catch (UncategorizedSQLException e) {
+            throw switch (SqlState.of(e)) {
+                case SqlState.LOCK_TIMEOUT ->
+                    new CannotAcquireLockException("timed out waiting for a lock in the database", e);
+                case REFUSED -> refusal(e);
+                default -> e;
+            };
         }
     }
 
@@ -151,11 +151,5 @@ public final class RegionalDatabase {
             return message == null || message.isEmpty() ? reason.failure() : reason.failure(message);
         }
         return failure;
-    }
-
-    private static void pause(int attempt) {
-        long maxMillis = FIRST_PAUSE_MILLIS << attempt;
-        LockSupport.parkNanos(
-                TimeUnit.MILLISECONDS.toNanos(1 + ThreadLocalRandom.current().nextLong(maxMillis)));
     }
 }

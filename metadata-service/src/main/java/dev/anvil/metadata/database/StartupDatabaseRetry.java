@@ -9,9 +9,9 @@ import java.time.InstantSource;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.flywaydb.core.api.FlywayException;
+import org.springframework.dao.TransientDataAccessResourceException;
 
 /**
  * Repeats a database operation during the startup until the database is reachable, without a time limit. Wrong
@@ -22,8 +22,6 @@ final class StartupDatabaseRetry {
     interface Operation<T> {
         T execute() throws SQLException;
     }
-
-    private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final String CONNECTION_FAILURES = "08";
 
@@ -49,37 +47,35 @@ final class StartupDatabaseRetry {
     /** @throws InvalidSettingException if the database answers and rejects the operation */
     <T> T retryUntilReachable(Operation<T> operation) {
         try {
-            return operation.execute();
-        } catch (SQLException | FlywayException e) {
-            requireUnavailable(e);
+            return attempt(operation);
+        } catch (TransientDataAccessResourceException e) {
             return await(operation, e);
         }
     }
 
     private <T> T await(Operation<T> operation, Exception firstFailure) {
+        StartupWaitLog wait = new StartupWaitLog("PostgreSQL at " + address + " (" + variable + ")", clock);
+        wait.failed(reason(firstFailure));
+        Supplier<T> repeated = () -> wait.await(
+                () -> attempt(operation),
+                TransientDataAccessResourceException.class::isInstance,
+                StartupDatabaseRetry::reason);
         try {
             // On SIGTERM, Spring can end the startup only while the main thread waits without a time limit, as in
             // join().
-            return CompletableFuture.supplyAsync(() -> repeat(operation, firstFailure), Thread::startVirtualThread)
+            return CompletableFuture.supplyAsync(repeated, Thread::startVirtualThread)
                     .join();
         } catch (CompletionException e) {
             throw e.getCause() instanceof InvalidSettingException exception ? exception : e;
         }
     }
 
-    private <T> T repeat(Operation<T> operation, Exception firstFailure) {
-        StartupWaitLog log = new StartupWaitLog("PostgreSQL at " + address + " (" + variable + ")", clock);
-        log.failed(reason(firstFailure));
-        while (true) {
-            LockSupport.parkNanos(PAUSE_NANOS);
-            try {
-                T result = operation.execute();
-                log.succeeded();
-                return result;
-            } catch (SQLException | FlywayException e) {
-                requireUnavailable(e);
-                log.failed(reason(e));
-            }
+    private <T> T attempt(Operation<T> operation) {
+        try {
+            return operation.execute();
+        } catch (SQLException | FlywayException e) {
+            requireUnavailable(e);
+            throw new TransientDataAccessResourceException("the database is not available", e);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.anvil.metadata.rpc;
 
+import static dev.anvil.metadata.rpc.UnaryCalls.respond;
 import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
 import dev.anvil.admin.v1.FindObjectsOfBlobsRequest;
@@ -17,8 +18,8 @@ import dev.anvil.metadata.blob.BlobPlacementStore;
 import dev.anvil.metadata.blob.BlobReferenceFinder;
 import dev.anvil.metadata.blob.LockedDataFinder;
 import dev.anvil.metadata.blob.PostRestoreDeletionHalt;
-import dev.anvil.metadata.database.RegionalComponent;
-import dev.anvil.metadata.v1.BlobCatalogueGrpc;
+import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
+import dev.anvil.metadata.v1.BlobCatalogueGrpc.BlobCatalogueImplBase;
 import dev.anvil.metadata.v1.ClassifyShardsRequest;
 import dev.anvil.metadata.v1.ClassifyShardsResponse;
 import dev.anvil.metadata.v1.CountShardsRequest;
@@ -58,6 +59,7 @@ import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.VersionId;
 import dev.anvil.runtime.message.UuidBytes;
+import io.grpc.stub.StreamObserver;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -65,10 +67,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.grpc.server.service.GrpcService;
 
 /** The gRPC service for blobs, used by workers and by gateways that find damage. */
-@RegionalComponent
-final class BlobCatalogueService extends UnaryGrpcService {
+@GrpcService
+@ConditionalOnRegionalDatabase
+final class BlobCatalogueService extends BlobCatalogueImplBase {
     private static final Logger LOG = LoggerFactory.getLogger(BlobCatalogueService.class);
 
     private static final int MAX_PLACEMENTS = 1_000;
@@ -86,7 +90,6 @@ final class BlobCatalogueService extends UnaryGrpcService {
             PostRestoreDeletionHalt deletionHalt,
             LockedDataFinder lockedData,
             Optional<AuditLog> audit) {
-        super(BlobCatalogueGrpc.getServiceDescriptor());
         this.blobs = blobs;
         this.referenceFinder = referenceFinder;
         this.deletionHalt = deletionHalt;
@@ -94,132 +97,180 @@ final class BlobCatalogueService extends UnaryGrpcService {
         this.audit = audit;
     }
 
-    LookUpBlobsResponse lookUpBlobs(LookUpBlobsRequest request) {
-        List<BlobId> requested = read(request.getBlobIdsList(), IdBytesConverter::blobs);
-        Map<BlobId, BlobStatus> found = blobs.lookUp(requested);
-        LookUpBlobsResponse.Builder response = LookUpBlobsResponse.newBuilder();
-        requested.forEach(blob ->
-                response.addBlobs(BlobProtoConverter.message(found.getOrDefault(blob, new BlobStatus.Unknown()))));
-        return response.build();
+    @Override
+    public void lookUpBlobs(LookUpBlobsRequest request, StreamObserver<LookUpBlobsResponse> observer) {
+        respond(observer, () -> {
+            List<BlobId> requested = read(request.getBlobIdsList(), IdBytesConverter::blobs);
+            Map<BlobId, BlobStatus> found = blobs.lookUp(requested);
+            LookUpBlobsResponse.Builder response = LookUpBlobsResponse.newBuilder();
+            requested.forEach(blob ->
+                    response.addBlobs(BlobProtoConverter.message(found.getOrDefault(blob, new BlobStatus.Unknown()))));
+            return response.build();
+        });
     }
 
-    ForgetShardsResponse forgetShards(ForgetShardsRequest request) {
-        Map<BlobId, List<ShardId>> deletedShards = new HashMap<>();
-        request.getBlobsList()
-                .forEach(blob -> deletedShards.put(
-                        read(blob.getBlobId(), IdBytesConverter::blob),
-                        read(blob.getShardIdsList(), IdBytesConverter::shards)));
-        return ForgetShardsResponse.newBuilder()
-                .addAllForgotten(IdBytesConverter.ofBlobs(blobs.forgetShards(deletedShards)))
-                .build();
+    @Override
+    public void forgetShards(ForgetShardsRequest request, StreamObserver<ForgetShardsResponse> observer) {
+        respond(observer, () -> {
+            Map<BlobId, List<ShardId>> deletedShards = new HashMap<>();
+            request.getBlobsList()
+                    .forEach(blob -> deletedShards.put(
+                            read(blob.getBlobId(), IdBytesConverter::blob),
+                            read(blob.getShardIdsList(), IdBytesConverter::shards)));
+            return ForgetShardsResponse.newBuilder()
+                    .addAllForgotten(IdBytesConverter.ofBlobs(blobs.forgetShards(deletedShards)))
+                    .build();
+        });
     }
 
-    SwapShardResponse swapShard(SwapShardRequest request) {
-        boolean swapped = blobs.swapShard(
-                read(request.getBlobId(), IdBytesConverter::blob),
-                request.getSlot(),
-                Math.toIntExact(request.getPlacementVersion()),
-                read(request.getReplacement(), BlobProtoConverter::shard));
-        return SwapShardResponse.newBuilder().setSwapped(swapped).build();
+    @Override
+    public void swapShard(SwapShardRequest request, StreamObserver<SwapShardResponse> observer) {
+        respond(observer, () -> {
+            boolean swapped = blobs.swapShard(
+                    read(request.getBlobId(), IdBytesConverter::blob),
+                    request.getSlot(),
+                    Math.toIntExact(request.getPlacementVersion()),
+                    read(request.getReplacement(), BlobProtoConverter::shard));
+            return SwapShardResponse.newBuilder().setSwapped(swapped).build();
+        });
     }
 
-    ReplaceShardsResponse replaceShards(ReplaceShardsRequest request) {
-        boolean replaced = blobs.replaceShards(
-                read(request.getReplacements(), BlobProtoConverter::layout),
-                request.getPlacementVersion(),
-                request.getNeedsSpace());
-        return ReplaceShardsResponse.newBuilder().setReplaced(replaced).build();
+    @Override
+    public void replaceShards(ReplaceShardsRequest request, StreamObserver<ReplaceShardsResponse> observer) {
+        respond(observer, () -> {
+            boolean replaced = blobs.replaceShards(
+                    read(request.getReplacements(), BlobProtoConverter::layout),
+                    request.getPlacementVersion(),
+                    request.getNeedsSpace());
+            return ReplaceShardsResponse.newBuilder().setReplaced(replaced).build();
+        });
     }
 
-    ListLiveBlobsResponse listLiveBlobs(ListLiveBlobsRequest request) {
-        ListLiveBlobsResponse.Builder response = ListLiveBlobsResponse.newBuilder();
-        blobs.liveBlobs(
-                        read(request.getAfter(), IdBytesConverter::blob),
-                        read(request.getLast(), IdBytesConverter::blob),
-                        ClampedPageSize.of(request.getLimit(), MAX_PLACEMENTS))
-                .forEach(blob -> response.addBlobs(BlobProtoConverter.message(blob)));
-        return response.build();
+    @Override
+    public void listLiveBlobs(ListLiveBlobsRequest request, StreamObserver<ListLiveBlobsResponse> observer) {
+        respond(observer, () -> {
+            ListLiveBlobsResponse.Builder response = ListLiveBlobsResponse.newBuilder();
+            blobs.liveBlobs(
+                            read(request.getAfter(), IdBytesConverter::blob),
+                            read(request.getLast(), IdBytesConverter::blob),
+                            ClampedPageSize.of(request.getLimit(), MAX_PLACEMENTS))
+                    .forEach(blob -> response.addBlobs(BlobProtoConverter.message(blob)));
+            return response.build();
+        });
     }
 
-    HoldBlobsResponse holdBlobs(HoldBlobsRequest request) {
-        List<BlobId> dead = blobs.postponeDeletion(read(request.getBlobIdsList(), IdBytesConverter::blobs));
-        return HoldBlobsResponse.newBuilder()
-                .addAllDead(dead.stream().map(blob -> IdBytesConverter.of(blob)).toList())
-                .setStayMillis(blobs.reclaimDelay().toMillis())
-                .build();
+    @Override
+    public void holdBlobs(HoldBlobsRequest request, StreamObserver<HoldBlobsResponse> observer) {
+        respond(observer, () -> {
+            List<BlobId> dead = blobs.postponeDeletion(read(request.getBlobIdsList(), IdBytesConverter::blobs));
+            return HoldBlobsResponse.newBuilder()
+                    .addAllDead(
+                            dead.stream().map(blob -> IdBytesConverter.of(blob)).toList())
+                    .setStayMillis(blobs.reclaimDelay().toMillis())
+                    .build();
+        });
     }
 
-    NoteDamageResponse noteDamage(NoteDamageRequest request) {
-        BlobId blob = read(request.getBlobId(), IdBytesConverter::blob);
-        LOG.info("Blob is damaged: {}, slots {}: {}", blob, request.getSlotsList(), request.getReason());
-        blobs.noteDamage(blob);
-        return NoteDamageResponse.getDefaultInstance();
+    @Override
+    public void noteDamage(NoteDamageRequest request, StreamObserver<NoteDamageResponse> observer) {
+        respond(observer, () -> {
+            BlobId blob = read(request.getBlobId(), IdBytesConverter::blob);
+            LOG.info("Blob is damaged: {}, slots {}: {}", blob, request.getSlotsList(), request.getReason());
+            blobs.noteDamage(blob);
+            return NoteDamageResponse.getDefaultInstance();
+        });
     }
 
-    ClassifyShardsResponse classifyShards(ClassifyShardsRequest request) {
-        ClassifyShardsResponse.Builder response = ClassifyShardsResponse.newBuilder();
-        DriveId drive = read(request.getDriveId(), DriveId::parse);
-        List<ShardId> shards = read(request.getShardIdsList(), IdBytesConverter::shards);
-        if (request.getForVerification()) {
-            blobs.unreferenced(drive, shards).forEach(shard -> response.addUnreferenced(IdBytesConverter.of(shard)));
-        } else {
-            blobs.garbage(drive, shards).forEach(shard -> response.addGarbage(IdBytesConverter.of(shard)));
-        }
-        return response.build();
+    @Override
+    public void classifyShards(ClassifyShardsRequest request, StreamObserver<ClassifyShardsResponse> observer) {
+        respond(observer, () -> {
+            ClassifyShardsResponse.Builder response = ClassifyShardsResponse.newBuilder();
+            DriveId drive = read(request.getDriveId(), DriveId::parse);
+            List<ShardId> shards = read(request.getShardIdsList(), IdBytesConverter::shards);
+            if (request.getForVerification()) {
+                blobs.unreferenced(drive, shards)
+                        .forEach(shard -> response.addUnreferenced(IdBytesConverter.of(shard)));
+            } else {
+                blobs.garbage(drive, shards).forEach(shard -> response.addGarbage(IdBytesConverter.of(shard)));
+            }
+            return response.build();
+        });
     }
 
-    DescribeCatalogueResponse describeCatalogue(DescribeCatalogueRequest request) {
-        CatalogueIdAndEpoch stamp = blobs.catalogueStamp();
-        return DescribeCatalogueResponse.newBuilder()
-                .setCatalogueId(UuidBytes.of(stamp.catalogue()))
-                .setEpoch(stamp.epoch())
-                .build();
+    @Override
+    public void describeCatalogue(
+            DescribeCatalogueRequest request, StreamObserver<DescribeCatalogueResponse> observer) {
+        respond(observer, () -> {
+            CatalogueIdAndEpoch stamp = blobs.catalogueStamp();
+            return DescribeCatalogueResponse.newBuilder()
+                    .setCatalogueId(UuidBytes.of(stamp.catalogue()))
+                    .setEpoch(stamp.epoch())
+                    .build();
+        });
     }
 
-    NoteBrokenShardsResponse noteBrokenShards(NoteBrokenShardsRequest request) {
-        DriveId drive = read(request.getDriveId(), DriveId::parse);
-        int noted = blobs.noteBrokenShards(drive, read(request.getShardIdsList(), IdBytesConverter::shards));
-        LOG.info(
-                "Damaged shards reported: {} on drive {}, {} of them new: {}",
-                request.getShardIdsCount(),
-                drive,
-                noted,
-                request.getReason());
-        return NoteBrokenShardsResponse.newBuilder().setNoted(noted).build();
+    @Override
+    public void noteBrokenShards(NoteBrokenShardsRequest request, StreamObserver<NoteBrokenShardsResponse> observer) {
+        respond(observer, () -> {
+            DriveId drive = read(request.getDriveId(), DriveId::parse);
+            int noted = blobs.noteBrokenShards(drive, read(request.getShardIdsList(), IdBytesConverter::shards));
+            LOG.info(
+                    "Damaged shards reported: {} on drive {}, {} of them new: {}",
+                    request.getShardIdsCount(),
+                    drive,
+                    noted,
+                    request.getReason());
+            return NoteBrokenShardsResponse.newBuilder().setNoted(noted).build();
+        });
     }
 
-    NoteIntactShardsResponse noteIntactShards(NoteIntactShardsRequest request) {
-        blobs.noteIntactShards(
-                read(request.getBlobId(), IdBytesConverter::blob),
-                read(request.getShardIdsList(), IdBytesConverter::shards));
-        return NoteIntactShardsResponse.getDefaultInstance();
+    @Override
+    public void noteIntactShards(NoteIntactShardsRequest request, StreamObserver<NoteIntactShardsResponse> observer) {
+        respond(observer, () -> {
+            blobs.noteIntactShards(
+                    read(request.getBlobId(), IdBytesConverter::blob),
+                    read(request.getShardIdsList(), IdBytesConverter::shards));
+            return NoteIntactShardsResponse.getDefaultInstance();
+        });
     }
 
-    SettleAbandonedShardsResponse settleAbandonedShards(SettleAbandonedShardsRequest request) {
-        long remaining = blobs.settleAbandonedShards(read(request.getDriveId(), DriveId::parse), request.getSwept());
-        return SettleAbandonedShardsResponse.newBuilder()
-                .setRemaining(remaining)
-                .build();
+    @Override
+    public void settleAbandonedShards(
+            SettleAbandonedShardsRequest request, StreamObserver<SettleAbandonedShardsResponse> observer) {
+        respond(observer, () -> {
+            long remaining =
+                    blobs.settleAbandonedShards(read(request.getDriveId(), DriveId::parse), request.getSwept());
+            return SettleAbandonedShardsResponse.newBuilder()
+                    .setRemaining(remaining)
+                    .build();
+        });
     }
 
-    ListPlacementsResponse listPlacements(ListPlacementsRequest request) {
-        int limit = ClampedPageSize.of(request.getLimit(), MAX_PLACEMENTS);
-        List<BlobPlacement> page = blobs.placements(
-                request.getAfter().isEmpty() ? null : read(request.getAfter(), IdBytesConverter::blob), limit + 1);
-        ListPlacementsResponse.Builder response =
-                ListPlacementsResponse.newBuilder().setMore(page.size() > limit);
-        page.stream().limit(limit).map(BlobProtoConverter::message).forEach(response::addBlobs);
-        return response.build();
+    @Override
+    public void listPlacements(ListPlacementsRequest request, StreamObserver<ListPlacementsResponse> observer) {
+        respond(observer, () -> {
+            int limit = ClampedPageSize.of(request.getLimit(), MAX_PLACEMENTS);
+            List<BlobPlacement> page = blobs.placements(
+                    request.getAfter().isEmpty() ? null : read(request.getAfter(), IdBytesConverter::blob), limit + 1);
+            ListPlacementsResponse.Builder response =
+                    ListPlacementsResponse.newBuilder().setMore(page.size() > limit);
+            page.stream().limit(limit).map(BlobProtoConverter::message).forEach(response::addBlobs);
+            return response.build();
+        });
     }
 
-    FindObjectsOfBlobsResponse findObjectsOfBlobs(FindObjectsOfBlobsRequest request) {
-        BlobReferenceFinder.ReferencePage page =
-                referenceFinder.find(read(request.getBlobIdsList(), IdBytesConverter::blobs), request.getAfter());
-        FindObjectsOfBlobsResponse.Builder response = FindObjectsOfBlobsResponse.newBuilder()
-                .setNext(page.next())
-                .setMore(!page.next().isEmpty());
-        page.references().forEach(reference -> response.addObjects(message(reference)));
-        return response.build();
+    @Override
+    public void findObjectsOfBlobs(
+            FindObjectsOfBlobsRequest request, StreamObserver<FindObjectsOfBlobsResponse> observer) {
+        respond(observer, () -> {
+            BlobReferenceFinder.ReferencePage page =
+                    referenceFinder.find(read(request.getBlobIdsList(), IdBytesConverter::blobs), request.getAfter());
+            FindObjectsOfBlobsResponse.Builder response = FindObjectsOfBlobsResponse.newBuilder()
+                    .setNext(page.next())
+                    .setMore(!page.next().isEmpty());
+            page.references().forEach(reference -> response.addObjects(message(reference)));
+            return response.build();
+        });
     }
 
     private static ObjectOfBlobs message(BlobReferenceFinder.Reference reference) {
@@ -236,42 +287,54 @@ final class BlobCatalogueService extends UnaryGrpcService {
         return message.build();
     }
 
-    SweepState noteSeenEpoch(NoteSeenEpochRequest request) {
-        DriveId drive = read(request.getDriveId(), DriveId::parse);
-        boolean before = deletionHalt.state().isHalted();
-        PostRestoreDeletionHalt.State after = deletionHalt.noteSeenEpoch(request.getEpoch());
-        if (after.isHalted() && !before) {
-            LOG.error(
-                    "Sweep halted, because the catalogue was restored from a backup: drive {} has recorded epoch {}, the catalogue is at {}."
-                            + " No shards are deleted until `anvil admin sweep resume`",
-                    drive,
-                    request.getEpoch(),
-                    after.epoch());
-        }
-        return message(after);
+    @Override
+    public void noteSeenEpoch(NoteSeenEpochRequest request, StreamObserver<SweepState> observer) {
+        respond(observer, () -> {
+            DriveId drive = read(request.getDriveId(), DriveId::parse);
+            boolean before = deletionHalt.state().isHalted();
+            PostRestoreDeletionHalt.State after = deletionHalt.noteSeenEpoch(request.getEpoch());
+            if (after.isHalted() && !before) {
+                LOG.error(
+                        "Sweep halted, because the catalogue was restored from a backup: drive {} has recorded epoch {}, the catalogue is at {}."
+                                + " No shards are deleted until `anvil admin sweep resume`",
+                        drive,
+                        request.getEpoch(),
+                        after.epoch());
+            }
+            return message(after);
+        });
     }
 
-    FindLocksResponse findLocks(FindLocksRequest request) {
-        return FindLocksResponse.newBuilder().setFound(lockedData.mayExist()).build();
+    @Override
+    public void findLocks(FindLocksRequest request, StreamObserver<FindLocksResponse> observer) {
+        respond(
+                observer,
+                () -> FindLocksResponse.newBuilder()
+                        .setFound(lockedData.mayExist())
+                        .build());
     }
 
-    SweepState getSweepState(GetSweepStateRequest request) {
-        return message(deletionHalt.state());
+    @Override
+    public void getSweepState(GetSweepStateRequest request, StreamObserver<SweepState> observer) {
+        respond(observer, () -> message(deletionHalt.state()));
     }
 
     /**
      * The audit log is in another database. The entry is written first, because an extra entry is better than a missing
      * one.
      */
-    SweepState resumeSweep(ResumeSweepRequest request) {
-        PostRestoreDeletionHalt.State before = deletionHalt.state();
-        String detail = before.isHalted()
-                ? "halted since " + before.haltedSince().get() + " at epoch " + before.epoch()
-                        + ", drives have recorded epoch " + before.seenEpoch()
-                : "was not halted";
-        audit.ifPresent(log -> log.addEntry("sweep.resume", "catalogue", detail));
-        LOG.warn("Sweep resumed: {}", detail);
-        return message(before.isHalted() ? deletionHalt.resume() : before);
+    @Override
+    public void resumeSweep(ResumeSweepRequest request, StreamObserver<SweepState> observer) {
+        respond(observer, () -> {
+            PostRestoreDeletionHalt.State before = deletionHalt.state();
+            String detail = before.isHalted()
+                    ? "halted since " + before.haltedSince().get() + " at epoch " + before.epoch()
+                            + ", drives have recorded epoch " + before.seenEpoch()
+                    : "was not halted";
+            audit.ifPresent(log -> log.addEntry("sweep.resume", "catalogue", detail));
+            LOG.warn("Sweep resumed: {}", detail);
+            return message(before.isHalted() ? deletionHalt.resume() : before);
+        });
     }
 
     private static SweepState message(PostRestoreDeletionHalt.State state) {
@@ -283,27 +346,33 @@ final class BlobCatalogueService extends UnaryGrpcService {
                 .build();
     }
 
-    CountShardsResponse countShards(CountShardsRequest request) {
-        List<Long> counts = blobs.countShards(request.getDriveIdsList().stream()
-                .map(drive -> read(drive, DriveId::parse))
-                .toList());
-        return CountShardsResponse.newBuilder().addAllCounts(counts).build();
+    @Override
+    public void countShards(CountShardsRequest request, StreamObserver<CountShardsResponse> observer) {
+        respond(observer, () -> {
+            List<Long> counts = blobs.countShards(request.getDriveIdsList().stream()
+                    .map(drive -> read(drive, DriveId::parse))
+                    .toList());
+            return CountShardsResponse.newBuilder().addAllCounts(counts).build();
+        });
     }
 
-    MeasureBlobsResponse measureBlobs(MeasureBlobsRequest request) {
-        List<DriveId> drives = request.getDriveIdsList().stream()
-                .map(drive -> read(drive, DriveId::parse))
-                .toList();
-        MeasureBlobsResponse.Builder response = MeasureBlobsResponse.newBuilder();
-        for (BlobPlacementStore.SchemeUsage usage : blobs.measure(drives, request.getSmallBytes())) {
-            response.addGroupsBuilder()
-                    .setData(usage.scheme().data())
-                    .setParity(usage.scheme().parity())
-                    .setSmall(usage.small())
-                    .setBlobs(usage.blobs())
-                    .setBytes(usage.bytes())
-                    .setBytesOnDrives(usage.bytesOnDrives());
-        }
-        return response.build();
+    @Override
+    public void measureBlobs(MeasureBlobsRequest request, StreamObserver<MeasureBlobsResponse> observer) {
+        respond(observer, () -> {
+            List<DriveId> drives = request.getDriveIdsList().stream()
+                    .map(drive -> read(drive, DriveId::parse))
+                    .toList();
+            MeasureBlobsResponse.Builder response = MeasureBlobsResponse.newBuilder();
+            for (BlobPlacementStore.SchemeUsage usage : blobs.measure(drives, request.getSmallBytes())) {
+                response.addGroupsBuilder()
+                        .setData(usage.scheme().data())
+                        .setParity(usage.scheme().parity())
+                        .setSmall(usage.small())
+                        .setBlobs(usage.blobs())
+                        .setBytes(usage.bytes())
+                        .setBytesOnDrives(usage.bytesOnDrives());
+            }
+            return response.build();
+        });
     }
 }

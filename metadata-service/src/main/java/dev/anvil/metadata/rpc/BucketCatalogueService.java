@@ -1,5 +1,6 @@
 package dev.anvil.metadata.rpc;
 
+import static dev.anvil.metadata.rpc.UnaryCalls.respond;
 import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
 import dev.anvil.admin.v1.DeleteBucketResponse;
@@ -15,9 +16,9 @@ import dev.anvil.metadata.Page;
 import dev.anvil.metadata.audit.AuditLog;
 import dev.anvil.metadata.bucket.BucketSettingsValidator;
 import dev.anvil.metadata.bucket.BucketStore;
+import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.DatabaseSpaceGuard;
-import dev.anvil.metadata.database.GlobalComponent;
-import dev.anvil.metadata.v1.BucketCatalogueGrpc;
+import dev.anvil.metadata.v1.BucketCatalogueGrpc.BucketCatalogueImplBase;
 import dev.anvil.metadata.v1.CreateBucketRequest;
 import dev.anvil.metadata.v1.DeleteBucketRequest;
 import dev.anvil.metadata.v1.ListBucketsRequest;
@@ -28,13 +29,16 @@ import dev.anvil.model.RegionName;
 import dev.anvil.model.TenantId;
 import dev.anvil.runtime.credential.AuditActorContext;
 import dev.anvil.status.QuotaProtoConverter;
+import io.grpc.stub.StreamObserver;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.springframework.grpc.server.service.GrpcService;
 
-@GlobalComponent
-final class BucketCatalogueService extends UnaryGrpcService {
+@GrpcService
+@ConditionalOnGlobalDatabase
+final class BucketCatalogueService extends BucketCatalogueImplBase {
 
     private final BucketStore buckets;
     private final RegionName ownRegion;
@@ -42,57 +46,72 @@ final class BucketCatalogueService extends UnaryGrpcService {
     private final DatabaseSpaceGuard space;
 
     BucketCatalogueService(BucketStore buckets, RegionName ownRegion, AuditLog audit, DatabaseSpaceGuard space) {
-        super(BucketCatalogueGrpc.getServiceDescriptor());
         this.space = space;
         this.audit = audit;
         this.buckets = buckets;
         this.ownRegion = ownRegion;
     }
 
-    dev.anvil.admin.v1.Bucket createBucket(CreateBucketRequest request) {
-        space.requireForAddition();
-        NewBucket newBucket = new NewBucket(
-                read(request.getName(), BucketName::new),
-                read(request.getTenantId(), TenantId::parse),
-                request.getRegion().isEmpty() ? ownRegion : read(request.getRegion(), RegionName::new),
-                read(request.getSettingsMap(), BucketSettingsValidator::requireValid));
-        Bucket bucket = auditIfNamed("bucket.create", newBucket.name(), "created", () -> buckets.create(newBucket));
-        return BucketProtoConverter.message(bucket);
-    }
-
-    dev.anvil.admin.v1.Bucket lookUpBucket(LookUpBucketRequest request) {
-        return BucketProtoConverter.message(buckets.get(read(request.getName(), BucketName::new)));
-    }
-
-    DeleteBucketResponse deleteBucket(DeleteBucketRequest request) {
-        BucketName name = read(request.getName(), BucketName::new);
-        TenantId owner = read(request.getTenantId(), TenantId::parse);
-        DeleteBucketResponse response = auditIfNamed("bucket.delete", name, "deleted", () -> {
-            buckets.delete(name, owner);
-            return DeleteBucketResponse.getDefaultInstance();
+    @Override
+    public void createBucket(CreateBucketRequest request, StreamObserver<dev.anvil.admin.v1.Bucket> observer) {
+        respond(observer, () -> {
+            space.requireForAddition();
+            NewBucket newBucket = new NewBucket(
+                    read(request.getName(), BucketName::new),
+                    read(request.getTenantId(), TenantId::parse),
+                    request.getRegion().isEmpty() ? ownRegion : read(request.getRegion(), RegionName::new),
+                    read(request.getSettingsMap(), BucketSettingsValidator::requireValid));
+            Bucket bucket = auditIfNamed("bucket.create", newBucket.name(), "created", () -> buckets.create(newBucket));
+            return BucketProtoConverter.message(bucket);
         });
-        return response;
     }
 
-    ListBucketsResponse listBuckets(ListBucketsRequest request) {
-        Page<Bucket> page = buckets.list(
-                read(request.getTenantId(), TenantId::parse),
-                PostgresTextValidator.of("the prefix", request.getPrefix()),
-                PostgresTextValidator.of("the marker", request.getAfter()),
-                ClampedPageSize.of(request.getLimit(), BucketStore.MAX_PAGE));
-        ListBucketsResponse.Builder response = ListBucketsResponse.newBuilder().setMore(page.more());
-        page.items().forEach(bucket -> response.addBuckets(BucketProtoConverter.message(bucket)));
-        return response.build();
+    @Override
+    public void lookUpBucket(LookUpBucketRequest request, StreamObserver<dev.anvil.admin.v1.Bucket> observer) {
+        respond(observer, () -> BucketProtoConverter.message(buckets.get(read(request.getName(), BucketName::new))));
     }
 
-    dev.anvil.admin.v1.Bucket putBucketSetting(PutBucketSettingRequest request) {
-        return changeSetting(request, _ -> true);
+    @Override
+    public void deleteBucket(DeleteBucketRequest request, StreamObserver<DeleteBucketResponse> observer) {
+        respond(observer, () -> {
+            BucketName name = read(request.getName(), BucketName::new);
+            TenantId owner = read(request.getTenantId(), TenantId::parse);
+            DeleteBucketResponse response = auditIfNamed("bucket.delete", name, "deleted", () -> {
+                buckets.delete(name, owner);
+                return DeleteBucketResponse.getDefaultInstance();
+            });
+            return response;
+        });
     }
 
-    dev.anvil.admin.v1.Bucket replaceBucketSetting(ReplaceBucketSettingRequest request) {
-        Optional<String> expected =
-                request.hasExpectedDocument() ? Optional.of(request.getExpectedDocument()) : Optional.empty();
-        return changeSetting(request.getChange(), expected::equals);
+    @Override
+    public void listBuckets(ListBucketsRequest request, StreamObserver<ListBucketsResponse> observer) {
+        respond(observer, () -> {
+            Page<Bucket> page = buckets.list(
+                    read(request.getTenantId(), TenantId::parse),
+                    PostgresTextValidator.of("the prefix", request.getPrefix()),
+                    PostgresTextValidator.of("the marker", request.getAfter()),
+                    ClampedPageSize.of(request.getLimit(), BucketStore.MAX_PAGE));
+            ListBucketsResponse.Builder response =
+                    ListBucketsResponse.newBuilder().setMore(page.more());
+            page.items().forEach(bucket -> response.addBuckets(BucketProtoConverter.message(bucket)));
+            return response.build();
+        });
+    }
+
+    @Override
+    public void putBucketSetting(PutBucketSettingRequest request, StreamObserver<dev.anvil.admin.v1.Bucket> observer) {
+        respond(observer, () -> changeSetting(request, _ -> true));
+    }
+
+    @Override
+    public void replaceBucketSetting(
+            ReplaceBucketSettingRequest request, StreamObserver<dev.anvil.admin.v1.Bucket> observer) {
+        respond(observer, () -> {
+            Optional<String> expected =
+                    request.hasExpectedDocument() ? Optional.of(request.getExpectedDocument()) : Optional.empty();
+            return changeSetting(request.getChange(), expected::equals);
+        });
     }
 
     private dev.anvil.admin.v1.Bucket changeSetting(
@@ -116,25 +135,32 @@ final class BucketCatalogueService extends UnaryGrpcService {
         return AuditActorContext.isNamed() ? audit.attempt(action, bucket.value(), detail, change) : change.get();
     }
 
-    ListBucketsResponse listAllBuckets(ListAllBucketsRequest request) {
-        Page<Bucket> page = buckets.listAll(
-                PostgresTextValidator.of("the tenant", request.getTenant()),
-                PostgresTextValidator.of("the prefix", request.getPrefix()),
-                PostgresTextValidator.of("the marker", request.getAfter()),
-                ClampedPageSize.of(request.getLimit(), BucketStore.MAX_PAGE));
-        ListBucketsResponse.Builder response = ListBucketsResponse.newBuilder().setMore(page.more());
-        page.items().forEach(bucket -> response.addBuckets(BucketProtoConverter.message(bucket)));
-        return response.build();
+    @Override
+    public void listAllBuckets(ListAllBucketsRequest request, StreamObserver<ListBucketsResponse> observer) {
+        respond(observer, () -> {
+            Page<Bucket> page = buckets.listAll(
+                    PostgresTextValidator.of("the tenant", request.getTenant()),
+                    PostgresTextValidator.of("the prefix", request.getPrefix()),
+                    PostgresTextValidator.of("the marker", request.getAfter()),
+                    ClampedPageSize.of(request.getLimit(), BucketStore.MAX_PAGE));
+            ListBucketsResponse.Builder response =
+                    ListBucketsResponse.newBuilder().setMore(page.more());
+            page.items().forEach(bucket -> response.addBuckets(BucketProtoConverter.message(bucket)));
+            return response.build();
+        });
     }
 
-    dev.anvil.admin.v1.Bucket updateBucket(UpdateBucketRequest request) {
-        Bucket bucket = audit.change(
-                "bucket.update",
-                request.getName(),
-                changed -> "quota: " + changed.quotas().own(),
-                () -> buckets.setQuota(
-                        read(request.getName(), BucketName::new),
-                        quota -> QuotaProtoConverter.apply(request.getQuota(), quota)));
-        return BucketProtoConverter.message(bucket);
+    @Override
+    public void updateBucket(UpdateBucketRequest request, StreamObserver<dev.anvil.admin.v1.Bucket> observer) {
+        respond(observer, () -> {
+            Bucket bucket = audit.change(
+                    "bucket.update",
+                    request.getName(),
+                    changed -> "quota: " + changed.quotas().own(),
+                    () -> buckets.setQuota(
+                            read(request.getName(), BucketName::new),
+                            quota -> QuotaProtoConverter.apply(request.getQuota(), quota)));
+            return BucketProtoConverter.message(bucket);
+        });
     }
 }

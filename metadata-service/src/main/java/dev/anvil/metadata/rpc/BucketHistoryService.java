@@ -1,5 +1,6 @@
 package dev.anvil.metadata.rpc;
 
+import static dev.anvil.metadata.rpc.UnaryCalls.respond;
 import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
 import dev.anvil.api.v1.BucketChange;
@@ -19,7 +20,7 @@ import dev.anvil.api.v1.Differences;
 import dev.anvil.api.v1.GetChangeRequest;
 import dev.anvil.api.v1.GetHistoryRequest;
 import dev.anvil.api.v1.History;
-import dev.anvil.api.v1.HistoryServiceGrpc;
+import dev.anvil.api.v1.HistoryServiceGrpc.HistoryServiceImplBase;
 import dev.anvil.api.v1.ListBranchesRequest;
 import dev.anvil.api.v1.ListBranchesResponse;
 import dev.anvil.api.v1.ListDeletedBucketsRequest;
@@ -38,9 +39,9 @@ import dev.anvil.api.v1.UndeleteRequest;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.metadata.audit.AuditLog;
 import dev.anvil.metadata.bucket.BucketStore;
+import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.DatabaseSpaceGuard;
-import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.history.BranchStore;
 import dev.anvil.metadata.history.BucketHistoryStore;
 import dev.anvil.metadata.history.BucketSnapshotStore;
@@ -55,6 +56,7 @@ import dev.anvil.model.ObjectKey;
 import dev.anvil.model.PointInTime;
 import dev.anvil.model.TenantId;
 import dev.anvil.runtime.failure.ServiceFailure;
+import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -63,11 +65,13 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.springframework.grpc.server.service.GrpcService;
 
 /** Executes the calls for the history of buckets that a gateway has authorized. */
-@GlobalComponent
+@GrpcService
+@ConditionalOnGlobalDatabase
 @ConditionalOnRegionalDatabase
-final class BucketHistoryService extends UnaryGrpcService {
+final class BucketHistoryService extends HistoryServiceImplBase {
     /** How long a call works on a change before it returns. */
     static final Duration CHANGE_WAIT = Duration.ofSeconds(2);
 
@@ -95,7 +99,6 @@ final class BucketHistoryService extends UnaryGrpcService {
             InstantSource clock,
             AuditLog audit,
             DatabaseSpaceGuard space) {
-        super(HistoryServiceGrpc.getServiceDescriptor());
         this.buckets = buckets;
         this.histories = histories;
         this.changes = changes;
@@ -109,8 +112,12 @@ final class BucketHistoryService extends UnaryGrpcService {
         this.space = space;
     }
 
-    History getHistory(GetHistoryRequest request) {
-        return describe(bucket(request.getBucket(), request.getTenantId()).id());
+    @Override
+    public void getHistory(GetHistoryRequest request, StreamObserver<History> observer) {
+        respond(
+                observer,
+                () -> describe(
+                        bucket(request.getBucket(), request.getTenantId()).id()));
     }
 
     private History describe(BucketId bucket) {
@@ -126,75 +133,89 @@ final class BucketHistoryService extends UnaryGrpcService {
         return history.build();
     }
 
-    History putHistorySettings(PutHistorySettingsRequest request) {
-        Bucket bucket = bucket(request.getBucket(), request.getTenantId());
-        Duration retention = request.hasRetention() ? HistoryProtoConverter.duration(request.getRetention()) : null;
-        BucketHistoryStore.requireValidRetention(retention);
-        if (retention != null && !bucket.quotas().retention().allowsHistory(retention)) {
-            throw ServiceFailure.invalid("the retention exceeds the limits of the tenant ("
-                    + bucket.quotas().retention() + "): choose a shorter one, or ask an administrator");
-        }
-        if (request.hasSchedules()) {
-            List<BucketSnapshotStore.Schedule> schedules = request.getSchedules().getSchedulesList().stream()
-                    .map(schedule -> read(schedule, HistoryProtoConverter::schedule))
-                    .toList();
-            schedules.stream()
-                    .filter(BucketSnapshotStore.Schedule::locked)
-                    .map(BucketSnapshotStore.Schedule::keep)
-                    .max(Comparator.naturalOrder())
-                    .ifPresent(
-                            keep -> requireLockAllowed(bucket, clock.instant().plus(keep)));
-            record(
-                    "snapshot.schedule",
-                    bucket,
-                    schedules.size() + " schedules",
-                    () -> snapshots.setSchedules(bucket.id(), schedules));
-        }
-        if (request.hasRetention() || request.getDefaultRetention()) {
-            String detail = retention == null ? "default" : retention.toSeconds() + " s";
-            record("history.retention", bucket, detail, () -> histories.setRetention(bucket.id(), retention));
-        }
-        return describe(bucket.id());
+    @Override
+    public void putHistorySettings(PutHistorySettingsRequest request, StreamObserver<History> observer) {
+        respond(observer, () -> {
+            Bucket bucket = bucket(request.getBucket(), request.getTenantId());
+            Duration retention = request.hasRetention() ? HistoryProtoConverter.duration(request.getRetention()) : null;
+            BucketHistoryStore.requireValidRetention(retention);
+            if (retention != null && !bucket.quotas().retention().allowsHistory(retention)) {
+                throw ServiceFailure.invalid("the retention exceeds the limits of the tenant ("
+                        + bucket.quotas().retention() + "): choose a shorter one, or ask an administrator");
+            }
+            if (request.hasSchedules()) {
+                List<BucketSnapshotStore.Schedule> schedules = request.getSchedules().getSchedulesList().stream()
+                        .map(schedule -> read(schedule, HistoryProtoConverter::schedule))
+                        .toList();
+                schedules.stream()
+                        .filter(BucketSnapshotStore.Schedule::locked)
+                        .map(BucketSnapshotStore.Schedule::keep)
+                        .max(Comparator.naturalOrder())
+                        .ifPresent(keep ->
+                                requireLockAllowed(bucket, clock.instant().plus(keep)));
+                record(
+                        "snapshot.schedule",
+                        bucket,
+                        schedules.size() + " schedules",
+                        () -> snapshots.setSchedules(bucket.id(), schedules));
+            }
+            if (request.hasRetention() || request.getDefaultRetention()) {
+                String detail = retention == null ? "default" : retention.toSeconds() + " s";
+                record("history.retention", bucket, detail, () -> histories.setRetention(bucket.id(), retention));
+            }
+            return describe(bucket.id());
+        });
     }
 
-    ChangeResponse restore(RestoreRequest request) {
-        Bucket source = bucket(request.getBucket(), request.getTenantId());
-        Bucket target =
-                request.getTargetBucket().isEmpty() ? source : bucket(request.getTargetBucket(), request.getTenantId());
-        PointInTime at = pointInTime(request.getAt());
-        if (at == null && source.id().equals(target.id())) {
-            throw ServiceFailure.invalid("a restore needs a time or a snapshot");
-        }
-        ChangeRequest change = ChangeRequest.restore(
-                target.id(),
-                new BucketId(source.id().value(), at),
-                prefix(request.getPrefix()),
-                request.getSingleKey());
-        String detail = source.name() + "/" + change.prefix() + " as it was at " + (at == null ? "the present" : at);
-        if (request.getKeepNew()) {
-            change = change.with(List.of(ChangeRequest.Restriction.NO_DELETIONS));
-            detail += ", keeping new objects";
-        }
-        return execute(change, request.getOptions(), "bucket.restore", target, detail);
+    @Override
+    public void restore(RestoreRequest request, StreamObserver<ChangeResponse> observer) {
+        respond(observer, () -> {
+            Bucket source = bucket(request.getBucket(), request.getTenantId());
+            Bucket target = request.getTargetBucket().isEmpty()
+                    ? source
+                    : bucket(request.getTargetBucket(), request.getTenantId());
+            PointInTime at = pointInTime(request.getAt());
+            if (at == null && source.id().equals(target.id())) {
+                throw ServiceFailure.invalid("a restore needs a time or a snapshot");
+            }
+            ChangeRequest change = ChangeRequest.restore(
+                    target.id(),
+                    new BucketId(source.id().value(), at),
+                    prefix(request.getPrefix()),
+                    request.getSingleKey());
+            String detail =
+                    source.name() + "/" + change.prefix() + " as it was at " + (at == null ? "the present" : at);
+            if (request.getKeepNew()) {
+                change = change.with(List.of(ChangeRequest.Restriction.NO_DELETIONS));
+                detail += ", keeping new objects";
+            }
+            return execute(change, request.getOptions(), "bucket.restore", target, detail);
+        });
     }
 
-    ChangeResponse undelete(UndeleteRequest request) {
-        Bucket bucket = bucket(request.getBucket(), request.getTenantId());
-        ChangeRequest change = ChangeRequest.undelete(
-                bucket.id(),
-                pointInTime(request.getDeletedAfter()),
-                prefix(request.getPrefix()),
-                request.getSingleKey());
-        String detail = bucket.name() + "/" + change.prefix();
-        return execute(change, request.getOptions(), "object.undelete", bucket, detail);
+    @Override
+    public void undelete(UndeleteRequest request, StreamObserver<ChangeResponse> observer) {
+        respond(observer, () -> {
+            Bucket bucket = bucket(request.getBucket(), request.getTenantId());
+            ChangeRequest change = ChangeRequest.undelete(
+                    bucket.id(),
+                    pointInTime(request.getDeletedAfter()),
+                    prefix(request.getPrefix()),
+                    request.getSingleKey());
+            String detail = bucket.name() + "/" + change.prefix();
+            return execute(change, request.getOptions(), "object.undelete", bucket, detail);
+        });
     }
 
-    ChangeResponse merge(MergeRequest request) {
-        Bucket branch = bucket(request.getBucket(), request.getTenantId());
-        Bucket target = bucket(request.getTargetBucket(), request.getTenantId());
-        ChangeRequest change = ChangeRequest.merge(target.id(), branch.id(), request.getOverwrite());
-        String detail = "started from " + branch.name() + (change.overwrite() ? ", overwriting conflicts" : "");
-        return execute(change, request.getOptions(), "branch.merge", target, detail);
+    @Override
+    public void merge(MergeRequest request, StreamObserver<ChangeResponse> observer) {
+        respond(observer, () -> {
+            Bucket branch = bucket(request.getBucket(), request.getTenantId());
+            Bucket target = bucket(request.getTargetBucket(), request.getTenantId());
+            ChangeRequest change = ChangeRequest.merge(target.id(), branch.id(), request.getOverwrite());
+            String detail = "started from " + branch.name() + (change.overwrite() ? ", overwriting conflicts" : "");
+            return execute(change, request.getOptions(), "branch.merge", target, detail);
+        });
     }
 
     private ChangeResponse execute(
@@ -221,73 +242,92 @@ final class BucketHistoryService extends UnaryGrpcService {
                 changes.preview(change, read(pageToken, HistoryProtoConverter::pageStart)));
     }
 
-    BucketChange getChange(GetChangeRequest request) {
-        Bucket bucket = bucket(request.getBucket(), request.getTenantId());
-        UUID id = read(request.getChangeId(), UUID::fromString);
-        return HistoryProtoConverter.message(changes.await(bucket.id(), id, CHANGE_WAIT));
+    @Override
+    public void getChange(GetChangeRequest request, StreamObserver<BucketChange> observer) {
+        respond(observer, () -> {
+            Bucket bucket = bucket(request.getBucket(), request.getTenantId());
+            UUID id = read(request.getChangeId(), UUID::fromString);
+            return HistoryProtoConverter.message(changes.await(bucket.id(), id, CHANGE_WAIT));
+        });
     }
 
-    CancelChangeResponse cancelChange(CancelChangeRequest request) {
-        Bucket bucket = bucket(request.getBucket(), request.getTenantId());
-        UUID id = read(request.getChangeId(), UUID::fromString);
-        record("change.cancel", bucket, id.toString(), () -> changes.cancel(bucket.id(), id));
-        return CancelChangeResponse.getDefaultInstance();
+    @Override
+    public void cancelChange(CancelChangeRequest request, StreamObserver<CancelChangeResponse> observer) {
+        respond(observer, () -> {
+            Bucket bucket = bucket(request.getBucket(), request.getTenantId());
+            UUID id = read(request.getChangeId(), UUID::fromString);
+            record("change.cancel", bucket, id.toString(), () -> changes.cancel(bucket.id(), id));
+            return CancelChangeResponse.getDefaultInstance();
+        });
     }
 
     /** The differences between two states are those that a restore of the second one would make to the first one. */
-    Differences diff(DiffRequest request) {
-        Bucket first = bucket(request.getBucket(), request.getTenantId());
-        Bucket second =
-                request.getOtherBucket().isEmpty() ? first : bucket(request.getOtherBucket(), request.getTenantId());
-        ChangeRequest change = ChangeRequest.restore(
-                new BucketId(first.id().value(), pointInTime(request.getAt())),
-                new BucketId(second.id().value(), pointInTime(request.getOtherAt())),
-                prefix(request.getPrefix()),
-                false);
-        return preview(change, request.getPageToken());
+    @Override
+    public void diff(DiffRequest request, StreamObserver<Differences> observer) {
+        respond(observer, () -> {
+            Bucket first = bucket(request.getBucket(), request.getTenantId());
+            Bucket second = request.getOtherBucket().isEmpty()
+                    ? first
+                    : bucket(request.getOtherBucket(), request.getTenantId());
+            ChangeRequest change = ChangeRequest.restore(
+                    new BucketId(first.id().value(), pointInTime(request.getAt())),
+                    new BucketId(second.id().value(), pointInTime(request.getOtherAt())),
+                    prefix(request.getPrefix()),
+                    false);
+            return preview(change, request.getPageToken());
+        });
     }
 
-    PurgeObjectResponse purgeObject(PurgeObjectRequest request) {
-        Bucket bucket = bucket(request.getBucket(), request.getTenantId());
-        ObjectKey key = read(request.getKey(), ObjectKey::new);
-        long versions = audit.attempt(
-                "object.purge", bucket.name().value(), key.value(), () -> histories.purge(bucket.id(), key));
-        List<BucketId> remaining = histories.branchesWithKey(bucket.id(), key);
-        PurgeObjectResponse.Builder response = PurgeObjectResponse.newBuilder();
-        histories.wipeDeadline().ifPresent(time -> response.setWipedBy(HistoryProtoConverter.message(time)));
-        return response.setVersions(versions)
-                .addAllRemainingBranches(buckets.find(remaining).stream()
-                        .sorted(Comparator.comparingInt(branch -> remaining.indexOf(branch.id())))
-                        .map(branch -> branch.name().value())
-                        .toList())
-                .build();
+    @Override
+    public void purgeObject(PurgeObjectRequest request, StreamObserver<PurgeObjectResponse> observer) {
+        respond(observer, () -> {
+            Bucket bucket = bucket(request.getBucket(), request.getTenantId());
+            ObjectKey key = read(request.getKey(), ObjectKey::new);
+            long versions = audit.attempt(
+                    "object.purge", bucket.name().value(), key.value(), () -> histories.purge(bucket.id(), key));
+            List<BucketId> remaining = histories.branchesWithKey(bucket.id(), key);
+            PurgeObjectResponse.Builder response = PurgeObjectResponse.newBuilder();
+            histories.wipeDeadline().ifPresent(time -> response.setWipedBy(HistoryProtoConverter.message(time)));
+            return response.setVersions(versions)
+                    .addAllRemainingBranches(buckets.find(remaining).stream()
+                            .sorted(Comparator.comparingInt(branch -> remaining.indexOf(branch.id())))
+                            .map(branch -> branch.name().value())
+                            .toList())
+                    .build();
+        });
     }
 
-    Snapshot createSnapshot(CreateSnapshotRequest request) {
-        Bucket bucket = bucket(request.getBucket(), request.getTenantId());
-        PointInTime.SnapshotName name =
-                request.getName().isEmpty() ? snapshots.defaultName() : snapshotName(request.getName());
-        Instant lock = request.hasLockedUntil() ? HistoryProtoConverter.instant(request.getLockedUntil()) : null;
-        if (lock != null) {
-            requireLockAllowed(bucket, lock);
-        }
-        String detail = lock == null ? name.value() : name + ", locked until " + lock;
-        BucketSnapshotStore.Snapshot created = audit.attempt(
-                "snapshot.create", bucket.name().value(), detail, () -> snapshots.create(bucket.id(), name, lock));
-        return HistoryProtoConverter.message(created, bucket.name());
+    @Override
+    public void createSnapshot(CreateSnapshotRequest request, StreamObserver<Snapshot> observer) {
+        respond(observer, () -> {
+            Bucket bucket = bucket(request.getBucket(), request.getTenantId());
+            PointInTime.SnapshotName name =
+                    request.getName().isEmpty() ? snapshots.defaultName() : snapshotName(request.getName());
+            Instant lock = request.hasLockedUntil() ? HistoryProtoConverter.instant(request.getLockedUntil()) : null;
+            if (lock != null) {
+                requireLockAllowed(bucket, lock);
+            }
+            String detail = lock == null ? name.value() : name + ", locked until " + lock;
+            BucketSnapshotStore.Snapshot created = audit.attempt(
+                    "snapshot.create", bucket.name().value(), detail, () -> snapshots.create(bucket.id(), name, lock));
+            return HistoryProtoConverter.message(created, bucket.name());
+        });
     }
 
-    Snapshot lockSnapshot(LockSnapshotRequest request) {
-        Bucket bucket = bucket(request.getBucket(), request.getTenantId());
-        PointInTime.SnapshotName name = snapshotName(request.getName());
-        Instant until = HistoryProtoConverter.instant(request.getLockedUntil());
-        requireLockAllowed(bucket, until);
-        BucketSnapshotStore.Snapshot locked = audit.attempt(
-                "snapshot.lock",
-                bucket.name().value(),
-                name + " until " + until,
-                () -> snapshots.lock(bucket.id(), name, until));
-        return HistoryProtoConverter.message(locked, bucket.name());
+    @Override
+    public void lockSnapshot(LockSnapshotRequest request, StreamObserver<Snapshot> observer) {
+        respond(observer, () -> {
+            Bucket bucket = bucket(request.getBucket(), request.getTenantId());
+            PointInTime.SnapshotName name = snapshotName(request.getName());
+            Instant until = HistoryProtoConverter.instant(request.getLockedUntil());
+            requireLockAllowed(bucket, until);
+            BucketSnapshotStore.Snapshot locked = audit.attempt(
+                    "snapshot.lock",
+                    bucket.name().value(),
+                    name + " until " + until,
+                    () -> snapshots.lock(bucket.id(), name, until));
+            return HistoryProtoConverter.message(locked, bucket.name());
+        });
     }
 
     private void requireLockAllowed(Bucket bucket, Instant until) {
@@ -295,41 +335,50 @@ final class BucketHistoryService extends UnaryGrpcService {
         quotas.requireWithinQuota(bucket, "locking a snapshot");
     }
 
-    ListSnapshotsResponse listSnapshots(ListSnapshotsRequest request) {
-        Bucket bucket = bucket(request.getBucket(), request.getTenantId());
-        ListSnapshotsResponse.Builder response = ListSnapshotsResponse.newBuilder();
-        snapshots
-                .list(bucket.id())
-                .forEach(one -> response.addSnapshots(HistoryProtoConverter.message(one, bucket.name())));
-        return response.build();
+    @Override
+    public void listSnapshots(ListSnapshotsRequest request, StreamObserver<ListSnapshotsResponse> observer) {
+        respond(observer, () -> {
+            Bucket bucket = bucket(request.getBucket(), request.getTenantId());
+            ListSnapshotsResponse.Builder response = ListSnapshotsResponse.newBuilder();
+            snapshots
+                    .list(bucket.id())
+                    .forEach(one -> response.addSnapshots(HistoryProtoConverter.message(one, bucket.name())));
+            return response.build();
+        });
     }
 
-    DeleteSnapshotResponse deleteSnapshot(DeleteSnapshotRequest request) {
-        Bucket bucket = bucket(request.getBucket(), request.getTenantId());
-        PointInTime.SnapshotName name = snapshotName(request.getName());
-        record("snapshot.delete", bucket, name.value(), () -> snapshots.delete(bucket.id(), name));
-        expiry.reviewHolds(bucket.id());
-        return DeleteSnapshotResponse.getDefaultInstance();
+    @Override
+    public void deleteSnapshot(DeleteSnapshotRequest request, StreamObserver<DeleteSnapshotResponse> observer) {
+        respond(observer, () -> {
+            Bucket bucket = bucket(request.getBucket(), request.getTenantId());
+            PointInTime.SnapshotName name = snapshotName(request.getName());
+            record("snapshot.delete", bucket, name.value(), () -> snapshots.delete(bucket.id(), name));
+            expiry.reviewHolds(bucket.id());
+            return DeleteSnapshotResponse.getDefaultInstance();
+        });
     }
 
-    CreateBranchResponse createBranch(CreateBranchRequest request) {
-        space.requireForAddition();
-        Bucket base = bucket(request.getBucket(), request.getTenantId());
-        BucketName name = read(request.getBranch(), BucketName::new);
-        PointInTime at = pointInTime(request.getAt());
-        Duration lifetime =
-                request.hasExpiresAfter() ? HistoryProtoConverter.duration(request.getExpiresAfter()) : null;
-        Long quota = request.hasQuotaBytes() ? request.getQuotaBytes() : null;
-        BranchStore.Branch branch = audit.attempt(
-                "branch.create",
-                name.value(),
-                "from " + base.name(),
-                () -> at instanceof PointInTime.Time
-                        ? withinQuota(base, check -> branches.create(base, at, name, lifetime, quota, check))
-                        : branches.create(base, at, name, lifetime, quota, () -> {}));
-        return CreateBranchResponse.newBuilder()
-                .setBranch(HistoryProtoConverter.message(branch))
-                .build();
+    @Override
+    public void createBranch(CreateBranchRequest request, StreamObserver<CreateBranchResponse> observer) {
+        respond(observer, () -> {
+            space.requireForAddition();
+            Bucket base = bucket(request.getBucket(), request.getTenantId());
+            BucketName name = read(request.getBranch(), BucketName::new);
+            PointInTime at = pointInTime(request.getAt());
+            Duration lifetime =
+                    request.hasExpiresAfter() ? HistoryProtoConverter.duration(request.getExpiresAfter()) : null;
+            Long quota = request.hasQuotaBytes() ? request.getQuotaBytes() : null;
+            BranchStore.Branch branch = audit.attempt(
+                    "branch.create",
+                    name.value(),
+                    "from " + base.name(),
+                    () -> at instanceof PointInTime.Time
+                            ? withinQuota(base, check -> branches.create(base, at, name, lifetime, quota, check))
+                            : branches.create(base, at, name, lifetime, quota, () -> {}));
+            return CreateBranchResponse.newBuilder()
+                    .setBranch(HistoryProtoConverter.message(branch))
+                    .build();
+        });
     }
 
     /**
@@ -349,32 +398,45 @@ final class BucketHistoryService extends UnaryGrpcService {
         }
     }
 
-    ListBranchesResponse listBranches(ListBranchesRequest request) {
-        ListBranchesResponse.Builder response = ListBranchesResponse.newBuilder();
-        branches.list(bucket(request.getBucket(), request.getTenantId()).id())
-                .forEach(branch -> response.addBranches(HistoryProtoConverter.message(branch)));
-        return response.build();
+    @Override
+    public void listBranches(ListBranchesRequest request, StreamObserver<ListBranchesResponse> observer) {
+        respond(observer, () -> {
+            ListBranchesResponse.Builder response = ListBranchesResponse.newBuilder();
+            branches.list(bucket(request.getBucket(), request.getTenantId()).id())
+                    .forEach(branch -> response.addBranches(HistoryProtoConverter.message(branch)));
+            return response.build();
+        });
     }
 
-    DeleteBranchResponse deleteBranch(DeleteBranchRequest request) {
-        Bucket branch = bucket(request.getBucket(), request.getTenantId());
-        record("branch.delete", branch, "deleted", () -> branches.delete(branch.id()));
-        return DeleteBranchResponse.getDefaultInstance();
+    @Override
+    public void deleteBranch(DeleteBranchRequest request, StreamObserver<DeleteBranchResponse> observer) {
+        respond(observer, () -> {
+            Bucket branch = bucket(request.getBucket(), request.getTenantId());
+            record("branch.delete", branch, "deleted", () -> branches.delete(branch.id()));
+            return DeleteBranchResponse.getDefaultInstance();
+        });
     }
 
-    ListDeletedBucketsResponse listDeletedBuckets(ListDeletedBucketsRequest request) {
-        ListDeletedBucketsResponse.Builder response = ListDeletedBucketsResponse.newBuilder();
-        buckets.listDeleted(read(request.getTenantId(), TenantId::parse))
-                .forEach(bucket -> response.addBuckets(HistoryProtoConverter.message(bucket)));
-        return response.build();
+    @Override
+    public void listDeletedBuckets(
+            ListDeletedBucketsRequest request, StreamObserver<ListDeletedBucketsResponse> observer) {
+        respond(observer, () -> {
+            ListDeletedBucketsResponse.Builder response = ListDeletedBucketsResponse.newBuilder();
+            buckets.listDeleted(read(request.getTenantId(), TenantId::parse))
+                    .forEach(bucket -> response.addBuckets(HistoryProtoConverter.message(bucket)));
+            return response.build();
+        });
     }
 
-    History undeleteBucket(UndeleteBucketRequest request) {
-        BucketName name = read(request.getBucket(), BucketName::new);
-        TenantId tenant = read(request.getTenantId(), TenantId::parse);
-        Bucket bucket =
-                audit.attempt("bucket.undelete", name.value(), "brought back", () -> buckets.undelete(name, tenant));
-        return describe(bucket.id());
+    @Override
+    public void undeleteBucket(UndeleteBucketRequest request, StreamObserver<History> observer) {
+        respond(observer, () -> {
+            BucketName name = read(request.getBucket(), BucketName::new);
+            TenantId tenant = read(request.getTenantId(), TenantId::parse);
+            Bucket bucket = audit.attempt(
+                    "bucket.undelete", name.value(), "brought back", () -> buckets.undelete(name, tenant));
+            return describe(bucket.id());
+        });
     }
 
     private Bucket bucket(String name, String tenant) {

@@ -1,14 +1,16 @@
 package dev.anvil.metadata.rpc;
 
 import dev.anvil.metadata.change.CacheInvalidationBroadcaster;
-import dev.anvil.metadata.database.GlobalComponent;
+import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.v1.Change;
 import dev.anvil.metadata.v1.ChangeFeedGrpc;
 import dev.anvil.metadata.v1.WatchChangesRequest;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import org.springframework.grpc.server.service.GrpcService;
 
-@GlobalComponent
+@GrpcService
+@ConditionalOnGlobalDatabase
 final class ChangeFeedService extends ChangeFeedGrpc.ChangeFeedImplBase {
     private final CacheInvalidationBroadcaster hub;
     private final ShutdownSignal shutdown;

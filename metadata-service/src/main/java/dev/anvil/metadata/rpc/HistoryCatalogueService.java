@@ -1,12 +1,13 @@
 package dev.anvil.metadata.rpc;
 
+import static dev.anvil.metadata.rpc.UnaryCalls.respond;
 import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
 import dev.anvil.api.v1.BucketChange;
 import dev.anvil.catalogue.peer.IdBytesConverter;
+import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.DatabaseSpaceGuard;
-import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.history.BranchStore;
 import dev.anvil.metadata.history.ChangeExecutor;
 import dev.anvil.metadata.history.ChangeRequest;
@@ -15,16 +16,19 @@ import dev.anvil.metadata.v1.CreateStagingBucketRequest;
 import dev.anvil.metadata.v1.DeleteStagingBucketResponse;
 import dev.anvil.metadata.v1.DropOldestHistoryRequest;
 import dev.anvil.metadata.v1.DropOldestHistoryResponse;
-import dev.anvil.metadata.v1.HistoryCatalogueGrpc;
+import dev.anvil.metadata.v1.HistoryCatalogueGrpc.HistoryCatalogueImplBase;
 import dev.anvil.metadata.v1.PublishStagingBucketRequest;
 import dev.anvil.metadata.v1.StagingBucket;
 import dev.anvil.model.BucketId;
+import io.grpc.stub.StreamObserver;
 import java.util.UUID;
+import org.springframework.grpc.server.service.GrpcService;
 
 /** Staging buckets for gateways, and the deletion of history for workers. */
-@GlobalComponent
+@GrpcService
+@ConditionalOnGlobalDatabase
 @ConditionalOnRegionalDatabase
-final class HistoryCatalogueService extends UnaryGrpcService {
+final class HistoryCatalogueService extends HistoryCatalogueImplBase {
     private final BranchStore branches;
     private final ChangeExecutor changes;
     private final HistoryEviction eviction;
@@ -32,47 +36,62 @@ final class HistoryCatalogueService extends UnaryGrpcService {
 
     HistoryCatalogueService(
             BranchStore branches, ChangeExecutor changes, HistoryEviction eviction, DatabaseSpaceGuard space) {
-        super(HistoryCatalogueGrpc.getServiceDescriptor());
         this.branches = branches;
         this.changes = changes;
         this.eviction = eviction;
         this.space = space;
     }
 
-    StagingBucket createStagingBucket(CreateStagingBucketRequest request) {
-        space.requireForAddition();
-        BucketId target = request.getTargetBucketId().isEmpty()
-                ? null
-                : read(request.getTargetBucketId(), IdBytesConverter::bucket);
-        return StagingBucket.newBuilder()
-                .setBucketId(IdBytesConverter.of(branches.createStagingBucket(target)))
-                .build();
+    @Override
+    public void createStagingBucket(CreateStagingBucketRequest request, StreamObserver<StagingBucket> observer) {
+        respond(observer, () -> {
+            space.requireForAddition();
+            BucketId target = request.getTargetBucketId().isEmpty()
+                    ? null
+                    : read(request.getTargetBucketId(), IdBytesConverter::bucket);
+            return StagingBucket.newBuilder()
+                    .setBucketId(IdBytesConverter.of(branches.createStagingBucket(target)))
+                    .build();
+        });
     }
 
-    StagingBucket renewStagingBucket(StagingBucket request) {
-        branches.renewStagingBucket(read(request.getBucketId(), IdBytesConverter::bucket));
-        return request;
+    @Override
+    public void renewStagingBucket(StagingBucket request, StreamObserver<StagingBucket> observer) {
+        respond(observer, () -> {
+            branches.renewStagingBucket(read(request.getBucketId(), IdBytesConverter::bucket));
+            return request;
+        });
     }
 
-    BucketChange publishStagingBucket(PublishStagingBucketRequest request) {
-        space.requireForAddition();
-        BucketId target = read(request.getTargetBucketId(), IdBytesConverter::bucket);
-        UUID id = changes.start(
-                ChangeRequest.extract(target, read(request.getStagingBucketId(), IdBytesConverter::bucket)),
-                HistoryProtoConverter.retention(request.getOptions()));
-        return HistoryProtoConverter.message(changes.await(target, id, BucketHistoryService.CHANGE_WAIT));
+    @Override
+    public void publishStagingBucket(PublishStagingBucketRequest request, StreamObserver<BucketChange> observer) {
+        respond(observer, () -> {
+            space.requireForAddition();
+            BucketId target = read(request.getTargetBucketId(), IdBytesConverter::bucket);
+            UUID id = changes.start(
+                    ChangeRequest.extract(target, read(request.getStagingBucketId(), IdBytesConverter::bucket)),
+                    HistoryProtoConverter.retention(request.getOptions()));
+            return HistoryProtoConverter.message(changes.await(target, id, BucketHistoryService.CHANGE_WAIT));
+        });
     }
 
-    DeleteStagingBucketResponse deleteStagingBucket(StagingBucket request) {
-        branches.delete(read(request.getBucketId(), IdBytesConverter::bucket));
-        return DeleteStagingBucketResponse.getDefaultInstance();
+    @Override
+    public void deleteStagingBucket(StagingBucket request, StreamObserver<DeleteStagingBucketResponse> observer) {
+        respond(observer, () -> {
+            branches.delete(read(request.getBucketId(), IdBytesConverter::bucket));
+            return DeleteStagingBucketResponse.getDefaultInstance();
+        });
     }
 
-    DropOldestHistoryResponse dropOldestHistory(DropOldestHistoryRequest request) {
-        HistoryEviction.Dropped dropped = eviction.dropOldest(request.getBytes());
-        return DropOldestHistoryResponse.newBuilder()
-                .setBytes(dropped.bytes())
-                .setExhausted(dropped.exhausted())
-                .build();
+    @Override
+    public void dropOldestHistory(
+            DropOldestHistoryRequest request, StreamObserver<DropOldestHistoryResponse> observer) {
+        respond(observer, () -> {
+            HistoryEviction.Dropped dropped = eviction.dropOldest(request.getBytes());
+            return DropOldestHistoryResponse.newBuilder()
+                    .setBytes(dropped.bytes())
+                    .setExhausted(dropped.exhausted())
+                    .build();
+        });
     }
 }

@@ -1,5 +1,7 @@
 package dev.anvil.metadata.rpc;
 
+import static dev.anvil.metadata.rpc.UnaryCalls.respond;
+
 import dev.anvil.admin.v1.Key;
 import dev.anvil.admin.v1.ListKeysRequest;
 import dev.anvil.admin.v1.ListKeysResponse;
@@ -7,18 +9,21 @@ import dev.anvil.admin.v1.RotateKeysRequest;
 import dev.anvil.admin.v1.RotateKeysResponse;
 import dev.anvil.metadata.admin.GatewaySettingStore;
 import dev.anvil.metadata.audit.AuditLog;
-import dev.anvil.metadata.database.GlobalComponent;
+import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.identity.AccessKeyStore;
 import dev.anvil.metadata.secret.EncryptionKeyCheck;
 import dev.anvil.metadata.secret.SecretEncryptor;
-import dev.anvil.metadata.v1.KeyRingGrpc;
+import dev.anvil.metadata.v1.KeyRingGrpc.KeyRingImplBase;
+import io.grpc.stub.StreamObserver;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.springframework.grpc.server.service.GrpcService;
 
-@GlobalComponent
-final class KeyRingService extends UnaryGrpcService {
+@GrpcService
+@ConditionalOnGlobalDatabase
+final class KeyRingService extends KeyRingImplBase {
     private final SecretEncryptor encryptor;
     private final AccessKeyStore keys;
     private final GatewaySettingStore settings;
@@ -31,7 +36,6 @@ final class KeyRingService extends UnaryGrpcService {
             GatewaySettingStore settings,
             EncryptionKeyCheck check,
             AuditLog audit) {
-        super(KeyRingGrpc.getServiceDescriptor());
         this.encryptor = encryptor;
         this.keys = keys;
         this.settings = settings;
@@ -39,28 +43,34 @@ final class KeyRingService extends UnaryGrpcService {
         this.audit = audit;
     }
 
-    ListKeysResponse listKeys(ListKeysRequest request) {
-        Map<String, Long> counts = new TreeMap<>(keys.countByKey());
-        settings.countByKey().forEach((key, count) -> counts.merge(key, count, Long::sum));
-        Set<String> ids = new LinkedHashSet<>(encryptor.keyIds());
-        ids.addAll(counts.keySet());
-        ListKeysResponse.Builder response = ListKeysResponse.newBuilder();
-        ids.forEach(id -> response.addKeys(Key.newBuilder()
-                .setKeyId(id)
-                .setFirst(id.equals(encryptor.keyId()))
-                .setHeld(encryptor.keyIds().contains(id))
-                .setSecrets(counts.getOrDefault(id, 0L))));
-        return response.build();
+    @Override
+    public void listKeys(ListKeysRequest request, StreamObserver<ListKeysResponse> observer) {
+        respond(observer, () -> {
+            Map<String, Long> counts = new TreeMap<>(keys.countByKey());
+            settings.countByKey().forEach((key, count) -> counts.merge(key, count, Long::sum));
+            Set<String> ids = new LinkedHashSet<>(encryptor.keyIds());
+            ids.addAll(counts.keySet());
+            ListKeysResponse.Builder response = ListKeysResponse.newBuilder();
+            ids.forEach(id -> response.addKeys(Key.newBuilder()
+                    .setKeyId(id)
+                    .setFirst(id.equals(encryptor.keyId()))
+                    .setHeld(encryptor.keyIds().contains(id))
+                    .setSecrets(counts.getOrDefault(id, 0L))));
+            return response.build();
+        });
     }
 
     /** Runs in many small transactions to avoid long locks, and is recorded in the audit log at the end. */
-    RotateKeysResponse rotateKeys(RotateKeysRequest request) {
-        long changed = keys.reencrypt() + settings.reencrypt();
-        check.reencrypt(encryptor);
-        audit.addEntry("keys.rotate", encryptor.keyId(), changed + " secrets re-encrypted");
-        return RotateKeysResponse.newBuilder()
-                .setKeyId(encryptor.keyId())
-                .setChanged(changed)
-                .build();
+    @Override
+    public void rotateKeys(RotateKeysRequest request, StreamObserver<RotateKeysResponse> observer) {
+        respond(observer, () -> {
+            long changed = keys.reencrypt() + settings.reencrypt();
+            check.reencrypt(encryptor);
+            audit.addEntry("keys.rotate", encryptor.keyId(), changed + " secrets re-encrypted");
+            return RotateKeysResponse.newBuilder()
+                    .setKeyId(encryptor.keyId())
+                    .setChanged(changed)
+                    .build();
+        });
     }
 }

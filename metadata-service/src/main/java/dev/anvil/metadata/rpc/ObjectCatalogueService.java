@@ -1,5 +1,6 @@
 package dev.anvil.metadata.rpc;
 
+import static dev.anvil.metadata.rpc.UnaryCalls.respond;
 import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
 import dev.anvil.catalogue.ObjectPartPage;
@@ -13,8 +14,8 @@ import dev.anvil.catalogue.peer.ListingProtoConverter;
 import dev.anvil.catalogue.peer.LockAndEncryptionProtoConverter;
 import dev.anvil.catalogue.peer.ObjectProtoConverter;
 import dev.anvil.catalogue.peer.PostgresTextValidator;
+import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.DatabaseSpaceGuard;
-import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.listing.ObjectLister;
 import dev.anvil.metadata.object.ObjectPartLister;
 import dev.anvil.metadata.object.ObjectTagAclAndLockUpdater;
@@ -35,7 +36,7 @@ import dev.anvil.metadata.v1.ListObjectsResponse;
 import dev.anvil.metadata.v1.ListVersionsRequest;
 import dev.anvil.metadata.v1.ListVersionsResponse;
 import dev.anvil.metadata.v1.LookUpObjectRequest;
-import dev.anvil.metadata.v1.ObjectCatalogueGrpc;
+import dev.anvil.metadata.v1.ObjectCatalogueGrpc.ObjectCatalogueImplBase;
 import dev.anvil.metadata.v1.ObjectVersion;
 import dev.anvil.metadata.v1.UpdateObjectRequest;
 import dev.anvil.metadata.v1.UpdateObjectResponse;
@@ -43,13 +44,16 @@ import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.VersionId;
 import dev.anvil.runtime.failure.ServiceFailure;
+import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.springframework.grpc.server.service.GrpcService;
 
 /** The gRPC service for objects of the region. */
-@RegionalComponent
-final class ObjectCatalogueService extends UnaryGrpcService {
+@GrpcService
+@ConditionalOnRegionalDatabase
+final class ObjectCatalogueService extends ObjectCatalogueImplBase {
     private final ObjectVersionCommitter commits;
     private final ObjectVersionFinder lookups;
     private final ObjectVersionDeleter deletions;
@@ -66,7 +70,6 @@ final class ObjectCatalogueService extends UnaryGrpcService {
             ObjectPartLister parts,
             ObjectLister listings,
             DatabaseSpaceGuard space) {
-        super(ObjectCatalogueGrpc.getServiceDescriptor());
         this.commits = commits;
         this.lookups = lookups;
         this.deletions = deletions;
@@ -76,98 +79,128 @@ final class ObjectCatalogueService extends UnaryGrpcService {
         this.space = space;
     }
 
-    CommitObjectResponse commitObject(CommitObjectRequest request) {
-        space.requireForAddition();
-        return ObjectProtoConverter.message(commits.commit(read(request, ObjectProtoConverter::commit)));
+    @Override
+    public void commitObject(CommitObjectRequest request, StreamObserver<CommitObjectResponse> observer) {
+        respond(observer, () -> {
+            space.requireForAddition();
+            return ObjectProtoConverter.message(commits.commit(read(request, ObjectProtoConverter::commit)));
+        });
     }
 
-    ObjectVersion lookUpObject(LookUpObjectRequest request) {
-        return ObjectProtoConverter.message(lookups.lookUp(
-                read(request.getBucketId(), IdBytesConverter::bucketToRead),
-                read(request.getKey(), ObjectKey::new),
-                request.hasVersionId() ? read(request.getVersionId(), VersionId::new) : null,
-                request.hasBytes() ? read(request.getBytes(), ObjectProtoConverter::selection) : null));
+    @Override
+    public void lookUpObject(LookUpObjectRequest request, StreamObserver<ObjectVersion> observer) {
+        respond(
+                observer,
+                () -> ObjectProtoConverter.message(lookups.lookUp(
+                        read(request.getBucketId(), IdBytesConverter::bucketToRead),
+                        read(request.getKey(), ObjectKey::new),
+                        request.hasVersionId() ? read(request.getVersionId(), VersionId::new) : null,
+                        request.hasBytes() ? read(request.getBytes(), ObjectProtoConverter::selection) : null)));
     }
 
-    DeleteObjectResponse deleteObject(DeleteObjectRequest request) {
-        return ObjectProtoConverter.message(deletions.delete(
-                read(request.getBucketId(), IdBytesConverter::bucket), read(request, ObjectProtoConverter::deletion)));
-    }
-
-    DeleteObjectsResponse deleteObjects(DeleteObjectsRequest request) {
-        PageLimit.require(request.getDeletionsCount());
-        DeleteObjectsResponse.Builder response = DeleteObjectsResponse.newBuilder();
-        deletions
-                .deleteAll(
+    @Override
+    public void deleteObject(DeleteObjectRequest request, StreamObserver<DeleteObjectResponse> observer) {
+        respond(
+                observer,
+                () -> ObjectProtoConverter.message(deletions.delete(
                         read(request.getBucketId(), IdBytesConverter::bucket),
-                        request.getDeletionsList().stream()
-                                .map(deletion -> read(deletion, ObjectProtoConverter::deletion))
-                                .toList())
-                .forEach(result -> response.addResults(ObjectProtoConverter.message(result)));
-        return response.build();
+                        read(request, ObjectProtoConverter::deletion))));
     }
 
-    CommitObjectResponse copyObject(CopyObjectRequest request) {
-        space.requireForAddition();
-        return ObjectProtoConverter.message(commits.copy(read(request, ObjectProtoConverter::copy)));
+    @Override
+    public void deleteObjects(DeleteObjectsRequest request, StreamObserver<DeleteObjectsResponse> observer) {
+        respond(observer, () -> {
+            PageLimit.require(request.getDeletionsCount());
+            DeleteObjectsResponse.Builder response = DeleteObjectsResponse.newBuilder();
+            deletions
+                    .deleteAll(
+                            read(request.getBucketId(), IdBytesConverter::bucket),
+                            request.getDeletionsList().stream()
+                                    .map(deletion -> read(deletion, ObjectProtoConverter::deletion))
+                                    .toList())
+                    .forEach(result -> response.addResults(ObjectProtoConverter.message(result)));
+            return response.build();
+        });
     }
 
-    UpdateObjectResponse updateObject(UpdateObjectRequest request) {
-        space.requireForAddition();
-        boolean changesLock = request.hasRetention() || request.hasLegalHold();
-        if (Stream.of(changesLock, request.hasTags(), request.hasAcl(), request.hasReplica())
-                        .filter(present -> present)
-                        .count()
-                != 1) {
-            throw ServiceFailure.invalid(
-                    "an update must change the tags, the access control list, or the object lock of the version");
-        }
-        BucketId bucket = read(request.getBucketId(), IdBytesConverter::bucket);
-        ObjectKey key = read(request.getKey(), ObjectKey::new);
-        VersionId version = request.hasVersionId() ? read(request.getVersionId(), VersionId::new) : null;
-        VersionFingerprint content =
-                request.hasContent() ? read(request.getContent(), ObjectProtoConverter::content) : null;
-        VersionId changed;
-        if (request.hasReplica()) {
-            changed = updates.mergeReplica(
-                    bucket,
-                    key,
-                    version,
-                    content,
-                    read(request.getReplica(), AttributeProtoConverter::attributes),
-                    request.getBypassGovernance());
-        } else if (changesLock) {
-            changed = updates.putLock(
-                    bucket, key, version, read(request, LockAndEncryptionProtoConverter::objectLockChange));
-        } else if (request.hasAcl()) {
-            String acl = PostgresTextValidator.of("the access control list", request.getAcl());
-            changed = updates.putAcl(bucket, key, version, content, acl);
-        } else {
-            List<Tag> tags = read(request.getTags().getTagsList(), AttributeProtoConverter::tags);
-            changed = updates.putTags(bucket, key, version, content, tags);
-        }
-        return UpdateObjectResponse.newBuilder().setVersionId(changed.value()).build();
+    @Override
+    public void copyObject(CopyObjectRequest request, StreamObserver<CommitObjectResponse> observer) {
+        respond(observer, () -> {
+            space.requireForAddition();
+            return ObjectProtoConverter.message(commits.copy(read(request, ObjectProtoConverter::copy)));
+        });
     }
 
-    DescribePartsResponse describeParts(DescribePartsRequest request) {
-        PageLimit.require(request.getLimit());
-        ObjectPartPage page = parts.list(
-                read(request.getBucketId(), IdBytesConverter::bucketToRead),
-                read(request.getKey(), ObjectKey::new),
-                request.hasVersionId() ? read(request.getVersionId(), VersionId::new) : null,
-                request.getAfterPartNumber(),
-                request.getLimit());
-        return ObjectProtoConverter.message(page);
+    @Override
+    public void updateObject(UpdateObjectRequest request, StreamObserver<UpdateObjectResponse> observer) {
+        respond(observer, () -> {
+            space.requireForAddition();
+            boolean changesLock = request.hasRetention() || request.hasLegalHold();
+            if (Stream.of(changesLock, request.hasTags(), request.hasAcl(), request.hasReplica())
+                            .filter(present -> present)
+                            .count()
+                    != 1) {
+                throw ServiceFailure.invalid(
+                        "an update must change the tags, the access control list, or the object lock of the version");
+            }
+            BucketId bucket = read(request.getBucketId(), IdBytesConverter::bucket);
+            ObjectKey key = read(request.getKey(), ObjectKey::new);
+            VersionId version = request.hasVersionId() ? read(request.getVersionId(), VersionId::new) : null;
+            VersionFingerprint content =
+                    request.hasContent() ? read(request.getContent(), ObjectProtoConverter::content) : null;
+            VersionId changed;
+            if (request.hasReplica()) {
+                changed = updates.mergeReplica(
+                        bucket,
+                        key,
+                        version,
+                        content,
+                        read(request.getReplica(), AttributeProtoConverter::attributes),
+                        request.getBypassGovernance());
+            } else if (changesLock) {
+                changed = updates.putLock(
+                        bucket, key, version, read(request, LockAndEncryptionProtoConverter::objectLockChange));
+            } else if (request.hasAcl()) {
+                String acl = PostgresTextValidator.of("the access control list", request.getAcl());
+                changed = updates.putAcl(bucket, key, version, content, acl);
+            } else {
+                List<Tag> tags = read(request.getTags().getTagsList(), AttributeProtoConverter::tags);
+                changed = updates.putTags(bucket, key, version, content, tags);
+            }
+            return UpdateObjectResponse.newBuilder()
+                    .setVersionId(changed.value())
+                    .build();
+        });
     }
 
-    ListObjectsResponse listObjects(ListObjectsRequest request) {
-        ListQuery query = read(request, ListingProtoConverter::query);
-        Optional<byte[]> packed = request.getAcceptsPacked() ? listings.packedObjects(query) : Optional.empty();
-        return packed.map(ListingProtoConverter::message)
-                .orElseGet(() -> ListingProtoConverter.message(listings.objects(query)));
+    @Override
+    public void describeParts(DescribePartsRequest request, StreamObserver<DescribePartsResponse> observer) {
+        respond(observer, () -> {
+            PageLimit.require(request.getLimit());
+            ObjectPartPage page = parts.list(
+                    read(request.getBucketId(), IdBytesConverter::bucketToRead),
+                    read(request.getKey(), ObjectKey::new),
+                    request.hasVersionId() ? read(request.getVersionId(), VersionId::new) : null,
+                    request.getAfterPartNumber(),
+                    request.getLimit());
+            return ObjectProtoConverter.message(page);
+        });
     }
 
-    ListVersionsResponse listVersions(ListVersionsRequest request) {
-        return ListingProtoConverter.message(listings.versions(read(request, ListingProtoConverter::query)));
+    @Override
+    public void listObjects(ListObjectsRequest request, StreamObserver<ListObjectsResponse> observer) {
+        respond(observer, () -> {
+            ListQuery query = read(request, ListingProtoConverter::query);
+            Optional<byte[]> packed = request.getAcceptsPacked() ? listings.packedObjects(query) : Optional.empty();
+            return packed.map(ListingProtoConverter::message)
+                    .orElseGet(() -> ListingProtoConverter.message(listings.objects(query)));
+        });
+    }
+
+    @Override
+    public void listVersions(ListVersionsRequest request, StreamObserver<ListVersionsResponse> observer) {
+        respond(
+                observer,
+                () -> ListingProtoConverter.message(listings.versions(read(request, ListingProtoConverter::query))));
     }
 }

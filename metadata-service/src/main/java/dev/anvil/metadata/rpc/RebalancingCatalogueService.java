@@ -1,5 +1,6 @@
 package dev.anvil.metadata.rpc;
 
+import static dev.anvil.metadata.rpc.UnaryCalls.respond;
 import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
 import dev.anvil.admin.v1.GetRebalancingRequest;
@@ -10,23 +11,26 @@ import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.catalogue.rebalancing.RangeProgress;
 import dev.anvil.metadata.audit.AuditLog;
 import dev.anvil.metadata.blob.RebalancingPassStore;
-import dev.anvil.metadata.database.RegionalComponent;
-import dev.anvil.metadata.v1.RebalancingCatalogueGrpc;
+import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
+import dev.anvil.metadata.v1.RebalancingCatalogueGrpc.RebalancingCatalogueImplBase;
 import dev.anvil.metadata.v1.ReportRangeRequest;
 import dev.anvil.metadata.v1.ReportRangeResponse;
 import dev.anvil.metadata.v1.StartRebalancingRequest;
 import dev.anvil.metadata.v1.StartRebalancingResponse;
 import dev.anvil.model.task.RebalanceRangeId;
+import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.grpc.server.service.GrpcService;
 
 /** The gRPC service for the state of the rebalancing, used by workers and by the administration API. */
-@RegionalComponent
-final class RebalancingCatalogueService extends UnaryGrpcService {
+@GrpcService
+@ConditionalOnRegionalDatabase
+final class RebalancingCatalogueService extends RebalancingCatalogueImplBase {
     private static final Logger LOG = LoggerFactory.getLogger(RebalancingCatalogueService.class);
 
     private final RebalancingPassStore passes;
@@ -34,33 +38,38 @@ final class RebalancingCatalogueService extends UnaryGrpcService {
 
     /** @param audit present if this process also serves the global database */
     RebalancingCatalogueService(RebalancingPassStore passes, Optional<AuditLog> audit) {
-        super(RebalancingCatalogueGrpc.getServiceDescriptor());
         this.passes = passes;
         this.audit = audit;
     }
 
-    StartRebalancingResponse startRebalancing(StartRebalancingRequest request) {
-        passes.startIfDue(
-                request.getDrivesHash(), Duration.ofMillis(request.getRepeatMillis()), request.getRangeBlobs());
-        RebalancingPassStore.Pass pass = passes.current();
-        return StartRebalancingResponse.newBuilder()
-                .setPass(pass.number())
-                .addAllOpenRanges(pass.openRanges())
-                .setStatus(message(pass))
-                .build();
+    @Override
+    public void startRebalancing(StartRebalancingRequest request, StreamObserver<StartRebalancingResponse> observer) {
+        respond(observer, () -> {
+            passes.startIfDue(
+                    request.getDrivesHash(), Duration.ofMillis(request.getRepeatMillis()), request.getRangeBlobs());
+            RebalancingPassStore.Pass pass = passes.current();
+            return StartRebalancingResponse.newBuilder()
+                    .setPass(pass.number())
+                    .addAllOpenRanges(pass.openRanges())
+                    .setStatus(message(pass))
+                    .build();
+        });
     }
 
-    ReportRangeResponse reportRange(ReportRangeRequest request) {
-        ReportRangeResponse.Builder response = ReportRangeResponse.newBuilder();
-        passes.report(
-                        read(request, r -> new RebalanceRangeId(r.getPass(), r.getRange())),
-                        read(request, RebalancingCatalogueService::progress))
-                .ifPresent(range -> response.setOpen(true)
-                        .setPaused(range.paused())
-                        .setAfter(IdBytesConverter.of(range.after()))
-                        .setLast(IdBytesConverter.of(range.last()))
-                        .setRanges(range.ranges()));
-        return response.build();
+    @Override
+    public void reportRange(ReportRangeRequest request, StreamObserver<ReportRangeResponse> observer) {
+        respond(observer, () -> {
+            ReportRangeResponse.Builder response = ReportRangeResponse.newBuilder();
+            passes.report(
+                            read(request, r -> new RebalanceRangeId(r.getPass(), r.getRange())),
+                            read(request, RebalancingCatalogueService::progress))
+                    .ifPresent(range -> response.setOpen(true)
+                            .setPaused(range.paused())
+                            .setAfter(IdBytesConverter.of(range.after()))
+                            .setLast(IdBytesConverter.of(range.last()))
+                            .setRanges(range.ranges()));
+            return response.build();
+        });
     }
 
     private static RangeProgress progress(ReportRangeRequest request) {
@@ -73,17 +82,21 @@ final class RebalancingCatalogueService extends UnaryGrpcService {
                 request.getFinished());
     }
 
-    RebalancingStatus getRebalancing(GetRebalancingRequest request) {
-        return message(passes.current());
+    @Override
+    public void getRebalancing(GetRebalancingRequest request, StreamObserver<RebalancingStatus> observer) {
+        respond(observer, () -> message(passes.current()));
     }
 
-    RebalancingStatus pauseRebalancing(PauseRebalancingRequest request) {
-        // The audit log is in another database. An extra entry is better than a missing one.
-        audit.ifPresent(
-                log -> log.addEntry(request.getPaused() ? "rebalance.pause" : "rebalance.resume", "catalogue", ""));
-        passes.setPaused(request.getPaused());
-        LOG.info("Rebalancing was changed by an administrator: {}", request.getPaused() ? "paused" : "resumed");
-        return message(passes.current());
+    @Override
+    public void pauseRebalancing(PauseRebalancingRequest request, StreamObserver<RebalancingStatus> observer) {
+        respond(observer, () -> {
+            // The audit log is in another database. An extra entry is better than a missing one.
+            audit.ifPresent(
+                    log -> log.addEntry(request.getPaused() ? "rebalance.pause" : "rebalance.resume", "catalogue", ""));
+            passes.setPaused(request.getPaused());
+            LOG.info("Rebalancing was changed by an administrator: {}", request.getPaused() ? "paused" : "resumed");
+            return message(passes.current());
+        });
     }
 
     private static RebalancingStatus message(RebalancingPassStore.Pass pass) {

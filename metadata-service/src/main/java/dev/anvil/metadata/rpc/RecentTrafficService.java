@@ -1,5 +1,6 @@
 package dev.anvil.metadata.rpc;
 
+import static dev.anvil.metadata.rpc.UnaryCalls.respond;
 import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -10,11 +11,11 @@ import dev.anvil.api.v1.ListRequestsRequest;
 import dev.anvil.api.v1.ListRequestsResponse;
 import dev.anvil.api.v1.RecentRequest;
 import dev.anvil.catalogue.peer.PostgresTextValidator;
-import dev.anvil.metadata.database.RegionalComponent;
+import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.usage.RecentRequestRows;
 import dev.anvil.metadata.usage.TrafficSampleStore;
 import dev.anvil.metadata.v1.FindRequestsRequest;
-import dev.anvil.metadata.v1.RecentTrafficGrpc;
+import dev.anvil.metadata.v1.RecentTrafficGrpc.RecentTrafficImplBase;
 import dev.anvil.metadata.v1.ReportRequestsRequest;
 import dev.anvil.metadata.v1.ReportRequestsResponse;
 import dev.anvil.metadata.v1.ReportTrafficRequest;
@@ -23,6 +24,7 @@ import dev.anvil.metadata.v1.ReportedRequest;
 import dev.anvil.model.TenantId;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.runtime.message.UuidBytes;
+import io.grpc.stub.StreamObserver;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -30,9 +32,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.springframework.grpc.server.service.GrpcService;
 
-@RegionalComponent
-final class RecentTrafficService extends UnaryGrpcService {
+@GrpcService
+@ConditionalOnRegionalDatabase
+final class RecentTrafficService extends RecentTrafficImplBase {
     private static final int MAX_SAMPLES = 360;
     /** Several times the size of a sample with large numbers. */
     private static final int MAX_SAMPLE_BYTES = 1_000;
@@ -45,41 +49,51 @@ final class RecentTrafficService extends UnaryGrpcService {
     private final RecentRequestRows requests;
 
     RecentTrafficService(TrafficSampleStore samples, RecentRequestRows requests) {
-        super(RecentTrafficGrpc.getServiceDescriptor());
         this.requests = requests;
         this.samples = samples;
     }
 
-    ReportTrafficResponse reportTraffic(ReportTrafficRequest request) {
-        if (request.getSamplesCount() > MAX_SAMPLES
-                || request.getSamplesList().stream()
-                        .anyMatch(sample -> sample.getSerializedSize() > MAX_SAMPLE_BYTES)) {
-            throw ServiceFailure.invalid(
-                    "a report has at most " + MAX_SAMPLES + " samples of at most " + MAX_SAMPLE_BYTES + " bytes each");
-        }
-        Map<Instant, byte[]> reported = new HashMap<>();
-        request.getSamplesList()
-                .forEach(sample -> reported.put(Instant.ofEpochMilli(sample.getStartMillis()), sample.toByteArray()));
-        samples.store(read(request.getGatewayId(), UuidBytes::toUuid), reported);
-        return ReportTrafficResponse.getDefaultInstance();
+    @Override
+    public void reportTraffic(ReportTrafficRequest request, StreamObserver<ReportTrafficResponse> observer) {
+        respond(observer, () -> {
+            if (request.getSamplesCount() > MAX_SAMPLES
+                    || request.getSamplesList().stream()
+                            .anyMatch(sample -> sample.getSerializedSize() > MAX_SAMPLE_BYTES)) {
+                throw ServiceFailure.invalid("a report has at most " + MAX_SAMPLES + " samples of at most "
+                        + MAX_SAMPLE_BYTES + " bytes each");
+            }
+            Map<Instant, byte[]> reported = new HashMap<>();
+            request.getSamplesList()
+                    .forEach(sample ->
+                            reported.put(Instant.ofEpochMilli(sample.getStartMillis()), sample.toByteArray()));
+            samples.store(read(request.getGatewayId(), UuidBytes::toUuid), reported);
+            return ReportTrafficResponse.getDefaultInstance();
+        });
     }
 
-    GetTrafficResponse getTraffic(GetTrafficRequest request) {
-        Map<Long, TrafficSample> sums = new TreeMap<>();
-        for (byte[] stored : samples.after(Instant.ofEpochMilli(request.getAfterMillis()))) {
-            TrafficSample sample = parse(stored);
-            sums.merge(sample.getStartMillis(), sample, RecentTrafficService::sum);
-        }
-        return GetTrafficResponse.newBuilder().addAllSamples(sums.values()).build();
+    @Override
+    public void getTraffic(GetTrafficRequest request, StreamObserver<GetTrafficResponse> observer) {
+        respond(observer, () -> {
+            Map<Long, TrafficSample> sums = new TreeMap<>();
+            for (byte[] stored : samples.after(Instant.ofEpochMilli(request.getAfterMillis()))) {
+                TrafficSample sample = parse(stored);
+                sums.merge(sample.getStartMillis(), sample, RecentTrafficService::sum);
+            }
+            return GetTrafficResponse.newBuilder().addAllSamples(sums.values()).build();
+        });
     }
 
-    ReportRequestsResponse reportRequests(ReportRequestsRequest report) {
-        if (report.getRequestsCount() > MAX_REPORTED_REQUESTS) {
-            throw ServiceFailure.invalid("a report has at most " + MAX_REPORTED_REQUESTS + " requests");
-        }
-        requests.store(
-                report.getRequestsList().stream().map(RecentTrafficService::row).toList());
-        return ReportRequestsResponse.getDefaultInstance();
+    @Override
+    public void reportRequests(ReportRequestsRequest report, StreamObserver<ReportRequestsResponse> observer) {
+        respond(observer, () -> {
+            if (report.getRequestsCount() > MAX_REPORTED_REQUESTS) {
+                throw ServiceFailure.invalid("a report has at most " + MAX_REPORTED_REQUESTS + " requests");
+            }
+            requests.store(report.getRequestsList().stream()
+                    .map(RecentTrafficService::row)
+                    .toList());
+            return ReportRequestsResponse.getDefaultInstance();
+        });
     }
 
     private static RecentRequestRows.Row row(ReportedRequest reported) {
@@ -94,26 +108,29 @@ final class RecentTrafficService extends UnaryGrpcService {
                 request.toByteArray());
     }
 
-    ListRequestsResponse findRequests(FindRequestsRequest request) {
-        ListRequestsRequest filter = request.getFilter();
-        List<byte[]> found = requests.find(
-                new RecentRequestRows.Filter(
-                        tenant(request.getTenantId()),
-                        PostgresTextValidator.of("the request id", filter.getRequestId()),
-                        PostgresTextValidator.of("the user", filter.getUser()),
-                        PostgresTextValidator.of("the bucket", filter.getBucket()),
-                        filter.getMinStatus(),
-                        filter.getMaxStatus() == 0 ? MAX_STATUS : filter.getMaxStatus()),
-                MAX_FOUND_REQUESTS);
-        ListRequestsResponse.Builder response = ListRequestsResponse.newBuilder();
-        try {
-            for (byte[] stored : found) {
-                response.addRequests(RecentRequest.parseFrom(stored));
+    @Override
+    public void findRequests(FindRequestsRequest request, StreamObserver<ListRequestsResponse> observer) {
+        respond(observer, () -> {
+            ListRequestsRequest filter = request.getFilter();
+            List<byte[]> found = requests.find(
+                    new RecentRequestRows.Filter(
+                            tenant(request.getTenantId()),
+                            PostgresTextValidator.of("the request id", filter.getRequestId()),
+                            PostgresTextValidator.of("the user", filter.getUser()),
+                            PostgresTextValidator.of("the bucket", filter.getBucket()),
+                            filter.getMinStatus(),
+                            filter.getMaxStatus() == 0 ? MAX_STATUS : filter.getMaxStatus()),
+                    MAX_FOUND_REQUESTS);
+            ListRequestsResponse.Builder response = ListRequestsResponse.newBuilder();
+            try {
+                for (byte[] stored : found) {
+                    response.addRequests(RecentRequest.parseFrom(stored));
+                }
+            } catch (InvalidProtocolBufferException e) {
+                throw new IllegalStateException("the table recent_request contains an invalid request", e);
             }
-        } catch (InvalidProtocolBufferException e) {
-            throw new IllegalStateException("the table recent_request contains an invalid request", e);
-        }
-        return response.build();
+            return response.build();
+        });
     }
 
     private static @Nullable UUID tenant(String id) {

@@ -1,5 +1,6 @@
 package dev.anvil.metadata.rpc;
 
+import static dev.anvil.metadata.rpc.UnaryCalls.respond;
 import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
 import dev.anvil.admin.v1.CreateRegionRequest;
@@ -10,60 +11,75 @@ import dev.anvil.admin.v1.ListRegionsResponse;
 import dev.anvil.admin.v1.UpdateRegionRequest;
 import dev.anvil.catalogue.peer.PostgresTextValidator;
 import dev.anvil.metadata.audit.AuditLog;
-import dev.anvil.metadata.database.GlobalComponent;
+import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.region.Region;
 import dev.anvil.metadata.region.RegionStore;
-import dev.anvil.metadata.v1.RegionCatalogueGrpc;
+import dev.anvil.metadata.v1.RegionCatalogueGrpc.RegionCatalogueImplBase;
 import dev.anvil.model.RegionName;
 import dev.anvil.runtime.failure.ServiceFailure;
+import io.grpc.stub.StreamObserver;
+import org.springframework.grpc.server.service.GrpcService;
 
-@GlobalComponent
-final class RegionCatalogueService extends UnaryGrpcService {
+@GrpcService
+@ConditionalOnGlobalDatabase
+final class RegionCatalogueService extends RegionCatalogueImplBase {
     private final RegionStore regions;
     private final RegionName ownRegion;
     private final AuditLog audit;
 
     RegionCatalogueService(RegionStore regions, RegionName ownRegion, AuditLog audit) {
-        super(RegionCatalogueGrpc.getServiceDescriptor());
         this.ownRegion = ownRegion;
         this.audit = audit;
         this.regions = regions;
     }
 
-    dev.anvil.admin.v1.Region createRegion(CreateRegionRequest request) {
-        String endpoint = PostgresTextValidator.of("the endpoint", request.getEndpoint());
-        Region region = audit.change(
-                "region.create",
-                request.getName(),
-                "endpoint '" + endpoint + "'",
-                () -> regions.create(read(request.getName(), RegionName::new), endpoint));
-        return toProto(region);
+    @Override
+    public void createRegion(CreateRegionRequest request, StreamObserver<dev.anvil.admin.v1.Region> observer) {
+        respond(observer, () -> {
+            String endpoint = PostgresTextValidator.of("the endpoint", request.getEndpoint());
+            Region region = audit.change(
+                    "region.create",
+                    request.getName(),
+                    "endpoint '" + endpoint + "'",
+                    () -> regions.create(read(request.getName(), RegionName::new), endpoint));
+            return toProto(region);
+        });
     }
 
-    ListRegionsResponse listRegions(ListRegionsRequest request) {
-        ListRegionsResponse.Builder response = ListRegionsResponse.newBuilder();
-        regions.list().forEach(region -> response.addRegions(toProto(region)));
-        return response.build();
+    @Override
+    public void listRegions(ListRegionsRequest request, StreamObserver<ListRegionsResponse> observer) {
+        respond(observer, () -> {
+            ListRegionsResponse.Builder response = ListRegionsResponse.newBuilder();
+            regions.list().forEach(region -> response.addRegions(toProto(region)));
+            return response.build();
+        });
     }
 
-    dev.anvil.admin.v1.Region updateRegion(UpdateRegionRequest request) {
-        String endpoint = PostgresTextValidator.of("the endpoint", request.getEndpoint());
-        Region region = audit.change(
-                "region.update",
-                request.getName(),
-                "endpoint '" + endpoint + "'",
-                () -> regions.update(read(request.getName(), RegionName::new), endpoint));
-        return toProto(region);
+    @Override
+    public void updateRegion(UpdateRegionRequest request, StreamObserver<dev.anvil.admin.v1.Region> observer) {
+        respond(observer, () -> {
+            String endpoint = PostgresTextValidator.of("the endpoint", request.getEndpoint());
+            Region region = audit.change(
+                    "region.update",
+                    request.getName(),
+                    "endpoint '" + endpoint + "'",
+                    () -> regions.update(read(request.getName(), RegionName::new), endpoint));
+            return toProto(region);
+        });
     }
 
-    DeleteRegionResponse deleteRegion(DeleteRegionRequest request) {
-        RegionName name = read(request.getName(), RegionName::new);
-        if (name.equals(ownRegion)) {
-            throw ServiceFailure.invalid("region '" + name + "' is the region of this service, which cannot delete it");
-        }
-        return audit.change("region.delete", name.value(), "", () -> {
-            regions.delete(name);
-            return DeleteRegionResponse.getDefaultInstance();
+    @Override
+    public void deleteRegion(DeleteRegionRequest request, StreamObserver<DeleteRegionResponse> observer) {
+        respond(observer, () -> {
+            RegionName name = read(request.getName(), RegionName::new);
+            if (name.equals(ownRegion)) {
+                throw ServiceFailure.invalid(
+                        "region '" + name + "' is the region of this service, which cannot delete it");
+            }
+            return audit.change("region.delete", name.value(), "", () -> {
+                regions.delete(name);
+                return DeleteRegionResponse.getDefaultInstance();
+            });
         });
     }
 

@@ -1,5 +1,6 @@
 package dev.anvil.metadata.rpc;
 
+import static dev.anvil.metadata.rpc.UnaryCalls.respond;
 import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
 
 import dev.anvil.admin.v1.DeleteReplicationRequest;
@@ -20,7 +21,7 @@ import dev.anvil.catalogue.queue.ReplicationTarget;
 import dev.anvil.catalogue.queue.UnreplicatedVersion;
 import dev.anvil.metadata.Page;
 import dev.anvil.metadata.audit.AuditLog;
-import dev.anvil.metadata.database.GlobalComponent;
+import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.LongPoll;
 import dev.anvil.metadata.replication.BucketReplicationStore;
 import dev.anvil.metadata.replication.Replication;
@@ -34,19 +35,22 @@ import dev.anvil.metadata.v1.LeaseVersionsRequest;
 import dev.anvil.metadata.v1.LeaseVersionsResponse;
 import dev.anvil.metadata.v1.PutReplicationRulesRequest;
 import dev.anvil.metadata.v1.PutReplicationRulesResponse;
-import dev.anvil.metadata.v1.ReplicationCatalogueGrpc;
+import dev.anvil.metadata.v1.ReplicationCatalogueGrpc.ReplicationCatalogueImplBase;
 import dev.anvil.metadata.v1.ReportReplicationRequest;
 import dev.anvil.metadata.v1.ReportReplicationResponse;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
 import dev.anvil.runtime.failure.ServiceFailure;
 import io.grpc.Context;
+import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.springframework.grpc.server.service.GrpcService;
 
-@GlobalComponent
-final class ReplicationCatalogueService extends UnaryGrpcService {
+@GrpcService
+@ConditionalOnGlobalDatabase
+final class ReplicationCatalogueService extends ReplicationCatalogueImplBase {
     private static final int MAX_PAGE = 200;
 
     private final BucketReplicationStore replications;
@@ -61,7 +65,6 @@ final class ReplicationCatalogueService extends UnaryGrpcService {
             Optional<VersionReplicationQueue> versions,
             ShutdownSignal shutdown,
             AuditLog audit) {
-        super(ReplicationCatalogueGrpc.getServiceDescriptor());
         this.replications = replications;
         this.targets = targets;
         this.versions = versions;
@@ -69,147 +72,192 @@ final class ReplicationCatalogueService extends UnaryGrpcService {
         this.audit = audit;
     }
 
-    dev.anvil.admin.v1.Replication putReplication(PutReplicationRequest request) {
-        BucketName bucket = read(request.getBucket(), BucketName::new);
-        ReplicationTarget target = read(request.getTarget(), ReplicationProtoConverter::target);
-        List<String> prefixes = request.getPrefixesList().stream()
-                .map(prefix -> PostgresTextValidator.of("the prefix", prefix))
-                .toList();
-        Replication replication = audit.attempt(
-                "replication.put",
-                bucket.value(),
-                "to " + target,
-                () -> replications.put(bucket, target, prefixes, request.getRestoresDeletedVersions()));
-        return message(replication);
+    @Override
+    public void putReplication(PutReplicationRequest request, StreamObserver<dev.anvil.admin.v1.Replication> observer) {
+        respond(observer, () -> {
+            BucketName bucket = read(request.getBucket(), BucketName::new);
+            ReplicationTarget target = read(request.getTarget(), ReplicationProtoConverter::target);
+            List<String> prefixes = request.getPrefixesList().stream()
+                    .map(prefix -> PostgresTextValidator.of("the prefix", prefix))
+                    .toList();
+            Replication replication = audit.attempt(
+                    "replication.put",
+                    bucket.value(),
+                    "to " + target,
+                    () -> replications.put(bucket, target, prefixes, request.getRestoresDeletedVersions()));
+            return message(replication);
+        });
     }
 
-    DeleteReplicationResponse deleteReplication(DeleteReplicationRequest request) {
-        BucketName bucket = read(request.getBucket(), BucketName::new);
-        String target = PostgresTextValidator.of("the target", request.getTarget());
-        return audit.attempt(
-                "replication.delete", bucket.value(), target.isEmpty() ? "deleted" : "to " + target, () -> {
-                    replications.delete(bucket, target);
-                    return DeleteReplicationResponse.getDefaultInstance();
-                });
+    @Override
+    public void deleteReplication(
+            DeleteReplicationRequest request, StreamObserver<DeleteReplicationResponse> observer) {
+        respond(observer, () -> {
+            BucketName bucket = read(request.getBucket(), BucketName::new);
+            String target = PostgresTextValidator.of("the target", request.getTarget());
+            return audit.attempt(
+                    "replication.delete", bucket.value(), target.isEmpty() ? "deleted" : "to " + target, () -> {
+                        replications.delete(bucket, target);
+                        return DeleteReplicationResponse.getDefaultInstance();
+                    });
+        });
     }
 
-    ListReplicationsResponse listReplications(ListReplicationsRequest request) {
-        Page<Replication> page = replications.list(
-                PostgresTextValidator.of("the marker", request.getAfter()),
-                ClampedPageSize.of(request.getLimit(), MAX_PAGE));
-        ListReplicationsResponse.Builder response =
-                ListReplicationsResponse.newBuilder().setMore(page.more());
-        page.items().forEach(replication -> response.addReplications(message(replication)));
-        return response.build();
+    @Override
+    public void listReplications(ListReplicationsRequest request, StreamObserver<ListReplicationsResponse> observer) {
+        respond(observer, () -> {
+            Page<Replication> page = replications.list(
+                    PostgresTextValidator.of("the marker", request.getAfter()),
+                    ClampedPageSize.of(request.getLimit(), MAX_PAGE));
+            ListReplicationsResponse.Builder response =
+                    ListReplicationsResponse.newBuilder().setMore(page.more());
+            page.items().forEach(replication -> response.addReplications(message(replication)));
+            return response.build();
+        });
     }
 
-    dev.anvil.admin.v1.ReplicationTarget getReplicationTarget(GetReplicationTargetRequest request) {
-        Replication replication = replications.getWithSecret(
-                read(request.getBucketId(), IdBytesConverter::bucket), request.getReplicationId());
-        return ReplicationProtoConverter.message(replication.target()).toBuilder()
-                .setReplicationId(replication.id())
-                .setSourceBucket(replication.bucket().value())
-                .build();
-    }
-
-    TenantReplicationTarget putReplicationTarget(TenantReplicationTarget request) {
-        String tenant = PostgresTextValidator.of("the tenant", request.getTenant());
-        BucketName name = read(request.getName(), BucketName::new);
-        ReplicationTarget target = read(request.getTarget(), ReplicationProtoConverter::target);
-        return audit.attempt("replication-target.put", tenant + "/" + name, target.toString(), () -> {
-            targets.put(tenant, name, target);
-            return request.toBuilder()
-                    .setTarget(request.getTarget().toBuilder().clearSecretKey())
+    @Override
+    public void getReplicationTarget(
+            GetReplicationTargetRequest request, StreamObserver<dev.anvil.admin.v1.ReplicationTarget> observer) {
+        respond(observer, () -> {
+            Replication replication = replications.getWithSecret(
+                    read(request.getBucketId(), IdBytesConverter::bucket), request.getReplicationId());
+            return ReplicationProtoConverter.message(replication.target()).toBuilder()
+                    .setReplicationId(replication.id())
+                    .setSourceBucket(replication.bucket().value())
                     .build();
         });
     }
 
-    DeleteReplicationResponse deleteReplicationTarget(DeleteReplicationTargetRequest request) {
-        String tenant = PostgresTextValidator.of("the tenant", request.getTenant());
-        BucketName name = read(request.getName(), BucketName::new);
-        return audit.attempt("replication-target.delete", tenant + "/" + name, "deleted", () -> {
-            targets.delete(tenant, name);
-            return DeleteReplicationResponse.getDefaultInstance();
+    @Override
+    public void putReplicationTarget(
+            TenantReplicationTarget request, StreamObserver<TenantReplicationTarget> observer) {
+        respond(observer, () -> {
+            String tenant = PostgresTextValidator.of("the tenant", request.getTenant());
+            BucketName name = read(request.getName(), BucketName::new);
+            ReplicationTarget target = read(request.getTarget(), ReplicationProtoConverter::target);
+            return audit.attempt("replication-target.put", tenant + "/" + name, target.toString(), () -> {
+                targets.put(tenant, name, target);
+                return request.toBuilder()
+                        .setTarget(request.getTarget().toBuilder().clearSecretKey())
+                        .build();
+            });
         });
     }
 
-    ListReplicationTargetsResponse listReplicationTargets(ListReplicationTargetsRequest request) {
-        Page<ReplicationTargetStore.Entry> page = targets.list(
-                PostgresTextValidator.of("the marker", request.getAfterTenant()),
-                PostgresTextValidator.of("the marker", request.getAfterName()));
-        var response = ListReplicationTargetsResponse.newBuilder().setMore(page.more());
-        for (ReplicationTargetStore.Entry entry : page.items()) {
-            response.addTargetsBuilder()
-                    .setTenant(entry.tenant())
-                    .setName(entry.name())
-                    .setTarget(ReplicationProtoConverter.message(entry.target()));
-        }
-        return response.build();
-    }
-
-    PutReplicationRulesResponse putReplicationRules(PutReplicationRulesRequest request) {
-        BucketName bucket = read(request.getBucket(), BucketName::new);
-        BucketId id = read(request.getBucketId(), IdBytesConverter::bucket);
-        ReplicationRules rules = read(request.getRules(), ReplicationProtoConverter::rules);
-        List<String> chosen = rules.rules().stream()
-                .filter(ReplicationRules.Rule::enabled)
-                .map(ReplicationRules.Rule::target)
-                .distinct()
-                .toList();
-        return audit.attempt("replication.rules", bucket.value(), "targets " + chosen, () -> {
-            replications.putRules(bucket, id, rules);
-            return PutReplicationRulesResponse.getDefaultInstance();
+    @Override
+    public void deleteReplicationTarget(
+            DeleteReplicationTargetRequest request, StreamObserver<DeleteReplicationResponse> observer) {
+        respond(observer, () -> {
+            String tenant = PostgresTextValidator.of("the tenant", request.getTenant());
+            BucketName name = read(request.getName(), BucketName::new);
+            return audit.attempt("replication-target.delete", tenant + "/" + name, "deleted", () -> {
+                targets.delete(tenant, name);
+                return DeleteReplicationResponse.getDefaultInstance();
+            });
         });
     }
 
-    dev.anvil.metadata.v1.ReplicationRules getReplicationRules(GetReplicationRulesRequest request) {
-        return ReplicationProtoConverter.message(
-                replications.rules(read(request.getBucketId(), IdBytesConverter::bucket)));
+    @Override
+    public void listReplicationTargets(
+            ListReplicationTargetsRequest request, StreamObserver<ListReplicationTargetsResponse> observer) {
+        respond(observer, () -> {
+            Page<ReplicationTargetStore.Entry> page = targets.list(
+                    PostgresTextValidator.of("the marker", request.getAfterTenant()),
+                    PostgresTextValidator.of("the marker", request.getAfterName()));
+            var response = ListReplicationTargetsResponse.newBuilder().setMore(page.more());
+            for (ReplicationTargetStore.Entry entry : page.items()) {
+                response.addTargetsBuilder()
+                        .setTenant(entry.tenant())
+                        .setName(entry.name())
+                        .setTarget(ReplicationProtoConverter.message(entry.target()));
+            }
+            return response.build();
+        });
     }
 
-    LeaseVersionsResponse leaseVersions(LeaseVersionsRequest request) throws InterruptedException {
-        Context call = Context.current();
-        Duration wait = RequestedDuration.ofMillis(request.getWaitMillis(), VersionReplicationQueue.MAX_WAIT);
-        List<UnreplicatedVersion> leased = versions()
-                .lease(
-                        ClampedPageSize.of(request.getLimit(), VersionReplicationQueue.MAX_LEASES),
-                        lease(request.getLeaseSeconds()),
-                        request.getBusyEndpointsList(),
-                        request.getAllReplications(),
-                        new LongPoll(wait, () -> !call.isCancelled() && !shutdown.isShuttingDown()));
-        LeaseVersionsResponse.Builder response = LeaseVersionsResponse.newBuilder();
-        leased.forEach(version -> response.addVersions(ReplicationProtoConverter.message(version)));
-        return response.build();
+    @Override
+    public void putReplicationRules(
+            PutReplicationRulesRequest request, StreamObserver<PutReplicationRulesResponse> observer) {
+        respond(observer, () -> {
+            BucketName bucket = read(request.getBucket(), BucketName::new);
+            BucketId id = read(request.getBucketId(), IdBytesConverter::bucket);
+            ReplicationRules rules = read(request.getRules(), ReplicationProtoConverter::rules);
+            List<String> chosen = rules.rules().stream()
+                    .filter(ReplicationRules.Rule::enabled)
+                    .map(ReplicationRules.Rule::target)
+                    .distinct()
+                    .toList();
+            return audit.attempt("replication.rules", bucket.value(), "targets " + chosen, () -> {
+                replications.putRules(bucket, id, rules);
+                return PutReplicationRulesResponse.getDefaultInstance();
+            });
+        });
     }
 
-    ExtendVersionLeasesResponse extendVersionLeases(ExtendVersionLeasesRequest request) {
-        if (request.getVersionsCount() > VersionReplicationQueue.MAX_LEASES) {
-            throw ServiceFailure.invalid(
-                    "at most " + VersionReplicationQueue.MAX_LEASES + " versions are allowed per request");
-        }
-        versions()
-                .extend(
-                        request.getVersionsList().stream()
-                                .map(version -> read(version, ReplicationProtoConverter::version))
-                                .toList(),
-                        lease(request.getLeaseSeconds()));
-        return ExtendVersionLeasesResponse.getDefaultInstance();
+    @Override
+    public void getReplicationRules(
+            GetReplicationRulesRequest request, StreamObserver<dev.anvil.metadata.v1.ReplicationRules> observer) {
+        respond(
+                observer,
+                () -> ReplicationProtoConverter.message(
+                        replications.rules(read(request.getBucketId(), IdBytesConverter::bucket))));
     }
 
-    ReportReplicationResponse reportReplication(ReportReplicationRequest request) {
-        UnreplicatedVersion version = read(request.getVersion(), ReplicationProtoConverter::version);
-        ReportReplicationResponse.Builder response = ReportReplicationResponse.newBuilder();
-        switch (request.getOutcome()) {
-            case REPLICATION_OUTCOME_DONE ->
-                versions()
-                        .complete(version, lease(request.getLeaseSeconds()))
-                        .ifPresent(next -> response.setNext(ReplicationProtoConverter.message(next)));
-            case REPLICATION_OUTCOME_FAILED -> versions().fail(version, request.getError());
-            case REPLICATION_OUTCOME_TARGET_UNAVAILABLE -> versions().pause(version, request.getError());
-            case REPLICATION_OUTCOME_UNSPECIFIED, UNRECOGNIZED ->
-                throw ServiceFailure.invalid("a report needs an outcome");
-        }
-        return response.build();
+    @Override
+    public void leaseVersions(LeaseVersionsRequest request, StreamObserver<LeaseVersionsResponse> observer) {
+        respond(observer, () -> {
+            Context call = Context.current();
+            Duration wait = RequestedDuration.ofMillis(request.getWaitMillis(), VersionReplicationQueue.MAX_WAIT);
+            List<UnreplicatedVersion> leased = versions()
+                    .lease(
+                            ClampedPageSize.of(request.getLimit(), VersionReplicationQueue.MAX_LEASES),
+                            lease(request.getLeaseSeconds()),
+                            request.getBusyEndpointsList(),
+                            request.getAllReplications(),
+                            new LongPoll(wait, () -> !call.isCancelled() && !shutdown.isShuttingDown()));
+            LeaseVersionsResponse.Builder response = LeaseVersionsResponse.newBuilder();
+            leased.forEach(version -> response.addVersions(ReplicationProtoConverter.message(version)));
+            return response.build();
+        });
+    }
+
+    @Override
+    public void extendVersionLeases(
+            ExtendVersionLeasesRequest request, StreamObserver<ExtendVersionLeasesResponse> observer) {
+        respond(observer, () -> {
+            if (request.getVersionsCount() > VersionReplicationQueue.MAX_LEASES) {
+                throw ServiceFailure.invalid(
+                        "at most " + VersionReplicationQueue.MAX_LEASES + " versions are allowed per request");
+            }
+            versions()
+                    .extend(
+                            request.getVersionsList().stream()
+                                    .map(version -> read(version, ReplicationProtoConverter::version))
+                                    .toList(),
+                            lease(request.getLeaseSeconds()));
+            return ExtendVersionLeasesResponse.getDefaultInstance();
+        });
+    }
+
+    @Override
+    public void reportReplication(
+            ReportReplicationRequest request, StreamObserver<ReportReplicationResponse> observer) {
+        respond(observer, () -> {
+            UnreplicatedVersion version = read(request.getVersion(), ReplicationProtoConverter::version);
+            ReportReplicationResponse.Builder response = ReportReplicationResponse.newBuilder();
+            switch (request.getOutcome()) {
+                case REPLICATION_OUTCOME_DONE ->
+                    versions()
+                            .complete(version, lease(request.getLeaseSeconds()))
+                            .ifPresent(next -> response.setNext(ReplicationProtoConverter.message(next)));
+                case REPLICATION_OUTCOME_FAILED -> versions().fail(version, request.getError());
+                case REPLICATION_OUTCOME_TARGET_UNAVAILABLE -> versions().pause(version, request.getError());
+                case REPLICATION_OUTCOME_UNSPECIFIED, UNRECOGNIZED ->
+                    throw ServiceFailure.invalid("a report needs an outcome");
+            }
+            return response.build();
+        });
     }
 
     private VersionReplicationQueue versions() {

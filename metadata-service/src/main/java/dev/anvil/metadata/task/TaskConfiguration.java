@@ -9,8 +9,6 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.random.RandomGenerator;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -37,9 +35,7 @@ class TaskConfiguration {
                 @Global TransactionTemplate transactions,
                 TaskSettings settings,
                 Optional<OutboxReader> outbox) {
-            RandomGenerator random = () -> ThreadLocalRandom.current().nextLong();
-            TaskBackoff backoff = new TaskBackoff(settings.firstRetry(), settings.longestRetry(), random);
-            return new TaskQueue(rows, transactions, backoff, settings.maxAttempts(), newTasks, outbox);
+            return new TaskQueue(rows, transactions, settings.backoff(), settings.maxAttempts(), newTasks, outbox);
         }
 
         @Bean

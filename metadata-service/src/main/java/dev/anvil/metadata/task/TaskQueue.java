@@ -8,6 +8,7 @@ import dev.anvil.model.task.TaskType;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.runtime.failure.ServiceFailure.Kind;
+import io.github.resilience4j.core.IntervalFunction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +40,7 @@ public final class TaskQueue {
 
     private final TaskRows rows;
     private final TransactionTemplate transactions;
-    private final TaskBackoff backoff;
+    private final IntervalFunction backoff;
     private final int maxAttempts;
     private final WakeupSignal newTasks;
     private final Optional<OutboxReader> outbox;
@@ -48,7 +49,7 @@ public final class TaskQueue {
     TaskQueue(
             TaskRows rows,
             TransactionTemplate transactions,
-            TaskBackoff backoff,
+            IntervalFunction backoff,
             int maxAttempts,
             WakeupSignal newTasks,
             Optional<OutboxReader> outbox) {
@@ -124,7 +125,7 @@ public final class TaskQueue {
                         lease,
                         TaskState.PENDING,
                         0,
-                        capped(delay.orElseGet(() -> backoff.after(1))),
+                        capped(delay.orElseGet(() -> Duration.ofMillis(backoff.apply(1)))),
                         truncate(reason)));
     }
 
@@ -135,7 +136,7 @@ public final class TaskQueue {
                         lease,
                         attempts < maxAttempts ? TaskState.PENDING : TaskState.DEAD_LETTER,
                         attempts,
-                        capped(delay.orElseGet(() -> backoff.after(attempts))),
+                        capped(delay.orElseGet(() -> Duration.ofMillis(backoff.apply(Math.max(1, attempts))))),
                         truncate(error)));
     }
 

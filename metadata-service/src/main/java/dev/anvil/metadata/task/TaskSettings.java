@@ -1,5 +1,6 @@
 package dev.anvil.metadata.task;
 
+import io.github.resilience4j.core.IntervalFunction;
 import java.time.Duration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -27,5 +28,14 @@ record TaskSettings(
             throw new IllegalArgumentException("anvil.tasks: max-attempts must be at least 1, relay-batch from 1 to "
                     + MAX_RELAY_BATCH + ", relay-poll longer than 0");
         }
+        if (firstRetry.toMillis() < 1 || longestRetry.compareTo(firstRetry) < 0) {
+            throw new IllegalArgumentException("anvil.tasks: first-retry must be from 1ms to longest-retry");
+        }
+    }
+
+    /** A delay is from half to all of its full length, so that tasks that failed together are not repeated together. */
+    IntervalFunction backoff() {
+        long mean = Math.ceilDiv(firstRetry.toMillis() * 3, 4);
+        return IntervalFunction.ofExponentialRandomBackoff(mean, 2, 1.0 / 3, longestRetry.toMillis());
     }
 }

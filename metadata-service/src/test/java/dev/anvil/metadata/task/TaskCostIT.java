@@ -8,7 +8,7 @@ import dev.anvil.metadata.database.ServedDatabase;
 import dev.anvil.model.RegionName;
 import dev.anvil.model.task.TaskState;
 import dev.anvil.model.task.TaskType;
-import dev.anvil.testkit.Seed;
+import io.github.resilience4j.core.IntervalFunction;
 import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,12 +46,7 @@ class TaskCostIT {
             new TransactionTemplate(new JdbcTransactionManager(DATABASE.dataSource()));
     private static final TaskRows ROWS = new TaskRows(JDBC);
     private static final TaskQueue QUEUE = new TaskQueue(
-            ROWS,
-            TRANSACTIONS,
-            new TaskBackoff(Duration.ofSeconds(1), Duration.ofSeconds(2), Seed.random()),
-            3,
-            new WakeupSignal(),
-            Optional.empty());
+            ROWS, TRANSACTIONS, IntervalFunction.of(Duration.ofSeconds(1)), 3, new WakeupSignal(), Optional.empty());
 
     private static int subjects;
 

@@ -9,7 +9,7 @@ import dev.anvil.metadata.database.Schema;
 import dev.anvil.metadata.database.TestPostgres;
 import dev.anvil.model.RegionName;
 import dev.anvil.model.task.TaskType;
-import dev.anvil.testkit.Seed;
+import io.github.resilience4j.core.IntervalFunction;
 import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,7 +48,7 @@ class TaskPriorityIT {
         queue = new TaskQueue(
                 rows,
                 new TransactionTemplate(new JdbcTransactionManager(pool)),
-                new TaskBackoff(Duration.ofSeconds(1), Duration.ofSeconds(2), Seed.random()),
+                IntervalFunction.of(Duration.ofSeconds(1)),
                 3,
                 new WakeupSignal(),
                 Optional.empty());

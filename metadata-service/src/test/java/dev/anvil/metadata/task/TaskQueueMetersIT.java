@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.metadata.database.TestPostgres;
-import dev.anvil.testkit.Seed;
+import io.github.resilience4j.core.IntervalFunction;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -42,7 +42,7 @@ class TaskQueueMetersIT {
         TaskQueue queue = new TaskQueue(
                 new TaskRows(JdbcClient.create(global)),
                 transactions(global),
-                new TaskBackoff(Duration.ofSeconds(1), Duration.ofSeconds(2), Seed.random()),
+                IntervalFunction.of(Duration.ofSeconds(1)),
                 3,
                 new WakeupSignal(),
                 Optional.of(new OutboxReader(JdbcClient.create(regional), transactions(regional))));

@@ -10,7 +10,7 @@ import dev.anvil.metadata.database.TestPostgres;
 import dev.anvil.model.RegionName;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
-import dev.anvil.testkit.Seed;
+import io.github.resilience4j.core.IntervalFunction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +43,7 @@ class TaskQueueSpeedIT {
             TaskQueue queue = new TaskQueue(
                     new TaskRows(jdbc),
                     new TransactionTemplate(new JdbcTransactionManager(pool)),
-                    new TaskBackoff(Duration.ofSeconds(1), Duration.ofSeconds(2), Seed.random()),
+                    IntervalFunction.of(Duration.ofSeconds(1)),
                     3,
                     new WakeupSignal(),
                     Optional.empty());

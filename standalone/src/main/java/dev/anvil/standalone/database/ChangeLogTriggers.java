@@ -1,6 +1,9 @@
 package dev.anvil.standalone.database;
 
+import io.github.resilience4j.retry.Retry;
+import io.github.resilience4j.retry.RetryConfig;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Set;
 
 /** Triggers that record each deleted and inserted row of the source during a move. An update is one of each. */
@@ -24,8 +27,14 @@ final class ChangeLogTriggers {
     private static final String SHORT_WAITS = "set lock_timeout = '400ms'; set deadlock_timeout = '100ms'";
 
     private static final Set<String> LOCK_FAILURES = Set.of("55P03", "40P01");
-    private static final int MAX_ATTEMPTS = 60;
-    private static final long PAUSE_MILLIS = 500;
+    private static final Retry WHILE_LOCKED = Retry.of(
+            "trigger",
+            RetryConfig.custom()
+                    .maxAttempts(60)
+                    .waitDuration(Duration.ofMillis(500))
+                    .retryOnException(failure -> failure instanceof SQLException e
+                            && LOCK_FAILURES.contains(String.valueOf(e.getSQLState())))
+                    .build());
 
     private ChangeLogTriggers() {}
 
@@ -51,17 +60,14 @@ final class ChangeLogTriggers {
     private static void changeTable(PostgresSession source, String statement)
             throws SQLException, InterruptedException {
         source.execute(SHORT_WAITS);
-        for (int attempt = 1; ; attempt++) {
-            try {
-                source.execute(statement);
-                source.execute("reset lock_timeout");
-                return;
-            } catch (SQLException e) {
-                if (attempt == MAX_ATTEMPTS || !LOCK_FAILURES.contains(String.valueOf(e.getSQLState()))) {
-                    throw e;
-                }
-                Thread.sleep(PAUSE_MILLIS);
-            }
+        try {
+            Retry.decorateCheckedRunnable(WHILE_LOCKED, () -> source.execute(statement))
+                    .run();
+        } catch (SQLException | InterruptedException | RuntimeException | Error e) {
+            throw e;
+        } catch (Throwable e) {
+            throw new AssertionError("the statement throws no other exception", e);
         }
+        source.execute("reset lock_timeout");
     }
 }

@@ -3,13 +3,12 @@ package dev.anvil.standalone.https;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.tls.CertificateRenewal;
+import io.github.resilience4j.core.IntervalFunction;
 import java.io.IOException;
 import java.security.KeyPair;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -26,9 +25,8 @@ public final class CertificateRenewer implements CertificateRenewal, AutoCloseab
     private static final Duration FIRST_ATTEMPT_TIMEOUT = Duration.ofSeconds(30);
 
     /** Authorities limit the failed orders of an account, which all nodes share. */
-    private static final Duration FIRST_RETRY = Duration.ofMinutes(2);
-
-    private static final Duration LONGEST_RETRY = Duration.ofHours(4);
+    private static final IntervalFunction BACKOFF =
+            IntervalFunction.ofExponentialBackoff(Duration.ofMinutes(2), 2, Duration.ofHours(4));
 
     private final CertificateSource source;
     private final ServedCertificate served;
@@ -41,7 +39,7 @@ public final class CertificateRenewer implements CertificateRenewal, AutoCloseab
     private final BackgroundTask task = new BackgroundTask("certificate", this::renew);
     private final CountDownLatch attempted = new CountDownLatch(1);
     private Optional<ChallengeServer> challenges = Optional.empty();
-    private Duration retryPause = FIRST_RETRY;
+    private int failures;
     private volatile Optional<ServerCertificate> current;
     private volatile Optional<String> failure = Optional.empty();
 
@@ -99,7 +97,7 @@ public final class CertificateRenewer implements CertificateRenewal, AutoCloseab
                 case AcmeSettings acme -> orderIfDue(acme);
             }
             failure = Optional.empty();
-            retryPause = FIRST_RETRY;
+            failures = 0;
             return CHECK_INTERVAL;
         } catch (CertificateException e) {
             return failed(String.valueOf(e.getMessage()));
@@ -151,9 +149,7 @@ public final class CertificateRenewer implements CertificateRenewal, AutoCloseab
         if (source instanceof CertificateFiles) {
             return CHECK_INTERVAL;
         }
-        Duration pause = retryPause;
-        retryPause = Collections.min(List.of(pause.multipliedBy(2), LONGEST_RETRY));
-        return withJitter(pause);
+        return withJitter(Duration.ofMillis(BACKOFF.apply(++failures)));
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.anvil.standalone.output.ParentProcessLogAppender;
 import dev.anvil.standalone.service.RunningConsole;
 import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.setting.UpSettings;
+import io.github.resilience4j.core.IntervalFunction;
 import java.io.BufferedInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -74,7 +75,8 @@ public final class ConsoleProcessSupervisor implements AutoCloseable {
     private static final int MAX_LINE_BYTES = 64 << 10;
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
-    private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
+    private static final IntervalFunction BACKOFF =
+            IntervalFunction.ofExponentialBackoff(Duration.ofSeconds(1), 2, Duration.ofMinutes(1));
 
     /** Intervals are counted instead of seconds, because this process may have been suspended. */
     private static final int MAX_SILENT_INTERVALS = 4;
@@ -171,7 +173,7 @@ public final class ConsoleProcessSupervisor implements AutoCloseable {
     }
 
     private void run() {
-        Duration pause = Duration.ofSeconds(1);
+        int failures = 0;
         try {
             while (true) {
                 ConsoleProcessInput used = input;
@@ -183,8 +185,9 @@ public final class ConsoleProcessSupervisor implements AutoCloseable {
                 // Only failed starts make the pause longer, so that browsers cannot keep the console stopped.
                 if (ready) {
                     ready = false;
-                    pause = Duration.ofSeconds(1);
+                    failures = 0;
                 }
+                Duration pause = Duration.ofMillis(BACKOFF.apply(++failures));
                 if (!used.equals(input)) {
                     LOG.info("The console starts again with a new key for its sessions");
                     continue;
@@ -194,7 +197,6 @@ public final class ConsoleProcessSupervisor implements AutoCloseable {
                         end,
                         pause.toSeconds());
                 Thread.sleep(pause);
-                pause = pause.multipliedBy(2).compareTo(MAX_PAUSE) < 0 ? pause.multipliedBy(2) : MAX_PAUSE;
             }
         } catch (InterruptedException _) {
             // The instance stops.

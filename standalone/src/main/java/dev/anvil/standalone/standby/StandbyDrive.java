@@ -1,8 +1,7 @@
 package dev.anvil.standalone.standby;
 
+import io.github.resilience4j.core.IntervalFunction;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -11,8 +10,9 @@ import org.slf4j.LoggerFactory;
 /** A drive as a place for a standby, with the standby that it has now. Times are durations on a monotonic clock. */
 final class StandbyDrive {
     private static final Logger LOG = LoggerFactory.getLogger(StandbyDrive.class);
-    private static final Duration FIRST_PAUSE = Duration.ofSeconds(5);
     private static final Duration MAX_PAUSE = Duration.ofHours(1);
+    private static final IntervalFunction BACKOFF =
+            IntervalFunction.ofExponentialBackoff(Duration.ofSeconds(5), 2, MAX_PAUSE);
 
     /** Shards leave twice as much free by default, so only the standby itself takes a disk below this. */
     private static final long LOW_BYTES = 128L << 20;
@@ -30,7 +30,7 @@ final class StandbyDrive {
     private Optional<Standby> standby = Optional.empty();
     private boolean givenUp;
     private boolean lowOnSpace;
-    private Duration pause = FIRST_PAUSE;
+    private int failures;
     private Duration pausedUntil = Duration.ZERO;
 
     StandbyDrive(DriveInspector inspector) {
@@ -111,9 +111,8 @@ final class StandbyDrive {
         current.server().stop();
         givenUp = true;
         if (current.health().hasWorked() && now.minus(current.since()).compareTo(MAX_PAUSE) > 0) {
-            pause = FIRST_PAUSE;
+            failures = 0;
         }
-        pausedUntil = now.plus(pause);
-        pause = Collections.min(List.of(pause.multipliedBy(2), MAX_PAUSE));
+        pausedUntil = now.plusMillis(BACKOFF.apply(++failures));
     }
 }

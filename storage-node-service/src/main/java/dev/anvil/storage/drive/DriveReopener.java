@@ -2,6 +2,7 @@ package dev.anvil.storage.drive;
 
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.storage.engine.DriveStatus;
+import io.github.resilience4j.core.IntervalFunction;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,8 +29,8 @@ import org.springframework.stereotype.Component;
 final class DriveReopener {
     private static final Logger LOG = LoggerFactory.getLogger(DriveReopener.class);
     static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
-    private static final Duration FIRST_PAUSE = Duration.ofSeconds(2);
-    private static final Duration MAX_PAUSE = Duration.ofMinutes(10);
+    private static final IntervalFunction BACKOFF =
+            IntervalFunction.ofExponentialBackoff(Duration.ofSeconds(2), 2, Duration.ofMinutes(10));
 
     /**
      * How long a drive must work before its earlier failures are forgotten. A broken drive fails again at the next
@@ -40,7 +41,7 @@ final class DriveReopener {
     /** How long the other drives wait for an attempt. */
     private static final Duration MAX_DELAY = Duration.ofSeconds(2);
 
-    private record Attempt(Duration pause, Instant next) {}
+    private record Attempt(int number, Instant next) {}
 
     private final LocalDrives drives;
     private final DriveChanges changes;
@@ -74,8 +75,8 @@ final class DriveReopener {
                 }
             } else {
                 boolean due = last == null || !now.isBefore(last.next());
-                Duration pause = last == null ? FIRST_PAUSE : last.pause().multipliedBy(2);
-                Attempt attempt = new Attempt(pause.compareTo(MAX_PAUSE) > 0 ? MAX_PAUSE : pause, now.plus(pause));
+                int number = last == null ? 1 : last.number() + 1;
+                Attempt attempt = new Attempt(number, now.plusMillis(BACKOFF.apply(number)));
                 Thread thread = Thread.ofPlatform()
                         .daemon()
                         .name("reopen-" + drive.folder().getFileName())

@@ -43,10 +43,10 @@ import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
-import org.springframework.stereotype.Component;
+import org.springframework.grpc.server.service.GrpcService;
 
 /** The gRPC service that gives gateways and workers access to the node's shards. */
-@Component
+@GrpcService
 final class ShardService implements BindableService, ShardServiceGrpc.AsyncService {
     private static final Logger DELETIONS = LoggerFactory.getLogger("anvil.deletions");
     private static final int MAX_DELETES = 1_000;

@@ -5,6 +5,7 @@ import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
 import static dev.anvil.architecture.AnvilClasses.in;
@@ -79,6 +80,18 @@ class ConventionsTest {
                 .collect(Collectors.toSet());
         assertThat(packages).isNotEmpty();
         assertThat(marked).as("packages with @NullMarked").containsAll(packages);
+    }
+
+    @Test
+    void namesOfGrpcServicesEndWithService() {
+        classes()
+                .that(AnvilClasses.HAND_WRITTEN)
+                .and()
+                .areAssignableTo("io.grpc.BindableService")
+                .should()
+                .haveSimpleNameEndingWith("Service")
+                .because("GrpcServicesTest finds them by this word")
+                .check(AnvilClasses.ALL);
     }
 
     @Test

@@ -10,6 +10,9 @@ import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
+import io.github.resilience4j.retry.Retry;
+import io.github.resilience4j.retry.RetryConfig;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +24,13 @@ final class BucketSettingStore {
     /** Sufficient for the largest setting, a website configuration; lifecycles have their own limit. */
     static final int MAX_DOCUMENT_BYTES = 128 * 1024;
 
-    private static final int MAX_UPDATE_ATTEMPTS = 8;
+    private static final Retry AFTER_CONFLICT = Retry.of(
+            "bucket-setting",
+            RetryConfig.custom()
+                    .maxAttempts(8)
+                    .waitDuration(Duration.ZERO)
+                    .retryOnException(failure -> failure instanceof ServiceFailure e && e.is(RefusalReason.CONFLICT))
+                    .build());
 
     private final BucketCatalogue buckets;
     private final BucketLookup lookup;
@@ -54,21 +63,16 @@ final class BucketSettingStore {
      * function is applied again. An empty document stands for a missing setting.
      */
     void update(S3Request.OfBucket request, BucketSetting setting, UnaryOperator<Optional<String>> change) {
-        for (int attempt = 1; ; attempt++) {
+        AFTER_CONFLICT.executeRunnable(() -> {
             Bucket bucket = current(request);
             String document = change.apply(bucket.setting(setting)).orElse(null);
             try {
                 buckets.replaceSetting(
                         bucket, setting, document, request.context().caller().description());
-                return;
-            } catch (ServiceFailure e) {
-                if (!e.is(RefusalReason.CONFLICT) || attempt == MAX_UPDATE_ATTEMPTS) {
-                    throw e;
-                }
             } finally {
                 listeners.bucketChanged(bucket.name());
             }
-        }
+        });
     }
 
     private void change(S3Request.OfBucket request, BucketSetting setting, @Nullable String document) {

@@ -4,7 +4,6 @@ import static dev.anvil.gateway.s3.S3OperationHandler.onObject;
 
 import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.gateway.admission.FairRequestMemoryLimiter;
-import dev.anvil.gateway.admission.SlowTransferDetector;
 import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.content.ContentReader;
 import dev.anvil.gateway.encryption.DataKey;
@@ -25,7 +24,6 @@ import dev.anvil.select.SelectExecution;
 import dev.anvil.select.SelectRequest;
 import dev.anvil.select.sql.Query;
 import java.io.InputStream;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -40,13 +38,11 @@ import org.springframework.stereotype.Component;
  */
 @Component
 final class SelectObjectContentOperation implements S3OperationProvider {
-    private static final Duration ADMISSION_TIMEOUT = Duration.ofSeconds(10);
 
     private final ObjectLookup lookup;
     private final ContentReader contents;
     private final ObjectEncryptionKeyResolver keys;
     private final FairRequestMemoryLimiter requests;
-    private final SelectQueryLimiter queries = new SelectQueryLimiter(maxQueries(), ADMISSION_TIMEOUT);
 
     SelectObjectContentOperation(
             ObjectLookup lookup,
@@ -57,11 +53,6 @@ final class SelectObjectContentOperation implements S3OperationProvider {
         this.lookup = lookup;
         this.contents = contents;
         this.keys = keys;
-    }
-
-    /** Leaves half of the processors to other requests. */
-    private static int maxQueries() {
-        return Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
     }
 
     @Override
@@ -81,11 +72,7 @@ final class SelectObjectContentOperation implements S3OperationProvider {
                 Optional.ofNullable(version.attributes().protection().encryption()),
                 context.headers());
         return response.stream(S3Response.UNKNOWN_LENGTH, out -> {
-            try (SelectQueryLimiter.Place _ = queries.enter(caller.tenant().id());
-                    FairRequestMemoryLimiter.Place _ = requests.enterWhenFree(
-                            caller.id(),
-                            requests.transfer(SlowTransferDetector.Connection.NONE),
-                            FairRequestMemoryLimiter.QUERY)) {
+            try (var _ = requests.enterQuery(caller.id(), caller.tenant().id())) {
                 PlatformThreadQueryRunner.run(() -> {
                     // Not earlier, because a parsed query may need much more memory than its text.
                     Query query = Query.parse(select.expression(), context.received());

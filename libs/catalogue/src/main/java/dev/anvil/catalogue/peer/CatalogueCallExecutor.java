@@ -14,9 +14,6 @@ import java.util.function.Supplier;
 
 /** Executes calls and converts the status of a failed one to the {@code ServiceFailure} that it contains. */
 public final class CatalogueCallExecutor {
-    /** A replica may be restarting; the channel then uses another one. */
-    private static final int MAX_ATTEMPTS = 3;
-
     /** Shared by the process, because all calls go to the same catalogue. */
     private static final RetryBudget BUDGET = new RetryBudget();
 
@@ -91,28 +88,7 @@ public final class CatalogueCallExecutor {
     }
 
     static <T> T callWithRetries(Supplier<T> call, RetryBudget budget) {
-        ServiceFailure previous = null;
-        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-            try {
-                T response = call.get();
-                budget.succeeded();
-                return response;
-            } catch (StatusRuntimeException e) {
-                ServiceFailure failure = GrpcStatusConverter.fromStatus(e);
-                // After a deadline the client has waited long enough.
-                if (e.getStatus().getCode() != Status.Code.UNAVAILABLE) {
-                    throw failure;
-                }
-                if (previous != null) {
-                    failure.addSuppressed(previous);
-                }
-                previous = failure;
-                if (attempt < MAX_ATTEMPTS - 1 && !budget.take()) {
-                    break;
-                }
-            }
-        }
-        throw previous == null ? new IllegalStateException("no attempt was made") : previous;
+        return callOnce(() -> budget.call(call));
     }
 
     /** Executes an idempotent call, with repetitions, and returns empty if the catalogue does not have the item. */

@@ -1,6 +1,12 @@
 package dev.anvil.catalogue.peer;
 
+import io.github.resilience4j.retry.Retry;
+import io.github.resilience4j.retry.RetryConfig;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 
 /**
  * Limits retries to a tenth of the successful calls (see <a
@@ -13,16 +19,27 @@ final class RetryBudget {
 
     private final AtomicInteger tenths = new AtomicInteger(MAX_TENTHS);
 
-    void succeeded() {
+    /** A replica may be restarting; the channel then uses another one. After a deadline, no time is left for that. */
+    private final Retry retry = Retry.of(
+            "catalogue",
+            RetryConfig.custom()
+                    .maxAttempts(3)
+                    .waitDuration(Duration.ZERO)
+                    .retryOnException(failure -> failure instanceof StatusRuntimeException e
+                            && e.getStatus().getCode() == Status.Code.UNAVAILABLE
+                            && tenths.get() >= TENTHS_PER_RETRY)
+                    .build());
+
+    RetryBudget() {
+        retry.getEventPublisher().onRetry(_ -> tenths.addAndGet(-TENTHS_PER_RETRY));
+    }
+
+    <T> T call(Supplier<T> call) {
+        T response = retry.executeSupplier(call);
         // Read before write: the budget is usually full, and then the shared counter is not modified.
         if (tenths.get() < MAX_TENTHS) {
             tenths.updateAndGet(balance -> Math.min(MAX_TENTHS, balance + 1));
         }
-    }
-
-    /** Returns whether a retry is permitted, and deducts it from the budget. */
-    boolean take() {
-        return tenths.getAndUpdate(balance -> balance < TENTHS_PER_RETRY ? balance : balance - TENTHS_PER_RETRY)
-                >= TENTHS_PER_RETRY;
+        return response;
     }
 }

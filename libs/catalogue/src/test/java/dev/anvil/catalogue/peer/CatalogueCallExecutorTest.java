@@ -31,15 +31,21 @@ class CatalogueCallExecutorTest {
 
     @Test
     void successfulCallsIncreaseTheRetryBudget() {
-        while (budget.take()) {
+        while (retriesOfFailingCall() > 0) {
             // Until nothing is left.
         }
         for (int i = 0; i < 10; i++) {
-            assertThat(budget.take()).isFalse();
-            budget.succeeded();
+            assertThat(retriesOfFailingCall()).isZero();
+            budget.call(() -> "answer");
         }
-        assertThat(budget.take()).isTrue();
-        assertThat(budget.take()).isFalse();
+        assertThat(retriesOfFailingCall()).isOne();
+        assertThat(retriesOfFailingCall()).isZero();
+    }
+
+    private int retriesOfFailingCall() {
+        made.set(0);
+        assertThatThrownBy(() -> budget.call(() -> failing(Status.UNAVAILABLE))).hasMessage("UNAVAILABLE");
+        return made.get() - 1;
     }
 
     @Test

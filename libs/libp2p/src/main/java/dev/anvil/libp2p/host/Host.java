@@ -21,7 +21,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -134,9 +133,7 @@ public final class Host implements AutoCloseable {
             throw new IllegalStateException("Limit of " + MAX_PERSISTENT_CONNECTIONS
                     + " persistent connections reached, or the host is closed");
         }
-        Backoff backoff = new Backoff(settings.redial(), RandomGenerator.getDefault());
-        PersistentConnection connection = new PersistentConnection(
-                target, this, backoff, settings.redial().stableAfter());
+        PersistentConnection connection = new PersistentConnection(target, this, settings.redial());
         persistentConnections.add(connection);
         return connection.start();
     }

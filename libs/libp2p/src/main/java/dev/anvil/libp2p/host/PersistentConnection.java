@@ -3,6 +3,7 @@ package dev.anvil.libp2p.host;
 import dev.anvil.libp2p.address.Multiaddr;
 import dev.anvil.libp2p.hostkey.PeerId;
 import dev.anvil.libp2p.transport.Connection;
+import io.github.resilience4j.core.IntervalFunction;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,17 +25,19 @@ public final class PersistentConnection implements AutoCloseable {
 
     private final Multiaddr target;
     private final Host host;
-    private final Backoff backoff;
+    private final IntervalFunction backoff;
     private final Duration stableAfter;
     private final Semaphore changes = new Semaphore(0);
     private final Thread thread;
     private volatile @Nullable PeerId peer;
+    private int failures;
 
-    PersistentConnection(Multiaddr target, Host host, Backoff backoff, Duration stableAfter) {
+    PersistentConnection(Multiaddr target, Host host, RedialSettings settings) {
         this.target = target;
         this.host = host;
-        this.backoff = backoff;
-        this.stableAfter = stableAfter;
+        // The jitter keeps hosts that have lost the same peer from redialing at the same time.
+        this.backoff = IntervalFunction.ofExponentialRandomBackoff(settings.first(), 2, 0.5, settings.longest());
+        this.stableAfter = settings.stableAfter();
         this.peer = target.peer();
         this.thread = Thread.ofVirtual().name("libp2p-dial " + target).unstarted(this::run);
     }
@@ -55,7 +58,7 @@ public final class PersistentConnection implements AutoCloseable {
                 if (isConnected() || dial()) {
                     stayConnected();
                 } else {
-                    Duration pause = backoff.next();
+                    Duration pause = Duration.ofMillis(backoff.apply(++failures));
                     log.debug("Dialing {} again in {}", target, pause);
                     Thread.sleep(pause);
                 }
@@ -82,11 +85,11 @@ public final class PersistentConnection implements AutoCloseable {
             }
         }
         if (System.nanoTime() - since >= stableAfter.toNanos()) {
-            backoff.reset();
+            failures = 0;
         } else {
             // A connection that is lost right after it was established counts as a failure. Otherwise two hosts could
             // reconnect endlessly without a pause.
-            Thread.sleep(backoff.next());
+            Thread.sleep(backoff.apply(++failures));
         }
     }
 
@@ -98,7 +101,7 @@ public final class PersistentConnection implements AutoCloseable {
             return true;
         } catch (DialException e) {
             // Logs only the first failure, since the following ones are repetitions.
-            if (backoff.failures() == 0) {
+            if (failures == 0) {
                 log.info("{}; will be retried", e.getMessage());
             }
             log.debug("Dial failed", e);

@@ -1,9 +1,16 @@
 package dev.anvil.runtime.log;
 
+import static java.util.Objects.requireNonNull;
+
+import io.github.resilience4j.retry.Retry;
+import io.github.resilience4j.retry.RetryConfig;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +34,26 @@ public final class StartupWaitLog {
     public StartupWaitLog(String dependency, InstantSource clock) {
         this.dependency = dependency;
         this.clock = clock;
+    }
+
+    /**
+     * Repeats an operation every second for as long as its failure is temporary. An interrupt ends the wait with the
+     * last failure.
+     *
+     * @param reason describes a temporary failure for the log
+     */
+    public <T> T await(Supplier<T> operation, Predicate<Throwable> isTemporary, Function<Throwable, String> reason) {
+        Retry retry = Retry.of(
+                dependency,
+                RetryConfig.custom()
+                        .maxAttempts(Integer.MAX_VALUE)
+                        .waitDuration(Duration.ofSeconds(1))
+                        .retryOnException(isTemporary)
+                        .build());
+        retry.getEventPublisher().onRetry(event -> failed(reason.apply(requireNonNull(event.getLastThrowable()))));
+        T result = retry.executeSupplier(operation);
+        succeeded();
+        return result;
     }
 
     public void failed(String reason) {

@@ -220,7 +220,7 @@ public enum KnownSetting {
             ([proxies](../../deploy/proxy/README.md))"""),
     ANVIL_CODER(GATEWAY, "G W U", LOCAL, "`AUTO`", """
             The implementation of erasure coding. `AUTO` chooses the fastest that works on this machine.
-            `ISA_L`, `VECTOR` and `WORDS` select one, and the start fails if it does not work. The results are
+            `ISA_L` and `JAVA` select one, and the start fails if it does not work. The results are
             identical"""),
 
     ANVIL_MAX_REQUESTS(LIMITS, "G U", LOCAL, "`0`", """

@@ -5,14 +5,12 @@ import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.runtime.log.StartupWaitLog;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -22,8 +20,6 @@ import java.util.stream.Collectors;
  */
 public final class WrappedKeys {
     static final List<String> VARIABLES = List.of("ANVIL_SECRET_ENCRYPTION_KEY", "ANVIL_SECRET_DECRYPTION_KEYS");
-
-    private static final Duration RETRY_PAUSE = Duration.ofSeconds(2);
 
     private final VaultSettings settings;
     private final Map<String, String> wrappedByKey = new HashMap<>();
@@ -40,19 +36,10 @@ public final class WrappedKeys {
     /** Like {@link #unwrap}, but waits for a vault that is unreachable or sealed, as it is after a power failure. */
     public Map<String, String> awaitUnwrapped(Map<String, String> variables) {
         StartupWaitLog wait = new StartupWaitLog("the encryption key", InstantSource.system());
-        while (true) {
-            try {
-                Map<String, String> clear = unwrap(variables);
-                wait.succeeded();
-                return clear;
-            } catch (ServiceFailure e) {
-                if (!e.is(RefusalReason.VAULT_AWAY) || Thread.currentThread().isInterrupted()) {
-                    throw e;
-                }
-                wait.failed(e.message());
-                LockSupport.parkNanos(RETRY_PAUSE.toNanos());
-            }
-        }
+        return wait.await(
+                () -> unwrap(variables),
+                failure -> failure instanceof ServiceFailure e && e.is(RefusalReason.VAULT_AWAY),
+                failure -> ((ServiceFailure) failure).message());
     }
 
     /** Returns the variables with their keys in clear. */

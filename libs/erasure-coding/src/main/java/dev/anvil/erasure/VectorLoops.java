@@ -1,5 +1,6 @@
 package dev.anvil.erasure;
 
+import dev.anvil.erasure.CodingKernel.Product;
 import jdk.incubator.vector.ByteVector;
 import jdk.incubator.vector.VectorOperators;
 import jdk.incubator.vector.VectorSpecies;
@@ -14,7 +15,7 @@ import jdk.incubator.vector.VectorSpecies;
  * loop multiplies four sources for one target, each loop has a method of its own, and the sums of a block stay in the
  * first-level cache while the next four sources are added.
  */
-final class VectorKernel implements CodingKernel {
+final class VectorLoops {
     /**
      * AVX2 has no instruction that shuffles bytes over 256 bits, so that vectors of 128 bits are twice as fast there.
      * AVX-512 has one.
@@ -26,19 +27,13 @@ final class VectorKernel implements CodingKernel {
     private static final int BLOCK = 16 * 1024;
     private static final byte LOW_HALF = 15;
 
-    @Override
-    public String name() {
-        return "vector-" + SPECIES.vectorBitSize();
+    private VectorLoops() {}
+
+    static int bits() {
+        return SPECIES.vectorBitSize();
     }
 
-    /** The loops run a thousand times slower until C2 has compiled them. */
-    @Override
-    public int warmUpRounds() {
-        return 400;
-    }
-
-    @Override
-    public Product prepare(Matrix coefficients) {
+    static Product prepare(Matrix coefficients) {
         return new VectorProduct(coefficients, NibbleProductTables.of(coefficients, LANES));
     }
 
