@@ -64,7 +64,7 @@ RUN command -v curl > /dev/null || { apt-get update && apt-get install -y --no-i
 # The programs that Anvil and PostgreSQL start, curl for health checks that were written for MinIO's image, and a few for
 # `docker exec`.
 RUN bash /copy-programs /tools sh bash du getconf locale setsid tail timeout true unshare curl \
-    cat chmod chown cp df dirname env grep head id ls mkdir mv rm sed seq sleep tar wc
+    cat chmod chown cp df dirname env grep head id ls mkdir mv rm sed seq sleep tar tr wc
 
 FROM shared AS all
 ARG RELEASE
@@ -72,6 +72,7 @@ COPY --from=tool-files /tools /
 COPY ${RELEASE}/postgresql /app/postgresql
 COPY target/images/anvil /app
 COPY --chmod=755 deploy/images/anvil /usr/local/bin/anvil
+COPY --chmod=755 deploy/images/entrypoint ${RELEASE}/app/run-client.sh /app/
 COPY --chmod=755 deploy/images/mc /usr/local/bin/mc
 USER 10001:10001
 
@@ -92,5 +93,5 @@ ENV ANVIL_DATA=/data ANVIL_DEFAULT_BIND=0.0.0.0 \
 HEALTHCHECK --interval=15s --timeout=10s --start-period=3m CMD curl -fsS -o /dev/null "$HEALTH_URL"
 VOLUME /data
 EXPOSE 9000 9001
-ENTRYPOINT ["java", "@/app/jvm-options", "-Danvil.postgresql=/app/postgresql", "-XX:AOTCache=/app/service.aot", "-jar", "/app/service.jar"]
+ENTRYPOINT ["/app/entrypoint"]
 CMD ["server"]

@@ -3,7 +3,7 @@ useradd --create-home stranger
 cat >/home/stranger/first <<'END'
 tar -xzf /release/anvil-*-linux-*.tar.gz
 cd anvil-*/
-./anvil up --detach
+ANVIL_HISTORY_RETENTION=72h ./anvil up --detach
 ./anvil bucket create photos --data anvil-data
 ./anvil object put VERSION photos/version --data anvil-data
 curl -fsS -o /dev/null http://127.0.0.1:9001/sign-in
@@ -11,6 +11,10 @@ END
 su - stranger -c 'sh -eux first'
 
 # A minute after the first start, the AOT caches are created beside the running instance.
+# That run must not get the variables of the node.
+training=/home/stranger/.cache/anvil/aot-new/data/anvil.pid
+timeout 600 sh -c "until [ -s $training ]; do sleep 0.2; done"
+[ "$(grep -c ANVIL_HISTORY_RETENTION "/proc/$(cat $training)/environ")" = 0 ]
 timeout 600 sh -c 'until ls /home/stranger/.cache/anvil/aot-[0-9]*/services.aot; do sleep 1; done' 2>/dev/null
 cat >/home/stranger/second <<'END'
 cd anvil-*/

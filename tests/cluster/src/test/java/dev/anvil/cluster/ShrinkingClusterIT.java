@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.cluster;
 
+import dev.anvil.testkit.Document;
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -22,6 +24,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 class ShrinkingClusterIT {
     private static final Duration LIMIT = Duration.ofMinutes(5);
 
+    private final Document document = Document.read("docs/operations/scaling.md").section("## Removing a node");
     private final StoredObjects objects = new StoredObjects("shrinking");
 
     @Test
@@ -54,15 +57,22 @@ class ShrinkingClusterIT {
         writeAndRead(cluster);
         Machine leaving = cluster.primary();
         ClusterNode other = cluster.except(leaving).getFirst().node();
-        Tool.Outcome unconfirmed = other.run("admin", "nodes", "drain", leaving.name(), "--wait");
+        assertThat(run(other, "anvil admin nodes list", leaving).succeeded().output()).contains(leaving.name());
+        Tool.Outcome unconfirmed = run(other, "anvil admin nodes drain NODE --wait", leaving);
         assertThat(unconfirmed.status()).isEqualTo(1);
         assertThat(unconfirmed.output()).contains("nothing was changed", "--yes");
 
-        other.run("admin", "nodes", "drain", leaving.name(), "--wait", "--yes").succeeded();
-        other.run("admin", "nodes", "decommission", leaving.name()).succeeded();
+        run(other, "anvil admin nodes drain NODE --wait", leaving, "--yes").succeeded();
+        run(other, "anvil admin nodes decommission NODE", leaving).succeeded();
+        run(leaving.node(), "anvil down", leaving).succeeded();
         leaving.node().close();
         cluster.remove(leaving);
         return unconfirmed.output();
+    }
+
+    private Tool.Outcome run(ClusterNode node, String command, Machine leaving, String... options) {
+        Stream<String> words = Stream.of(document.command(command).replace("NODE", leaving.name()).split(" "));
+        return node.run(Stream.concat(words.skip(1), Stream.of(options)).toArray(String[]::new));
     }
 
     private static void removeADrive(ClusterNode node) {

@@ -1,5 +1,9 @@
 package dev.anvil.deploy;
 
+import dev.anvil.testkit.Document;
+import org.junit.jupiter.api.io.TempDir;
+import java.nio.file.Path;
+import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.testkit.Level;
@@ -164,6 +168,63 @@ class ImagesIT {
             podman("volume", "rm", "-f", nodeName(1), nodeName(2));
             podman("network", "rm", "-f", NETWORK);
         }
+    }
+
+    /** Follows what drives.md, https.md, settings.md and apply.md say about containers. */
+    @Test
+    void containerUsesDisksHttpsSettingsAndAManifest(@TempDir Path host) throws Exception {
+        Files.writeString(
+                host.resolve("anvil.yml"),
+                Document.read("docs/operations/apply.md").code("yaml").getFirst());
+        String data = "--volume=" + host + "/data:/data";
+        String curl = "curl -fsS --cacert /tls/fullchain.pem https://localhost:";
+        onHost(host, """
+                mkdir data mnt tls
+                openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=anvil -addext subjectAltName=DNS:localhost \
+                    -keyout tls/privkey.pem -out tls/fullchain.pem
+                chown -R 10001 data tls anvil.yml
+                mount --bind --make-shared mnt mnt""");
+        try {
+            for (int disk = 1; disk <= 6; disk++) {
+                mountDisk(host, disk);
+            }
+            podman("run", "--rm", "--net=none", data, IMAGE, "config", "set", "ANVIL_JAVA_OPTS=-XX:TieredStopAtLevel=1");
+            start(
+                    CONTAINER,
+                    "--net=none",
+                    "--init",
+                    data,
+                    "--volume=" + host + "/mnt:/mnt:rslave",
+                    "--volume=" + host + "/tls:/tls:ro",
+                    "--volume=" + host + "/anvil.yml:/anvil.yml:ro",
+                    "--env=ANVIL_DRIVES=/mnt/d{1...6}",
+                    "--env=ANVIL_TLS_CERTIFICATE=/tls/fullchain.pem",
+                    "--env=ANVIL_TLS_KEY=/tls/privkey.pem",
+                    "--env=ANVIL_APPLY=/anvil.yml",
+                    "--env=SHOP_SECRET=" + SECRET_KEY,
+                    IMAGE);
+            awaitStart(CONTAINER);
+            assertThat(inContainer("cat /proc/$(cat /data/anvil.pid)/cmdline")).contains("TieredStopAtLevel");
+            inContainer("mc ready local && anvil config check && echo hello | anvil object put - homepage/hello");
+            assertThat(inContainer("anvil rotate admin-key && anvil apply /anvil.yml && anvil export")).contains("id: shop-key");
+            await(CONTAINER, curl + "9001/sign-in");
+
+            mountDisk(host, 8);
+            inContainer("anvil admin drives replace /mnt/d2 /mnt/d8 --yes");
+            onHost(host, "timeout 300 sh -c 'until umount mnt/d2; do sleep 1; done'");
+            assertThat(inContainer(curl + "9000/homepage/hello")).contains("hello");
+        } finally {
+            podman("rm", "-f", "--time=0", CONTAINER);
+            onHost(host, "umount --recursive mnt");
+        }
+    }
+
+    private static void mountDisk(Path host, int number) throws IOException, InterruptedException {
+        onHost(host, "mount --mkdir -t tmpfs -o size=2g,mode=755,uid=10001 disk mnt/d" + number);
+    }
+
+    private static void onHost(Path folder, String script) throws IOException, InterruptedException {
+        Commands.run("env", "--chdir=" + folder, "sh", "-ec", script);
     }
 
     private static String imageOf(String service) {

@@ -36,7 +36,7 @@ class PackagesIT {
             Commands.run(
                     "debootstrap",
                     "--variant=minbase",
-                    "--include=systemd,systemd-sysv,curl,rpm",
+                    "--include=systemd,systemd-sysv,curl,openssl,rpm",
                     "bookworm",
                     unfinished.toString());
             Files.move(unfinished, DEBIAN);
@@ -53,6 +53,15 @@ class PackagesIT {
     @ParameterizedTest
     @ValueSource(strings = {"archive.sh", "installer.sh", "deb.sh", "rpm.sh", "join.sh"})
     void packageCanBeInstalledAndUsed(String script) throws IOException, InterruptedException {
+        runOnNewSystem(script);
+    }
+
+    @Test
+    void serviceUsesDisksHttpsSettingsAndAManifest() throws IOException, InterruptedException {
+        runOnNewSystem("operations.sh");
+    }
+
+    private void runOnNewSystem(String script) throws IOException, InterruptedException {
         createSystem();
         String output = Commands.run(
                 SCRIPTS.resolve("boot").toString(),

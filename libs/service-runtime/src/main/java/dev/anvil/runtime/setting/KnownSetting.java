@@ -440,7 +440,7 @@ public enum KnownSetting {
     ANVIL_JAVA_OPTS(JVM, "U", LOCAL, "", """
             Options of the JVM. They take precedence over the defaults `-XX:MaxRAMPercentage=50
             -XX:MaxDirectMemorySize=512m -XX:+UseSerialGC`, and on Linux `-XX:+UseTransparentHugePages`.
-            A container needs `JDK_JAVA_OPTIONS` instead"""),
+            A container has only the last of these"""),
     ANVIL_CONSOLE_JAVA_OPTS(JVM, "U", LOCAL, "", """
             Options of the console's JVM. They take precedence over the defaults `-Xmx128m
             -XX:MaxDirectMemorySize=32m -XX:+UseSerialGC`"""),
