@@ -24,7 +24,6 @@ import java.util.stream.Collectors;
 final class Drain {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
     private static final int MAX_FAILED_POLLS = 90;
-    private static final int MAX_TASKS = 1_000;
 
     private final AdminServiceClient server;
     private final String id;
@@ -84,7 +83,7 @@ final class Drain {
                 if (most > 0 && despiteHandover(() -> isCancelled(drives))) {
                     throw new ClientFailure("the drain of " + label + " was cancelled");
                 }
-                String delay = despiteHandover(() -> lastError(drives)).orElse(reported);
+                String delay = despiteHandover(server::drainDelays).ofAny(drives).orElse(reported);
                 if (!delay.equals(reported)) {
                     reported = delay;
                     status.show("");
@@ -108,15 +107,6 @@ final class Drain {
                 .flatMap(node -> node.drives().stream())
                 .anyMatch(drive ->
                         drives.contains(drive.driveId()) && drive.state().equals("up"));
-    }
-
-    private Optional<String> lastError(Set<String> drives) {
-        return server.tasks(Optional.empty(), Optional.of("drain"), MAX_TASKS).stream()
-                .filter(task ->
-                        Set.of("pending", "dead-letter").contains(task.state()) && drives.contains(task.subject()))
-                .map(TaskInfo::lastError)
-                .filter(error -> !error.isEmpty())
-                .findFirst();
     }
 
     /** Calls can fail while the primary of the catalogue hands over, which the drain itself may cause. */

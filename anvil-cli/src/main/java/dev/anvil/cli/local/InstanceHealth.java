@@ -1,5 +1,7 @@
 package dev.anvil.cli.local;
 
+import dev.anvil.model.finding.Finding;
+import java.util.Optional;
 import com.google.gson.JsonObject;
 import dev.anvil.client.Json;
 import java.io.IOException;
@@ -25,13 +27,14 @@ import java.util.regex.Pattern;
  * @param memory the memory that the process keeps for clients
  * @param warnings warnings of services that are otherwise healthy
  * @param coder the implementation that computes parity, or "unknown"
+ * @param failure says that the port has not answered
  */
 record InstanceHealth(
         Map<String, String> services,
         List<InstanceStatus.BackgroundTaskStatus> tasks,
         List<InstanceStatus.Memory> memory,
         List<String> warnings,
-        String coder) {
+        String coder, Optional<Finding> failure) {
     private static final Pattern CODER = Pattern.compile("^anvil_coder\\{.*?coder=\"([^\"]+)\"", Pattern.MULTILINE);
     private static final Pattern MEMORY = Pattern.compile(
             "^anvil_memory_account_(used|limit)_bytes\\{account=\"([^\"]+)\",area=\"([^\"]+)\"[^}]*} (\\S+)",
@@ -39,14 +42,23 @@ record InstanceHealth(
     private static final String METRICS =
             "anvil_coder,anvil_memory_account_used_bytes,anvil_memory_account_limit_bytes";
     private static final String WARNING = "warning";
-    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /** @param url the address of the port; empty if there is none */
     static InstanceHealth fetch(String url) {
         if (url.isEmpty()) {
             return parse("", "");
         }
-        return parse(get(url + "/actuator/health"), get(url + "/actuator/prometheus?includedNames=" + METRICS));
+        try {
+            return parse(get(url + "/actuator/health"), get(url + "/actuator/prometheus?includedNames=" + METRICS));
+        } catch (IOException | IllegalArgumentException e) {
+            Finding failure = new Finding(
+                    Finding.Kind.REDUNDANCY_UNKNOWN,
+                    Finding.Severity.WARN,
+                    "The management port does not answer, so the warnings of this node are unknown",
+                    url + ": " + e.getMessage() + ". Try again, or see `anvil logs`.");
+            return new InstanceHealth(Map.of(), List.of(), List.of(), List.of(), "unknown", Optional.of(failure));
+        }
     }
 
     static InstanceHealth parse(String health, String metrics) {
@@ -68,7 +80,7 @@ record InstanceHealth(
         }
         Matcher coder = CODER.matcher(metrics);
         return new InstanceHealth(
-                services, tasks, memory(metrics), warnings, coder.find() ? coder.group(1) : "unknown");
+                services, tasks, memory(metrics), warnings, coder.find() ? coder.group(1) : "unknown", Optional.empty());
     }
 
     private static List<InstanceStatus.BackgroundTaskStatus> tasks(JsonObject services) {
@@ -98,8 +110,7 @@ record InstanceHealth(
     }
 
     /** Does not use HttpClient, whose start takes longer than the rest of the command. */
-    private static String get(String url) {
-        try {
+    private static String get(String url) throws IOException {
             HttpURLConnection http = (HttpURLConnection) URI.create(url).toURL().openConnection();
             http.setConnectTimeout((int) TIMEOUT.toMillis());
             http.setReadTimeout((int) TIMEOUT.toMillis());
@@ -110,8 +121,5 @@ record InstanceHealth(
                     : http.getErrorStream()) {
                 return body == null ? "" : new String(body.readAllBytes(), StandardCharsets.UTF_8);
             }
-        } catch (IOException | IllegalArgumentException _) {
-            return "";
-        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.anvil.cli.local;
 
+import java.util.stream.Stream;
 import dev.anvil.cli.connection.ConnectionOptions;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.EnvFile;
@@ -104,7 +105,7 @@ final class InstanceStatusReader {
                 redundancy.orElse(null),
                 health.coder(),
                 rebalancing.orElse(null),
-                findings,
+Stream.concat(findings.stream(), health.failure().stream()).toList(),
                 whyNoPrimary
                         .map(reason -> withoutPrimary(reason, health.warnings()))
                         .orElse(health.warnings()));

@@ -1,5 +1,6 @@
 package dev.anvil.cli.local;
 
+import dev.anvil.model.finding.Finding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -58,8 +59,11 @@ class InstanceHealthTest {
     }
 
     @Test
-    void statusIsUnknownIfThePortDoesNotAnswer() {
-        assertThat(InstanceHealth.fetch("http://127.0.0.1:1"))
-                .isEqualTo(new InstanceHealth(Map.of(), List.of(), List.of(), List.of(), "unknown"));
+    void aPortThatDoesNotAnswerIsAProblem() {
+        InstanceHealth health = InstanceHealth.fetch("http://127.0.0.1:1");
+        assertThat(health.coder()).isEqualTo("unknown");
+        assertThat(health.failure().filter(Finding::isProblem).orElseThrow().text())
+                .contains("The management port does not answer", "127.0.0.1:1");
+        assertThat(InstanceHealth.fetch("").failure()).isEmpty();
     }
 }

@@ -2,7 +2,6 @@ package dev.anvil.console.admin;
 
 import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.ClusterInfo;
-import dev.anvil.client.DrainFeasibility;
 import dev.anvil.client.DriveShardCount;
 import dev.anvil.client.DriveSpace;
 import dev.anvil.client.NodeInfo;
@@ -151,17 +150,11 @@ final class ClusterController {
             ConsoleSession session,
             Model model) {
         AdminServiceClient server = client.administration(session);
-        List<NodeInfo> nodes = server.clusterView().nodes();
-        Optional<NodeInfo> whole =
-                nodes.stream().filter(any -> any.nodeId().equals(node)).findFirst();
-        model.addAttribute("isDrive", whole.isEmpty());
-        model.addAttribute(
-                "obstacle",
-                whole.flatMap(drained -> DrainFeasibility.of(drained, nodes).obstacle())
-                        .orElse(null));
-        long left = server.nodeShards(node).stream()
-                .mapToLong(DriveShardCount::shards)
-                .sum();
+        model.addAttribute("isDrive", server.clusterView().nodes().stream().noneMatch(any -> any.nodeId().equals(node)));
+        List<DriveShardCount> counts = server.nodeShards(node);
+        List<String> drives = counts.stream().map(DriveShardCount::driveId).toList();
+        model.addAttribute("obstacle", server.drainDelays().ofAny(drives).orElse(null));
+        long left = counts.stream().mapToLong(DriveShardCount::shards).sum();
         model.addAttribute("node", node);
         model.addAttribute("shards", ProgressEstimate.of(clock.instant(), since, first, left));
         return "admin/progress :: drain";

@@ -92,15 +92,7 @@ public final class FindingCollector {
 
     private List<Finding> collect(Consumer<List<Finding>> checks) {
         List<Finding> findings = new ArrayList<>(own.findings());
-        try {
-            checks.accept(findings);
-        } catch (ServiceFailure e) {
-            findings.add(new Finding(
-                    Kind.REDUNDANCY_UNKNOWN,
-                    Severity.WARN,
-                    "The state of the store is not completely known",
-                    "A service does not answer: " + e.message() + "."));
-        }
+        attempt(findings, () -> checks.accept(findings));
         mutes.forEach(mute -> findings.replaceAll(finding -> mute.applyTo(finding, clock.instant())));
         return findings.stream()
                 .distinct()
@@ -108,25 +100,49 @@ public final class FindingCollector {
                 .toList();
     }
 
+    /** A check that fails does not prevent the others. Only the first failure is reported. */
+    private static void attempt(List<Finding> findings, Runnable check) {
+        try {
+            check.run();
+        } catch (ServiceFailure e) {
+            if (findings.stream().noneMatch(finding -> finding.kind() == Kind.REDUNDANCY_UNKNOWN)) {
+                findings.add(new Finding(
+                        Kind.REDUNDANCY_UNKNOWN,
+                        Severity.WARN,
+                        "The state of the store is not completely known",
+                        "A service does not answer: " + e.message() + "."));
+            }
+        }
+    }
+
     private void addAll(List<Finding> findings) {
         RedundancyReport report = redundancy.get();
         findings.addAll(report.findings());
+        attempt(findings, () -> addCluster(report, findings));
+        if (!report.isKnown()) {
+            // Each of the other checks would wait for the catalogue in vain.
+            return;
+        }
+        report.catalogue()
+                .forEach(server ->
+                        SpaceFindings.ofCatalogue(server, catalogue.isFull()).ifPresent(findings::add));
+        attempt(findings, () -> addFailedRequests(findings));
+        attempt(findings, () -> addHaltedDeletion(findings));
+        attempt(findings, () -> addTasks(findings));
+        attempt(findings, () -> facts.massDeletions().forEach(deletion -> findings.add(of(deletion))));
+        attempt(findings, () -> findings.addAll(facts.sharedFindings()));
+        mutes = storedMutes.get();
+    }
+
+    private void addCluster(RedundancyReport report, List<Finding> findings) {
         ClusterInfo cluster = facts.cluster();
         findings.addAll(NodeFindings.of(cluster, " " + report.summary() + "."));
         if (!report.isKnown()) {
             return;
         }
         DriveSpace space = DriveSpace.of(cluster.nodes());
-        SpaceFindings.ofDrives(space, growth.get()).ifPresent(findings::add);
-        report.catalogue()
-                .forEach(server ->
-                        SpaceFindings.ofCatalogue(server, catalogue.isFull()).ifPresent(findings::add));
         addMissingBackup(report, space, findings);
-        addFailedRequests(findings);
-        addBackgroundWork(cluster, findings);
-        facts.massDeletions().forEach(deletion -> findings.add(of(deletion)));
-        findings.addAll(facts.sharedFindings());
-        mutes = storedMutes.get();
+        SpaceFindings.ofDrives(space, growth).ifPresent(findings::add);
     }
 
     /** For the answers that cost the catalogue most: the samples of a whole hour, and the count of all tasks. */
@@ -169,7 +185,7 @@ public final class FindingCollector {
         }
     }
 
-    private void addBackgroundWork(ClusterInfo cluster, List<Finding> findings) {
+    private void addHaltedDeletion(List<Finding> findings) {
         if (facts.isDeletionHalted()) {
             findings.add(new Finding(
                     Kind.DELETION_HALTED,
@@ -180,8 +196,10 @@ public final class FindingCollector {
                             + " `anvil admin sweep resume`.",
                     "/admin/tasks"));
         }
+    }
+
+    private void addTasks(List<Finding> findings) {
         TaskCounts tasks = taskCounts.get();
-        findings.addAll(NodeFindings.ofDrains(cluster.activeNodes(), tasks));
         long failed = tasks.count("", "dead-letter");
         if (failed > 0) {
             findings.add(new Finding(
@@ -191,6 +209,9 @@ public final class FindingCollector {
                     count(failed, "background task", "background tasks") + " failed permanently",
                     "See the errors and retry the tasks, in the console or with `anvil admin tasks`.",
                     "/admin/tasks?state=dead-letter"));
+        }
+        if (tasks.count("drain", "pending") > 0) {
+            findings.addAll(NodeFindings.ofDrains(facts.cluster().activeNodes(), facts.drainDelays()));
         }
     }
 

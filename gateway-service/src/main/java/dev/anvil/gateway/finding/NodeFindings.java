@@ -3,7 +3,7 @@ package dev.anvil.gateway.finding;
 import static dev.anvil.client.QuantityFormat.count;
 
 import dev.anvil.client.ClusterInfo;
-import dev.anvil.client.DrainFeasibility;
+import dev.anvil.client.DrainDelays;
 import dev.anvil.client.NodeInfo;
 import dev.anvil.client.TaskCounts;
 import dev.anvil.model.finding.Finding;
@@ -44,19 +44,19 @@ final class NodeFindings {
         return findings;
     }
 
-    static List<Finding> ofDrains(List<NodeInfo> nodes, TaskCounts tasks) {
+    static List<Finding> ofDrains(List<NodeInfo> nodes, DrainDelays delays) {
         List<Finding> findings = new ArrayList<>();
         for (NodeInfo node : nodes) {
-            if (node.state().equals("draining") && !node.drives().isEmpty() && tasks.count("drain", "pending") > 0) {
-                DrainFeasibility.of(node, nodes)
-                        .obstacle()
-                        .ifPresent(obstacle -> findings.add(new Finding(
-                                Kind.DRAIN_STUCK,
-                                subjectOf(node, nodes),
-                                Severity.WARN,
-                                "The drain of node " + node.label() + " cannot finish",
-                                obstacle)));
-            }
+            delays.ofAny(node.drives().stream()
+                            // The task of a cancelled drain remains until its next attempt.
+                            .filter(drive -> !drive.state().equals("up"))
+                            .map(NodeInfo.Drive::driveId).toList())
+                    .ifPresent(reason -> findings.add(new Finding(
+                            Kind.DRAIN_STUCK,
+                            subjectOf(node, nodes),
+                            Severity.WARN,
+                            "A drain on node " + node.label() + " is delayed",
+                            "Its last attempt: " + reason + ". If the other drives are full, add drives or delete objects.")));
         }
         return findings;
     }
@@ -86,9 +86,9 @@ final class NodeFindings {
                 .forEach(drive -> findings.add(new Finding(
                         Kind.DRIVE_FAILED,
                         subject + ":" + drive.location(),
-                        Severity.BAD,
-                        "Drive " + node.nameOf(drive) + " of " + node.label() + " has failed",
-                        problemOf(drive) + risk,
+                        drive.isBeingReplaced() ? Severity.WARN : Severity.BAD,
+                        "Drive " + node.nameOf(drive) + " of " + node.label() + (drive.isBeingReplaced() ? " is being replaced" : " has failed"),
+                        (drive.isBeingReplaced() ? "Mount an empty disk at " + drive.location() + "." : problemOf(drive)) + risk,
                         "/admin/cluster/drives/" + drive.driveId())));
         List<NodeInfo.Drive> full = node.drives().stream()
                 .filter(drive -> drive.state().equals("read-only"))

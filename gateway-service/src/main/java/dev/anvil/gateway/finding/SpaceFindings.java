@@ -1,5 +1,6 @@
 package dev.anvil.gateway.finding;
 
+import java.util.function.Supplier;
 import static dev.anvil.client.QuantityFormat.bytes;
 import static dev.anvil.client.QuantityFormat.count;
 
@@ -24,7 +25,7 @@ final class SpaceFindings {
 
     private SpaceFindings() {}
 
-    static Optional<Finding> ofDrives(DriveSpace space, SpaceGrowth growth) {
+    static Optional<Finding> ofDrives(DriveSpace space, Supplier<SpaceGrowth> recentGrowth) {
         String advice = "Anvil uses " + bytes(space.usedBytes()) + ", other data and reserves "
                 + bytes(space.otherBytes()) + ". Delete something, or add drives.";
         if (space.isAlmostFull()) {
@@ -37,6 +38,7 @@ final class SpaceFindings {
                                     "Only " + bytes(space.freeBytes()) + " are free",
                                     advice));
         }
+        SpaceGrowth growth = recentGrowth.get();
         return growth.timeToFill(space.freeBytes())
                 .filter(left -> growth.span().compareTo(MIN_SPAN) >= 0 && left.compareTo(HORIZON) < 0)
                 .map(left -> new Finding(

@@ -1,5 +1,6 @@
 package dev.anvil.gateway.finding;
 
+import dev.anvil.client.DrainDelays;
 import dev.anvil.client.ClusterInfo;
 import dev.anvil.client.TaskCounts;
 import dev.anvil.client.TrafficStatistics;
@@ -15,6 +16,8 @@ public interface StoreFacts {
     ClusterInfo cluster();
 
     TaskCounts tasks();
+
+    DrainDelays drainDelays();
 
     boolean isDeletionHalted();
 

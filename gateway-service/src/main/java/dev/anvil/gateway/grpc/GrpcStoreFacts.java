@@ -1,5 +1,6 @@
 package dev.anvil.gateway.grpc;
 
+import dev.anvil.client.DrainDelays;
 import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callIfImplemented;
 import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callWithRetries;
 
@@ -52,6 +53,11 @@ final class GrpcStoreFacts implements StoreFacts {
     public TaskCounts tasks() {
         return TaskCounts.of(callWithRetries(
                 () -> TaskQueueGrpc.newBlockingStub(metadata).countTasks(CountTasksRequest.getDefaultInstance())));
+    }
+
+    @Override
+    public DrainDelays drainDelays() {
+        return callWithRetries(() -> DrainDelays.read(TaskQueueGrpc.newBlockingStub(metadata)::listTasks));
     }
 
     @Override

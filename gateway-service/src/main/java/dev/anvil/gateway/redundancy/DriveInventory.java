@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
  * The facts about the drives that explain a counted result. Drives of decommissioned nodes are left out.
  *
  * @param missing the number of drives that cannot be read
+ * @param nearlyFull the number of drives whose space is scarce
  * @param disks the number of disks with drives that can be read
  * @param writableNodes the number of nodes that take new shards
  * @param failedFolders the folders in which no node has a drive that works
@@ -29,6 +30,7 @@ import java.util.stream.Collectors;
 record DriveInventory(
         int total,
         int missing,
+        int nearlyFull,
         int disks,
         int nodes,
         int writableNodes,
@@ -37,6 +39,7 @@ record DriveInventory(
         Map<String, String> zones) {
     static DriveInventory of(ClusterView view) {
         int listed = 0;
+        int nearlyFull = 0;
         Map<NodeId, Integer> drivesPerNode = new HashMap<>();
         Map<String, Boolean> failed = new HashMap<>();
         for (NodeView node : view.nodes(NodeRole.STORAGE)) {
@@ -45,6 +48,9 @@ record DriveInventory(
                 if (node.state() != NodeState.DECOMMISSIONED
                         && node.equals(view.nodesByDrive().get(drive.id()))) {
                     listed++;
+                    if (drive.readable() && drive.freeBytesAbove(DriveView.SCARCE_SHARE) <= 0) {
+                        nearlyFull++;
+                    }
                     drivesPerNode.merge(node.id(), 1, Integer::sum);
                     failed.merge(drive.details().folder(), !drive.readable(), Boolean::logicalAnd);
                 }
@@ -56,6 +62,7 @@ record DriveInventory(
         return new DriveInventory(
                 total,
                 total - readable.size(),
+nearlyFull,
                 (int) readable.stream().map(Member::disk).distinct().count(),
                 drivesPerNode.size(),
                 (int) readable.stream()
@@ -85,6 +92,11 @@ record DriveInventory(
                         .distinct()
                         .count()
                 == addresses.size();
+    }
+
+    /** Returns whether the drives that have room are too few for the parity of the scheme. */
+    boolean lackRoomForParity() {
+        return RedundancyScheme.forDrives(Math.max(1, total - nearlyFull)).parity() < scheme.parity();
     }
 
     boolean areOnOneDisk() {

@@ -1,5 +1,8 @@
 package dev.anvil.gateway.finding;
 
+import java.util.Map;
+import dev.anvil.model.DriveList;
+import dev.anvil.client.DrainDelays;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.client.ClusterInfo;
@@ -31,6 +34,7 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
 class FindingCollectorTest implements StoreFacts, CatalogueAvailability {
+    private String driveProblem = "Input/output error";
     private Instant now = Instant.parse("2030-01-01T00:00:00Z");
     private RedundancyReport redundancy = report("One more failure loses data");
     private List<RegisteredService> services = List.of(storage("up", "up", 50));
@@ -52,11 +56,13 @@ class FindingCollectorTest implements StoreFacts, CatalogueAvailability {
     }
 
     @Test
-    void aCheckThatIsImpossibleIsAFinding() {
+    void aCheckThatIsImpossibleIsAFindingAndHidesNoOther() {
         halted = () -> {
             throw ServiceFailure.unavailable("no connection", new IOException());
         };
-        assertThat(kinds()).containsExactly(Kind.REDUNDANCY_UNKNOWN);
+        tasks.add(new TaskCounts.Count("expire", "dead-letter", 1));
+        deletions.add(new StoreFacts.MassDeletion("default", "photos", "THEN", 450));
+        assertThat(kinds()).containsExactly(Kind.REDUNDANCY_UNKNOWN, Kind.MASS_DELETION, Kind.TASKS_FAILED);
         redundancy = RedundancyReport.unknown(null, "The store does not answer.");
         assertThat(kinds()).containsExactly(Kind.REDUNDANCY_UNKNOWN);
     }
@@ -96,10 +102,25 @@ class FindingCollectorTest implements StoreFacts, CatalogueAvailability {
     }
 
     @Test
-    void drainWithoutOtherDrivesIsAFinding() {
+    void aDelayedDrainIsAFindingUntilItIsCancelled() {
         tasks.add(new TaskCounts.Count("drain", "pending", 1));
-        services = List.of(storage("draining", "up", 50));
-        assertThat(kinds()).contains(Kind.DRAIN_STUCK);
+        services = List.of(storage("up", "draining", 50));
+        assertThat(collector.collect())
+                .filteredOn(finding -> finding.kind() == Kind.DRAIN_STUCK)
+                .singleElement()
+                .matches(finding -> finding.text().contains("no drive has room"));
+        services = List.of(storage("up", "up", 50));
+        assertThat(kinds()).isEmpty();
+    }
+
+    @Test
+    void aDriveThatIsBeingReplacedHasNotFailed() {
+        driveProblem = DriveList.BEING_REPLACED;
+        services = List.of(storage("up", "down", 50));
+        assertThat(collector.collect())
+                .filteredOn(finding -> finding.kind() == Kind.DRIVE_FAILED)
+                .extracting(finding -> finding.severity() + " " + finding.title())
+                .containsExactly("WARN Drive drive-1 of node-1 is being replaced");
     }
 
     @Test
@@ -203,7 +224,7 @@ class FindingCollectorTest implements StoreFacts, CatalogueAvailability {
                 List.of(findings));
     }
 
-    private static RegisteredService storage(String state, String driveState, long used) {
+    private RegisteredService storage(String state, String driveState, long used) {
         return new RegisteredService(
                 UUID.randomUUID().toString(),
                 "",
@@ -219,7 +240,7 @@ class FindingCollectorTest implements StoreFacts, CatalogueAvailability {
                         "/dev/sdc",
                         UUID.randomUUID().toString(),
                         driveState,
-                        driveState.equals("down") ? "Input/output error" : "",
+                        driveState.equals("down") ? driveProblem : "",
                         100,
                         used,
                         100 - used)));
@@ -233,6 +254,11 @@ class FindingCollectorTest implements StoreFacts, CatalogueAvailability {
     @Override
     public TaskCounts tasks() {
         return new TaskCounts(tasks, 0);
+    }
+
+    @Override
+    public DrainDelays drainDelays() {
+        return new DrainDelays(Map.of(services.getFirst().drives().getFirst().driveId(), "no drive has room"));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.anvil.gateway.redundancy;
 
+import dev.anvil.model.finding.Finding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.catalogue.redundancy.BlobCount;
@@ -41,6 +42,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class RedundancyReporterTest {
+    private int nearlyFull;
     private ClusterView view = view(1, 6, false, 0);
     private BlobRedundancy blobs = counted(1, group(500, 2, 0, Condition.COMPLETE));
     private List<CatalogueServer> servers = List.of(included(2, 3, 3));
@@ -79,6 +81,17 @@ class RedundancyReporterTest {
                 "WARN 215 objects are being repaired");
         assertThat(reporter.report().objects()).isEqualTo(new StoredObjects(1, 0, 0, 215, 2_150, 0));
         assertThat(reporter.report().repair()).isEqualTo(new Repair(43, 215, 60));
+    }
+
+    @Test
+    void twoCopiesAreAWarningIfTheOtherDrivesLackRoom() {
+        blobs = counted(1, group(500, 2, 0, Condition.COMPLETE), group(3, 1, 0, Condition.COMPLETE));
+        assertThat(reporter.report().warnings()).isEmpty();
+        nearlyFull = 4;
+        view = view(1, 6, false, 0);
+        assertThat(reporter.report().warnings())
+                .extracting(Finding::title)
+                .containsExactly("Objects get less redundancy, because 4 drives are nearly full");
     }
 
     @Test
@@ -341,20 +354,20 @@ class RedundancyReporterTest {
     }
 
     /** @param failed how many of the last drives of each node have failed */
-    private static ClusterView view(int nodes, int drivesPerNode, boolean oneDisk, int failed) {
+    private ClusterView view(int nodes, int drivesPerNode, boolean oneDisk, int failed) {
         List<NodeView> all = new ArrayList<>();
         for (int node = 0; node < nodes; node++) {
             List<DriveView> drives = new ArrayList<>();
             for (int i = 1; i <= drivesPerNode; i++) {
+                long used = i <= nearlyFull ? 99 : 0;
                 boolean works = i <= drivesPerNode - failed;
                 drives.add(new DriveView(
                         DriveId.parse(new UUID(node, i).toString()),
-                        100,
-                        0,
+                        100, used,
                         works,
                         works,
                         oneDisk ? 1 : 100L * node + i,
-                        new DriveView.Space(100, 0),
+                        new DriveView.Space(100 - used, 0),
                         new DriveView.Details("/drive-" + i, "", "", Optional.empty())));
             }
             all.add(new NodeView(

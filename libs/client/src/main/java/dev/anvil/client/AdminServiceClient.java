@@ -830,6 +830,10 @@ public final class AdminServiceClient {
                         GetDrainPreviewRequest.newBuilder().setNodeId(subject).build()));
     }
 
+    public DrainDelays drainDelays() {
+        return DrainDelays.read(withDeadline()::listTasks);
+    }
+
     /** Returns the number of shards on each drive of a node, or on the one drive with this id. */
     public List<DriveShardCount> nodeShards(String nodeId) {
         return stub

@@ -1,5 +1,6 @@
 package dev.anvil.client;
 
+import dev.anvil.model.DriveList;
 import dev.anvil.model.redundancy.CatalogueMembers;
 import dev.anvil.model.redundancy.RedundancyReport;
 import java.time.Instant;
@@ -88,6 +89,10 @@ public record NodeInfo(
         /** Returns whether the drive takes new shards. Suspect nodes usually answer again within seconds. */
         public boolean isWritable() {
             return state.equals("up") || state.equals("suspect");
+        }
+
+        public boolean isBeingReplaced() {
+            return problem.equals(DriveList.BEING_REPLACED);
         }
 
         /** Returns whether the node is removed or lost. */

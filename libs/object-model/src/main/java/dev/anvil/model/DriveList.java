@@ -25,6 +25,9 @@ import java.util.stream.Collectors;
  * @param removed former folders, which the unchanged options of a later start must not bring back
  */
 public record DriveList(String node, List<Path> folders, Set<Path> released, Set<Path> removed) {
+    /** The problem that a node announces for a drive that an operator has released. Other nodes compare it. */
+    public static final String BEING_REPLACED = "released: an administrator is replacing it";
+
     public static final int MAX_DRIVES = 128;
 
     private static final Pattern RANGE = Pattern.compile("\\{([0-9]{1,6})\\.{2,3}([0-9]{1,6})}");

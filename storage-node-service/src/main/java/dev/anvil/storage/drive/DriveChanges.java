@@ -188,7 +188,7 @@ public final class DriveChanges {
                     released.remove(folder);
                     throw e;
                 }
-                close(folder, "an administrator is replacing it");
+                close(folder, DriveList.BEING_REPLACED);
                 return drives.in(folder).orElseThrow();
             }
         });
@@ -223,7 +223,7 @@ public final class DriveChanges {
                 return true;
             }
             if (drive instanceof LocalDrive.Open open && open.drive().isDiskDead()) {
-                close(folder, StorageNodeAnnouncementSource.problem(open.drive().status()));
+                close(folder, "released: " + StorageNodeAnnouncementSource.problem(open.drive().status()));
             }
             return false;
         }
@@ -238,7 +238,7 @@ public final class DriveChanges {
             opener.probe(drive.folder());
             return true;
         } catch (DriveRefused | IOException e) {
-            close(drive.folder(), "another disk has taken its place");
+            close(drive.folder(), "released: another disk has taken its place");
             drives.put(new LocalDrive.Refused(drive.folder(), drive.knownId(), FailureMessage.of(e)));
             return false;
         }
@@ -278,7 +278,7 @@ public final class DriveChanges {
         synchronized (lockOf(folder)) {
             if (drives.in(folder).orElse(null) instanceof LocalDrive.Open open) {
                 corrupt.put(folder, open.drive().corrupt(Integer.MAX_VALUE));
-                drives.put(new LocalDrive.Refused(folder, open.knownId(), "released: " + reason));
+                drives.put(new LocalDrive.Refused(folder, open.knownId(), reason));
                 opener.release(folder);
                 LOG.warn("Drive released, so that its disk can be unmounted: {}: {}", folder, reason);
             }
