@@ -26,6 +26,8 @@ final class AlertChannel {
     /** The pause grows beyond the lease, so that another gateway takes over, which may reach the receiver. */
     private static final int MAX_DOUBLINGS = 5;
 
+    private static final int MAX_FAREWELLS = 3;
+
     /** Delivers a message. The text of a failure contains no secret. */
     interface Delivery {
         void send(AlertReceiver receiver, AlertMessage message) throws IOException;
@@ -44,17 +46,20 @@ final class AlertChannel {
     private record Failure(String reason, Instant time, int doublings) {}
 
     private final AlertReceiver receiver;
+    private final String region;
     private final AlertLeases leases;
     private final Delivery delivery;
     private final InstantSource clock;
     private final ProblemTracker problems;
     private final ProblemTracker outages;
     private Optional<Told> unrecorded = Optional.empty();
+    private int failedFarewells;
     private Told toldOfOutage = Told.NOTHING;
     private volatile Optional<Failure> failure = Optional.empty();
 
     AlertChannel(AlertReceiver receiver, String region, AlertLeases leases, Delivery delivery, InstantSource clock) {
         this.receiver = receiver;
+        this.region = region;
         this.leases = leases;
         this.delivery = delivery;
         this.clock = clock;
@@ -81,6 +86,22 @@ final class AlertChannel {
             int doublings = failure.map(last -> Math.min(last.doublings() + 1, MAX_DOUBLINGS))
                     .orElse(0);
             failure = Optional.of(new Failure(String.valueOf(e.getMessage()), clock.instant(), doublings));
+        }
+    }
+
+    /**
+     * Tells the receiver that it was removed or changed, which a stolen key must not be able to do unnoticed. Returns
+     * false if the next round should try again.
+     */
+    boolean sayFarewell() {
+        try {
+            if (receiver.format() != AlertFormat.HEARTBEAT && lease().isPresent()) {
+                delivery.send(receiver, AlertMessage.farewell(receiver.name(), region, clock.instant()));
+            }
+            return true;
+        } catch (IOException | ServiceFailure e) {
+            LOG.warn("A former receiver of alerts cannot be told of the change: {}: {}", receiver, e.getMessage());
+            return ++failedFarewells >= MAX_FAREWELLS;
         }
     }
 

@@ -30,6 +30,16 @@ record AlertMessage(
         return new AlertMessage(region, now, List.of(test), List.of(), List.of(), List.of());
     }
 
+    static AlertMessage farewell(String receiver, String region, Instant now) {
+        Finding change = new Finding(
+                Kind.OTHER,
+                receiver,
+                Severity.WARN,
+                "The receiver " + receiver + " was removed or changed",
+                "Problems may no longer be reported here. If you did not expect this, see `anvil alerts list` and the audit log.");
+        return new AlertMessage(region, now, List.of(change), List.of(), List.of(), List.of());
+    }
+
     boolean hasNews() {
         return !begun.isEmpty() || !ended.isEmpty();
     }

@@ -47,6 +47,7 @@ public final class AlertSender implements FindingSource {
     private final String region;
     private final InstantSource clock;
     private final Map<AlertReceiver, AlertChannel> channels = new ConcurrentHashMap<>();
+    private final Set<AlertChannel> former = ConcurrentHashMap.newKeySet();
 
     AlertSender(
             AlertSettings settings,
@@ -120,6 +121,11 @@ public final class AlertSender implements FindingSource {
         } catch (ServiceFailure e) {
             LOG.debug("The catalogue does not answer, so alerts go to the known receivers: {}", e.message());
         }
+        inParallel(List.copyOf(former), channel -> {
+            if (channel.sayFarewell()) {
+                former.remove(channel);
+            }
+        });
         Round round = new Round();
         inParallel(channels.values(), channel -> channel.run(round));
     }
@@ -129,6 +135,11 @@ public final class AlertSender implements FindingSource {
     }
 
     private void use(List<AlertReceiver> receivers) {
+        channels.forEach((receiver, channel) -> {
+            if (!receivers.contains(receiver)) {
+                former.add(channel);
+            }
+        });
         channels.keySet().retainAll(receivers);
         for (AlertReceiver receiver : receivers) {
             channels.computeIfAbsent(receiver, _ -> new AlertChannel(receiver, region, leases, transport, clock));

@@ -146,6 +146,17 @@ class AlertChannelTest {
     }
 
     @Test
+    void oneGatewayTellsAReceiverOfItsRemovalAndRepeatsAFailedAttempt() {
+        run(1);
+        gateways.getFirst().reachesReceiver = false;
+        gateways.removeIf(gateway -> gateway.channel.sayFarewell());
+        assertThat(gateways).hasSize(1);
+        gateways.getFirst().reachesReceiver = true;
+        assertThat(gateways.getFirst().channel.sayFarewell()).isTrue();
+        assertThat(titles()).containsExactly("The receiver a was removed or changed");
+    }
+
+    @Test
     void alertmanagerIsRemindedEveryMinute() {
         restart("alertmanager");
         run(10);

@@ -55,6 +55,7 @@ class AlertsIT {
                     .hasSize(1);
             run(up, "anvil alerts remove phone").succeeded();
             assertThat(run(up, "anvil alerts test").output()).contains("there is no receiver");
+            awaitMessage("The receiver phone was removed or changed");
         } finally {
             ntfy.stop(0);
         }
