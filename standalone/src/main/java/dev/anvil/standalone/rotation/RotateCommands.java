@@ -172,8 +172,8 @@ public final class RotateCommands {
                     + nodes.stream().map(Rotation.Node::name).collect(Collectors.joining(", ")));
             if (!mayUse(rotation.value())) {
                 System.out.printf(
-                        "It is not in use yet. Keep a copy of %s elsewhere, then run `anvil rotate encryption-key`.%n",
-                        folder.secrets());
+                        "It is %s. Keep a copy of %s elsewhere, then run `anvil rotate encryption-key`.%n",
+ rotation.wasInUse() ? "already in use" : "not in use yet", folder.secrets());
                 return;
             }
             if (!idsOf(nodes).containsAll(idsOf(cluster.running()))) {

@@ -90,6 +90,11 @@ final class Rotation {
         return unfinished.isPresent();
     }
 
+    /** Returns whether an interrupted rotation had already made a node use the value. */
+    boolean wasInUse() {
+        return nodes.values().stream().anyMatch(found -> found.current().equals(SecretState.fingerprint(value)));
+    }
+
     String value() {
         return value;
     }

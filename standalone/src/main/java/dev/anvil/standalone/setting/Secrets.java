@@ -1,5 +1,6 @@
 package dev.anvil.standalone.setting;
 
+import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.cli.instance.InstanceVariableNames;
@@ -81,10 +82,19 @@ public final class Secrets {
         return new Secrets(vault, variables);
     }
 
-    /** If variables make the stored key a former one, the file must not lack the key that encrypts from now on. */
+    /**
+     * If variables make the stored key a former one, the file must not lack the key that encrypts from now on. They
+     * must not simply hide a rotated key: the catalogue's check may still name a former one, and would then pass.
+     */
     private static void storeKeyRotatedByHand(Map<String, String> stored, Map<String, String> given) {
         SecretState inFile = SecretState.in(stored, SecretKind.ENCRYPTION_KEY);
         SecretState wanted = inFile.overriddenBy(SecretState.in(given, SecretKind.ENCRYPTION_KEY));
+if (                !inFile.current().isEmpty() && !inFile.others().isEmpty() && !wanted.values().contains(inFile.current())) {
+throw new InvalidSettingException(
+                SecretKind.ENCRYPTION_KEY.variable(),
+                "a different key from the one in secrets.env",
+                "remove the variable; or, to rotate by hand, add the key of that file to " + SecretKind.ENCRYPTION_KEY.othersVariable());
+}
         if (wanted.others().contains(inFile.current())) {
             String from = SecretState.fingerprint(inFile.current());
             String to = SecretState.fingerprint(wanted.current());

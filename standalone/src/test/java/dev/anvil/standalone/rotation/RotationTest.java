@@ -57,6 +57,8 @@ class RotationTest {
                     .findAny()
                     .orElseThrow();
             startAll();
+            assertThat(new Rotation(nodes, stored(NODES - 1), true, random).wasInUse())
+                    .isEqualTo(changes > NODES && changes < CHANGES);
 
             rotateOn(NODES - 1);
 

@@ -1,5 +1,6 @@
 package dev.anvil.standalone.setting;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.cli.instance.DataFolder;
@@ -45,6 +46,19 @@ class SecretsTest {
             Secrets secrets = Secrets.loadOrCreate(data, new EnvironmentSecrets(variables), new SecureRandom());
             assertThat(secrets.state(SecretKind.ENCRYPTION_KEY).values()).containsExactly(fresh, old);
         }
+    }
+
+    @Test
+    void aForeignKeyCannotBorrowTheFormerKeysOfTheFile() throws IOException {
+        DataFolder data = new DataFolder(folder);
+        String name = "ANVIL_SECRET_ENCRYPTION_KEY";
+        EnvFile rotated = new EnvFile(Map.of(name, "bb".repeat(32), "ANVIL_SECRET_DECRYPTION_KEYS", "aa".repeat(32)));
+        rotated.write(data.secrets());
+        EnvironmentSecrets foreign = new EnvironmentSecrets(Map.of(name, "cc".repeat(32)));
+
+        assertThatThrownBy(() -> Secrets.loadOrCreate(data, foreign, new SecureRandom()))
+                .hasMessageContaining(name + " is a different key");
+        assertThat(EnvFile.read(data.secrets())).isEqualTo(rotated);
     }
 
     @Test
