@@ -34,6 +34,7 @@ final class NodeDrainAndRemovalHandler {
             "Its node has no other drive in service. Add one first, or drain the node.";
 
     private final AdminBackendClients backends;
+    private final ScanLimiter scans = new ScanLimiter();
     private final LockedDataGuard lockedData;
     private final Supplier<RedundancyReport> redundancy;
 
@@ -45,6 +46,10 @@ final class NodeDrainAndRemovalHandler {
     }
 
     CountNodeShardsResponse countShards(String node) {
+        return scans.run(ApiCaller.current().adminRole(), () -> shardsOf(node));
+    }
+
+    private CountNodeShardsResponse shardsOf(String node) {
         List<String> drives = drivesOf(node);
         List<Long> counts = backends.shardCounts()
                 .countShards(
@@ -81,7 +86,7 @@ final class NodeDrainAndRemovalHandler {
     }
 
     GetDrainPreviewResponse preview(String subject) {
-        return preview(subject, redundancy.get().catalogue().stream().anyMatch(CatalogueServer::hasFailover));
+        return scans.run(ApiCaller.current().adminRole(), () -> preview(subject, redundancy.get().catalogue().stream().anyMatch(CatalogueServer::hasFailover)));
     }
 
     private GetDrainPreviewResponse preview(String subject, boolean hasFailover) {
@@ -187,7 +192,7 @@ final class NodeDrainAndRemovalHandler {
             if (request.getAcceptLoss()) {
                 lockedData.requireConfirmation(
                         request.getLossConfirmation(), id, "anvil admin drives remove " + id + " --accept-loss");
-            } else if (countShards(id).getDrives(0).getShards() > 0) {
+            } else if (shardsOf(id).getDrives(0).getShards() > 0) {
                 throw new ServiceFailure(
                         Kind.PRECONDITION,
                         "NOT_EMPTY",
@@ -214,7 +219,7 @@ final class NodeDrainAndRemovalHandler {
                     named.getNodeId(),
                     "anvil admin nodes decommission " + request.getNodeId() + " --accept-loss");
         } else if (removal) {
-            long shards = countShards(request.getNodeId()).getDrivesList().stream()
+            long shards = shardsOf(request.getNodeId()).getDrivesList().stream()
                     .mapToLong(DriveShards::getShards)
                     .sum();
             if (shards > 0) {

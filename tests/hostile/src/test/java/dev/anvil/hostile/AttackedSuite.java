@@ -87,8 +87,7 @@ record AttackedSuite(Instance process, Target target, SigV4 wellBehaved, SlowSer
 
     private static SigV4 otherApp(Target target) {
         SigV4 admin = target.credentials();
-        try (GatewayConnection server = new GatewayConnection(
-                target.api().getHost(), target.api().getPort(), false, admin.keyId(), admin.secret())) {
+        try (GatewayConnection server = target.connect()) {
             AppCredentials app = server.administration()
                     .createApp(
                             "default",
@@ -105,6 +104,8 @@ record AttackedSuite(Instance process, Target target, SigV4 wellBehaved, SlowSer
                             "access",
                             "secret-key",
                             false);
+            URI replica = target.slowServer().resolve("/" + Target.REPLICATED_BUCKET);
+            server.administration().putReplicationTarget("default", ChangingReplications.DESTINATION, replica, admin.region(), "access", "secret-key", false);
             return new SigV4(admin.endpoint(), app.clientId(), app.clientSecret(), admin.region());
         }
     }
@@ -119,9 +120,11 @@ record AttackedSuite(Instance process, Target target, SigV4 wellBehaved, SlowSer
         s3.putBucketWebsite(put -> put.bucket(Target.PUBLIC_BUCKET)
                 .websiteConfiguration(website -> website.indexDocument(index -> index.suffix("index.html"))
                         .errorDocument(error -> error.key(Target.LARGE_OBJECT))));
-        s3.createBucket(create -> create.bucket(Target.REPLICATED_BUCKET));
-        s3.putBucketVersioning(put -> put.bucket(Target.REPLICATED_BUCKET)
+        for (String bucket : List.of(Target.REPLICATED_BUCKET, ChangingReplications.BUCKET)) {
+        s3.createBucket(create -> create.bucket(bucket));
+        s3.putBucketVersioning(put -> put.bucket(bucket)
                 .versioningConfiguration(versioning -> versioning.status(BucketVersioningStatus.ENABLED)));
+        }
         s3.putBucketNotificationConfiguration(put -> put.bucket(Target.REPLICATED_BUCKET)
                 .notificationConfiguration(events -> events.queueConfigurations(QueueConfiguration.builder()
                         .queueArn("arn:minio:sqs::slow:webhook")

@@ -34,10 +34,13 @@ record Target(
         return List.of(s3, api, management, console);
     }
 
+    GatewayConnection connect() {
+        return new GatewayConnection(api.getHost(), api.getPort(), false, credentials.keyId(), credentials.secret());
+    }
+
     /** Returns an access token of the app for the gRPC API. */
     String token() {
-        try (GatewayConnection server =
-                new GatewayConnection(api.getHost(), api.getPort(), false, credentials.keyId(), credentials.secret())) {
+        try (GatewayConnection server = connect()) {
             return server.token(List.of()).value();
         }
     }
