@@ -10,13 +10,11 @@ import dev.anvil.client.ClientFailure;
 import dev.anvil.client.ClusterInfo;
 import dev.anvil.client.DrainPreview;
 import dev.anvil.client.DriveShardCount;
-import dev.anvil.client.TaskInfo;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -83,7 +81,8 @@ final class Drain {
                 if (most > 0 && despiteHandover(() -> isCancelled(drives))) {
                     throw new ClientFailure("the drain of " + label + " was cancelled");
                 }
-                String delay = despiteHandover(server::drainDelays).ofAny(drives).orElse(reported);
+                String delay =
+                        despiteHandover(server::drainDelays).ofAny(drives).orElse(reported);
                 if (!delay.equals(reported)) {
                     reported = delay;
                     status.show("");

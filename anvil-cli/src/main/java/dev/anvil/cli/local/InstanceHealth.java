@@ -1,9 +1,8 @@
 package dev.anvil.cli.local;
 
-import dev.anvil.model.finding.Finding;
-import java.util.Optional;
 import com.google.gson.JsonObject;
 import dev.anvil.client.Json;
+import dev.anvil.model.finding.Finding;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -14,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -34,7 +34,8 @@ record InstanceHealth(
         List<InstanceStatus.BackgroundTaskStatus> tasks,
         List<InstanceStatus.Memory> memory,
         List<String> warnings,
-        String coder, Optional<Finding> failure) {
+        String coder,
+        Optional<Finding> failure) {
     private static final Pattern CODER = Pattern.compile("^anvil_coder\\{.*?coder=\"([^\"]+)\"", Pattern.MULTILINE);
     private static final Pattern MEMORY = Pattern.compile(
             "^anvil_memory_account_(used|limit)_bytes\\{account=\"([^\"]+)\",area=\"([^\"]+)\"[^}]*} (\\S+)",
@@ -80,7 +81,12 @@ record InstanceHealth(
         }
         Matcher coder = CODER.matcher(metrics);
         return new InstanceHealth(
-                services, tasks, memory(metrics), warnings, coder.find() ? coder.group(1) : "unknown", Optional.empty());
+                services,
+                tasks,
+                memory(metrics),
+                warnings,
+                coder.find() ? coder.group(1) : "unknown",
+                Optional.empty());
     }
 
     private static List<InstanceStatus.BackgroundTaskStatus> tasks(JsonObject services) {
@@ -111,15 +117,15 @@ record InstanceHealth(
 
     /** Does not use HttpClient, whose start takes longer than the rest of the command. */
     private static String get(String url) throws IOException {
-            HttpURLConnection http = (HttpURLConnection) URI.create(url).toURL().openConnection();
-            http.setConnectTimeout((int) TIMEOUT.toMillis());
-            http.setReadTimeout((int) TIMEOUT.toMillis());
-            http.setRequestProperty("Accept", "*/*");
-            // An instance that is not healthy answers with 503 and the reasons.
-            try (InputStream body = http.getResponseCode() < HttpURLConnection.HTTP_BAD_REQUEST
-                    ? http.getInputStream()
-                    : http.getErrorStream()) {
-                return body == null ? "" : new String(body.readAllBytes(), StandardCharsets.UTF_8);
-            }
+        HttpURLConnection http = (HttpURLConnection) URI.create(url).toURL().openConnection();
+        http.setConnectTimeout((int) TIMEOUT.toMillis());
+        http.setReadTimeout((int) TIMEOUT.toMillis());
+        http.setRequestProperty("Accept", "*/*");
+        // An instance that is not healthy answers with 503 and the reasons.
+        try (InputStream body = http.getResponseCode() < HttpURLConnection.HTTP_BAD_REQUEST
+                ? http.getInputStream()
+                : http.getErrorStream()) {
+            return body == null ? "" : new String(body.readAllBytes(), StandardCharsets.UTF_8);
+        }
     }
 }

@@ -1,6 +1,5 @@
 package dev.anvil.cli.local;
 
-import java.util.stream.Stream;
 import dev.anvil.cli.connection.ConnectionOptions;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.EnvFile;
@@ -25,6 +24,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Determines the state of an instance: its data folder shows whether it runs, and its gateway reports the cluster. */
 final class InstanceStatusReader {
@@ -105,7 +105,7 @@ final class InstanceStatusReader {
                 redundancy.orElse(null),
                 health.coder(),
                 rebalancing.orElse(null),
-Stream.concat(findings.stream(), health.failure().stream()).toList(),
+                Stream.concat(findings.stream(), health.failure().stream()).toList(),
                 whyNoPrimary
                         .map(reason -> withoutPrimary(reason, health.warnings()))
                         .orElse(health.warnings()));

@@ -1,8 +1,8 @@
 package dev.anvil.cli.local;
 
-import dev.anvil.model.finding.Finding;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.model.finding.Finding;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

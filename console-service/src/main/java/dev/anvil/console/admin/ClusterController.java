@@ -17,7 +17,6 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
@@ -150,7 +149,10 @@ final class ClusterController {
             ConsoleSession session,
             Model model) {
         AdminServiceClient server = client.administration(session);
-        model.addAttribute("isDrive", server.clusterView().nodes().stream().noneMatch(any -> any.nodeId().equals(node)));
+        model.addAttribute(
+                "isDrive",
+                server.clusterView().nodes().stream()
+                        .noneMatch(any -> any.nodeId().equals(node)));
         List<DriveShardCount> counts = server.nodeShards(node);
         List<String> drives = counts.stream().map(DriveShardCount::driveId).toList();
         model.addAttribute("obstacle", server.drainDelays().ofAny(drives).orElse(null));

@@ -5,7 +5,6 @@ import static dev.anvil.client.QuantityFormat.count;
 import dev.anvil.client.ClusterInfo;
 import dev.anvil.client.DrainDelays;
 import dev.anvil.client.NodeInfo;
-import dev.anvil.client.TaskCounts;
 import dev.anvil.model.finding.Finding;
 import dev.anvil.model.finding.Finding.Kind;
 import dev.anvil.model.finding.Finding.Severity;
@@ -50,13 +49,15 @@ final class NodeFindings {
             delays.ofAny(node.drives().stream()
                             // The task of a cancelled drain remains until its next attempt.
                             .filter(drive -> !drive.state().equals("up"))
-                            .map(NodeInfo.Drive::driveId).toList())
+                            .map(NodeInfo.Drive::driveId)
+                            .toList())
                     .ifPresent(reason -> findings.add(new Finding(
                             Kind.DRAIN_STUCK,
                             subjectOf(node, nodes),
                             Severity.WARN,
                             "A drain on node " + node.label() + " is delayed",
-                            "Its last attempt: " + reason + ". If the other drives are full, add drives or delete objects.")));
+                            "Its last attempt: " + reason
+                                    + ". If the other drives are full, add drives or delete objects.")));
         }
         return findings;
     }
@@ -87,8 +88,12 @@ final class NodeFindings {
                         Kind.DRIVE_FAILED,
                         subject + ":" + drive.location(),
                         drive.isBeingReplaced() ? Severity.WARN : Severity.BAD,
-                        "Drive " + node.nameOf(drive) + " of " + node.label() + (drive.isBeingReplaced() ? " is being replaced" : " has failed"),
-                        (drive.isBeingReplaced() ? "Mount an empty disk at " + drive.location() + "." : problemOf(drive)) + risk,
+                        "Drive " + node.nameOf(drive) + " of " + node.label()
+                                + (drive.isBeingReplaced() ? " is being replaced" : " has failed"),
+                        (drive.isBeingReplaced()
+                                        ? "Mount an empty disk at " + drive.location() + "."
+                                        : problemOf(drive))
+                                + risk,
                         "/admin/cluster/drives/" + drive.driveId())));
         List<NodeInfo.Drive> full = node.drives().stream()
                 .filter(drive -> drive.state().equals("read-only"))

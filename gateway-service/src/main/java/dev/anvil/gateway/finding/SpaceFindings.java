@@ -1,6 +1,5 @@
 package dev.anvil.gateway.finding;
 
-import java.util.function.Supplier;
 import static dev.anvil.client.QuantityFormat.bytes;
 import static dev.anvil.client.QuantityFormat.count;
 
@@ -12,6 +11,7 @@ import dev.anvil.model.finding.Finding.Severity;
 import dev.anvil.model.redundancy.CatalogueServer;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The findings about the space of the drives and of the catalogue. */
 final class SpaceFindings {

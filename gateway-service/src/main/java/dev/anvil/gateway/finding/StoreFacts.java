@@ -1,7 +1,7 @@
 package dev.anvil.gateway.finding;
 
-import dev.anvil.client.DrainDelays;
 import dev.anvil.client.ClusterInfo;
+import dev.anvil.client.DrainDelays;
 import dev.anvil.client.TaskCounts;
 import dev.anvil.client.TrafficStatistics;
 import dev.anvil.model.finding.Finding;

@@ -1,6 +1,5 @@
 package dev.anvil.gateway.grpc;
 
-import dev.anvil.client.DrainDelays;
 import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callIfImplemented;
 import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callWithRetries;
 
@@ -10,6 +9,7 @@ import dev.anvil.admin.v1.GetSweepStateRequest;
 import dev.anvil.admin.v1.GetTrafficRequest;
 import dev.anvil.admin.v1.GetViewRequest;
 import dev.anvil.client.ClusterInfo;
+import dev.anvil.client.DrainDelays;
 import dev.anvil.client.TaskCounts;
 import dev.anvil.client.TrafficStatistics;
 import dev.anvil.gateway.alert.FindingJsonCodec;

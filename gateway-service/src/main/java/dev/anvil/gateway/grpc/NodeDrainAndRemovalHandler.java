@@ -86,7 +86,9 @@ final class NodeDrainAndRemovalHandler {
     }
 
     GetDrainPreviewResponse preview(String subject) {
-        return scans.run(ApiCaller.current().adminRole(), () -> preview(subject, redundancy.get().catalogue().stream().anyMatch(CatalogueServer::hasFailover)));
+        return scans.run(
+                ApiCaller.current().adminRole(),
+                () -> preview(subject, redundancy.get().catalogue().stream().anyMatch(CatalogueServer::hasFailover)));
     }
 
     private GetDrainPreviewResponse preview(String subject, boolean hasFailover) {

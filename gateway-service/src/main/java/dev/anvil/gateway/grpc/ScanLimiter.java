@@ -22,7 +22,9 @@ final class ScanLimiter {
         Semaphore places = role == AdminRole.SUPER_ADMIN ? administrators : viewers;
         if (!places.tryAcquire()) {
             throw new ServiceFailure(
-                    ServiceFailure.Kind.UNAVAILABLE, "TOO_MANY_SCANS", "other calls are counting shards: try again later");
+                    ServiceFailure.Kind.UNAVAILABLE,
+                    "TOO_MANY_SCANS",
+                    "other calls are counting shards: try again later");
         }
         // The catalogue finishes a scan even if its caller has left, so a cancellation must not free the place.
         Context uncancellable = Context.current().fork();

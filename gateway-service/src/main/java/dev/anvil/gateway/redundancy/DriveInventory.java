@@ -62,7 +62,7 @@ record DriveInventory(
         return new DriveInventory(
                 total,
                 total - readable.size(),
-nearlyFull,
+                nearlyFull,
                 (int) readable.stream().map(Member::disk).distinct().count(),
                 drivesPerNode.size(),
                 (int) readable.stream()

@@ -272,11 +272,14 @@ final class RedundancyAssessment {
         }
         addDegradedObjects(findings);
         layoutFinding().ifPresent(findings::add);
-        if (drives.lackRoomForParity() && !drives.shareDisks() && objects.disks() < drives.scheme().parity()) {
+        if (drives.lackRoomForParity()
+                && !drives.shareDisks()
+                && objects.disks() < drives.scheme().parity()) {
             findings.add(new Finding(
                     Kind.DRIVES_FULL,
                     Severity.WARN,
-                    "Objects get less redundancy, because " + count(drives.nearlyFull(), "drive is", "drives are") + " nearly full",
+                    "Objects get less redundancy, because " + count(drives.nearlyFull(), "drive is", "drives are")
+                            + " nearly full",
                     "Free some space, or add drives. Rebalancing then adds the missing shards."));
         }
         if (blobs.isCounting()) {

@@ -1,16 +1,15 @@
 package dev.anvil.gateway.finding;
 
-import java.util.Map;
-import dev.anvil.model.DriveList;
-import dev.anvil.client.DrainDelays;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.client.ClusterInfo;
+import dev.anvil.client.DrainDelays;
 import dev.anvil.client.NodeInfo;
 import dev.anvil.client.RegisteredService;
 import dev.anvil.client.TaskCounts;
 import dev.anvil.client.TrafficStatistics;
 import dev.anvil.gateway.catalogue.CatalogueAvailability;
+import dev.anvil.model.DriveList;
 import dev.anvil.model.RedundancyScheme;
 import dev.anvil.model.finding.Finding;
 import dev.anvil.model.finding.Finding.Kind;
@@ -28,6 +27,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;

@@ -45,9 +45,12 @@ class ScanLimiterTest {
     void aCancellationPreventsAScanButDoesNotEndOne() {
         try (Context.CancellableContext call = Context.current().withCancellation()) {
             call.run(() -> {
-                boolean ended = limiter.run(READ_ONLY_VIEWER, () -> call.cancel(null) && Context.current().isCancelled());
+                boolean ended = limiter.run(
+                        READ_ONLY_VIEWER,
+                        () -> call.cancel(null) && Context.current().isCancelled());
                 assertThat(ended).isFalse();
-                assertThatThrownBy(() -> limiter.run(READ_ONLY_VIEWER, scans::get)).hasMessageContaining("has left");
+                assertThatThrownBy(() -> limiter.run(READ_ONLY_VIEWER, scans::get))
+                        .hasMessageContaining("has left");
             });
         }
     }

@@ -1,6 +1,5 @@
 package dev.anvil.gateway.redundancy;
 
-import dev.anvil.model.finding.Finding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.catalogue.redundancy.BlobCount;
@@ -10,6 +9,7 @@ import dev.anvil.catalogue.redundancy.BlobRedundancy.Group;
 import dev.anvil.catalogue.redundancy.Tolerance;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
+import dev.anvil.model.finding.Finding;
 import dev.anvil.model.redundancy.CatalogueCopies;
 import dev.anvil.model.redundancy.CatalogueServer;
 import dev.anvil.model.redundancy.CatalogueServer.Standby;
@@ -363,7 +363,8 @@ class RedundancyReporterTest {
                 boolean works = i <= drivesPerNode - failed;
                 drives.add(new DriveView(
                         DriveId.parse(new UUID(node, i).toString()),
-                        100, used,
+                        100,
+                        used,
                         works,
                         works,
                         oneDisk ? 1 : 100L * node + i,

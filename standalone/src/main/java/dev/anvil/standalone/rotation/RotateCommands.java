@@ -173,7 +173,7 @@ public final class RotateCommands {
             if (!mayUse(rotation.value())) {
                 System.out.printf(
                         "It is %s. Keep a copy of %s elsewhere, then run `anvil rotate encryption-key`.%n",
- rotation.wasInUse() ? "already in use" : "not in use yet", folder.secrets());
+                        rotation.wasInUse() ? "already in use" : "not in use yet", folder.secrets());
                 return;
             }
             if (!idsOf(nodes).containsAll(idsOf(cluster.running()))) {

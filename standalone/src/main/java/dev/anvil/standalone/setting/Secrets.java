@@ -1,11 +1,11 @@
 package dev.anvil.standalone.setting;
 
-import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.cli.instance.InstanceVariableNames;
 import dev.anvil.runtime.credential.LiveSecret;
 import dev.anvil.runtime.credential.LiveSecrets;
+import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.runtime.vault.WrappedKeys;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -89,12 +89,15 @@ public final class Secrets {
     private static void storeKeyRotatedByHand(Map<String, String> stored, Map<String, String> given) {
         SecretState inFile = SecretState.in(stored, SecretKind.ENCRYPTION_KEY);
         SecretState wanted = inFile.overriddenBy(SecretState.in(given, SecretKind.ENCRYPTION_KEY));
-if (                !inFile.current().isEmpty() && !inFile.others().isEmpty() && !wanted.values().contains(inFile.current())) {
-throw new InvalidSettingException(
-                SecretKind.ENCRYPTION_KEY.variable(),
-                "a different key from the one in secrets.env",
-                "remove the variable; or, to rotate by hand, add the key of that file to " + SecretKind.ENCRYPTION_KEY.othersVariable());
-}
+        if (!inFile.current().isEmpty()
+                && !inFile.others().isEmpty()
+                && !wanted.values().contains(inFile.current())) {
+            throw new InvalidSettingException(
+                    SecretKind.ENCRYPTION_KEY.variable(),
+                    "a different key from the one in secrets.env",
+                    "remove the variable; or, to rotate by hand, add the key of that file to "
+                            + SecretKind.ENCRYPTION_KEY.othersVariable());
+        }
         if (wanted.others().contains(inFile.current())) {
             String from = SecretState.fingerprint(inFile.current());
             String to = SecretState.fingerprint(wanted.current());

@@ -223,7 +223,11 @@ public final class DriveChanges {
                 return true;
             }
             if (drive instanceof LocalDrive.Open open && open.drive().isDiskDead()) {
-                close(folder, "released: " + StorageNodeAnnouncementSource.problem(open.drive().status()));
+                close(
+                        folder,
+                        "released: "
+                                + StorageNodeAnnouncementSource.problem(
+                                        open.drive().status()));
             }
             return false;
         }

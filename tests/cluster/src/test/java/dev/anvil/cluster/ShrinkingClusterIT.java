@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.cluster;
 
-import dev.anvil.testkit.Document;
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.anvil.testkit.Document;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Tool;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,7 +24,8 @@ import software.amazon.awssdk.services.s3.S3Client;
 class ShrinkingClusterIT {
     private static final Duration LIMIT = Duration.ofMinutes(5);
 
-    private final Document document = Document.read("docs/operations/scaling.md").section("## Removing a node");
+    private final Document document =
+            Document.read("docs/operations/scaling.md").section("## Removing a node");
     private final StoredObjects objects = new StoredObjects("shrinking");
 
     @Test
@@ -57,7 +58,8 @@ class ShrinkingClusterIT {
         writeAndRead(cluster);
         Machine leaving = cluster.primary();
         ClusterNode other = cluster.except(leaving).getFirst().node();
-        assertThat(run(other, "anvil admin nodes list", leaving).succeeded().output()).contains(leaving.name());
+        assertThat(run(other, "anvil admin nodes list", leaving).succeeded().output())
+                .contains(leaving.name());
         Tool.Outcome unconfirmed = run(other, "anvil admin nodes drain NODE --wait", leaving);
         assertThat(unconfirmed.status()).isEqualTo(1);
         assertThat(unconfirmed.output()).contains("nothing was changed", "--yes");
@@ -71,7 +73,8 @@ class ShrinkingClusterIT {
     }
 
     private Tool.Outcome run(ClusterNode node, String command, Machine leaving, String... options) {
-        Stream<String> words = Stream.of(document.command(command).replace("NODE", leaving.name()).split(" "));
+        Stream<String> words = Stream.of(
+                document.command(command).replace("NODE", leaving.name()).split(" "));
         return node.run(Stream.concat(words.skip(1), Stream.of(options)).toArray(String[]::new));
     }
 

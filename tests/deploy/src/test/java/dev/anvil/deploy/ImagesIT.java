@@ -1,19 +1,19 @@
 package dev.anvil.deploy;
 
-import dev.anvil.testkit.Document;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
-import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Document;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs the images of a release, with a read-only file system and without privileges. Requires podman, and the images
@@ -188,7 +188,15 @@ class ImagesIT {
             for (int disk = 1; disk <= 6; disk++) {
                 mountDisk(host, disk);
             }
-            podman("run", "--rm", "--net=none", data, IMAGE, "config", "set", "ANVIL_JAVA_OPTS=-XX:TieredStopAtLevel=1");
+            podman(
+                    "run",
+                    "--rm",
+                    "--net=none",
+                    data,
+                    IMAGE,
+                    "config",
+                    "set",
+                    "ANVIL_JAVA_OPTS=-XX:TieredStopAtLevel=1");
             start(
                     CONTAINER,
                     "--net=none",
@@ -206,7 +214,8 @@ class ImagesIT {
             awaitStart(CONTAINER);
             assertThat(inContainer("cat /proc/$(cat /data/anvil.pid)/cmdline")).contains("TieredStopAtLevel");
             inContainer("mc ready local && anvil config check && echo hello | anvil object put - homepage/hello");
-            assertThat(inContainer("anvil rotate admin-key && anvil apply /anvil.yml && anvil export")).contains("id: shop-key");
+            assertThat(inContainer("anvil rotate admin-key && anvil apply /anvil.yml && anvil export"))
+                    .contains("id: shop-key");
             await(CONTAINER, curl + "9001/sign-in");
 
             mountDisk(host, 8);

@@ -105,7 +105,15 @@ record AttackedSuite(Instance process, Target target, SigV4 wellBehaved, SlowSer
                             "secret-key",
                             false);
             URI replica = target.slowServer().resolve("/" + Target.REPLICATED_BUCKET);
-            server.administration().putReplicationTarget("default", ChangingReplications.DESTINATION, replica, admin.region(), "access", "secret-key", false);
+            server.administration()
+                    .putReplicationTarget(
+                            "default",
+                            ChangingReplications.DESTINATION,
+                            replica,
+                            admin.region(),
+                            "access",
+                            "secret-key",
+                            false);
             return new SigV4(admin.endpoint(), app.clientId(), app.clientSecret(), admin.region());
         }
     }
@@ -121,9 +129,9 @@ record AttackedSuite(Instance process, Target target, SigV4 wellBehaved, SlowSer
                 .websiteConfiguration(website -> website.indexDocument(index -> index.suffix("index.html"))
                         .errorDocument(error -> error.key(Target.LARGE_OBJECT))));
         for (String bucket : List.of(Target.REPLICATED_BUCKET, ChangingReplications.BUCKET)) {
-        s3.createBucket(create -> create.bucket(bucket));
-        s3.putBucketVersioning(put -> put.bucket(bucket)
-                .versioningConfiguration(versioning -> versioning.status(BucketVersioningStatus.ENABLED)));
+            s3.createBucket(create -> create.bucket(bucket));
+            s3.putBucketVersioning(put -> put.bucket(bucket)
+                    .versioningConfiguration(versioning -> versioning.status(BucketVersioningStatus.ENABLED)));
         }
         s3.putBucketNotificationConfiguration(put -> put.bucket(Target.REPLICATED_BUCKET)
                 .notificationConfiguration(events -> events.queueConfigurations(QueueConfiguration.builder()

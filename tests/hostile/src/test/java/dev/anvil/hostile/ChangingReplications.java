@@ -39,11 +39,11 @@ record ChangingReplications(Target target, Violations violations) implements Att
 
     private String putRules(SplittableRandom random) {
         String rules = IntStream.range(0, RULES)
-                .mapToObj(rule -> """
+                .mapToObj(
+                        rule -> """
                         <Rule><ID>%0255d</ID><Priority>%1$d</Priority><Status>Enabled</Status>
                         <Filter><Prefix>%2$s</Prefix></Filter>
-                        <Destination><Bucket>arn:aws:s3:::%3$s</Bucket></Destination></Rule>"""
-                        .formatted(rule, rule == 0 ? "key" : "p".repeat(70) + random.nextInt(), DESTINATION))
+                        <Destination><Bucket>arn:aws:s3:::%3$s</Bucket></Destination></Rule>""".formatted(rule, rule == 0 ? "key" : "p".repeat(70) + random.nextInt(), DESTINATION))
                 .collect(Collectors.joining("", "<ReplicationConfiguration>", "</ReplicationConfiguration>"));
         return request("PUT", "", "replication", rules);
     }

@@ -13,7 +13,13 @@ record DrainPreviews(Target target) implements Attack {
     @Override
     public void round(SplittableRandom random, Deadline deadline) {
         try (GatewayConnection server = target.connect()) {
-            String drive = server.administration().clusterView().nodes().getFirst().drives().getFirst().driveId();
+            String drive = server.administration()
+                    .clusterView()
+                    .nodes()
+                    .getFirst()
+                    .drives()
+                    .getFirst()
+                    .driveId();
             IntStream.range(0, Many.REQUESTS_OF_ONE_APP)
                     .mapToObj(_ -> CompletableFuture.runAsync(() -> preview(server, drive), Thread::startVirtualThread))
                     .toList()

@@ -223,8 +223,16 @@ enum Scenario {
             SlowEventTargets::new,
             "s3 PutBucketNotificationConfiguration",
             "grpc anvil.admin.v1.AdminService"),
-    CHANGING_REPLICATIONS(SIGNED_IN, "rules of replications, and versions that are due again", ChangingReplications::new, "s3 *BucketReplication"),
-    DRAIN_PREVIEWS(SIGNED_IN, "scans of all blobs", (target, _) -> new DrainPreviews(target), "grpc anvil.admin.v1.AdminService"),
+    CHANGING_REPLICATIONS(
+            SIGNED_IN,
+            "rules of replications, and versions that are due again",
+            ChangingReplications::new,
+            "s3 *BucketReplication"),
+    DRAIN_PREVIEWS(
+            SIGNED_IN,
+            "scans of all blobs",
+            (target, _) -> new DrainPreviews(target),
+            "grpc anvil.admin.v1.AdminService"),
 
     // The console.
     CONSOLE_FORMS(
