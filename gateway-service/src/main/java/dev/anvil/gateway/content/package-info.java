@@ -1,8 +1,4 @@
-/**
- * Writes the bytes of objects to drives and reads them. Written content is invisible until the catalogue has committed
- * it. Only this package deletes shards, because whether that is permitted depends on the result of the commit
- * (docs/PROTOCOL.md, rules REFUSED and SILENT).
- */
+/** Reads the bytes of objects from drives, and sets up the reading and writing of blobs. */
 @NullMarked
 package dev.anvil.gateway.content;
 

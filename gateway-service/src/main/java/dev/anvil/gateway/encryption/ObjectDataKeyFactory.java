@@ -9,6 +9,7 @@ import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -106,6 +107,11 @@ public final class ObjectDataKeyFactory {
             case Encryption.NamedKey namedKey -> unwrap(namedKey);
             case Encryption.CustomerKeyCheck _ -> null;
         };
+    }
+
+    /** Returns the data key for further content of a stored upload or version. Not for SSE-C. */
+    public @Nullable NewObjectDataKey reuse(@Nullable Encryption stored) {
+        return stored == null ? null : new NewObjectDataKey(Objects.requireNonNull(keyOf(stored)), stored);
     }
 
     /** Uses the key that the client provides. */

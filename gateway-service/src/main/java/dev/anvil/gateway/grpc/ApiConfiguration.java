@@ -1,19 +1,24 @@
 package dev.anvil.gateway.grpc;
 
 import dev.anvil.catalogue.ObjectCatalogue;
+import dev.anvil.catalogue.multipart.UploadCatalogue;
 import dev.anvil.gateway.admission.FairRequestMemoryLimiter;
 import dev.anvil.gateway.admission.GrpcCallSizeLimits;
-import dev.anvil.gateway.admission.QuotaGuard;
 import dev.anvil.gateway.alert.AlertSender;
+import dev.anvil.gateway.body.BodyBufferPool;
 import dev.anvil.gateway.cache.CatalogueChangeListeners;
 import dev.anvil.gateway.finding.FindingCollector;
 import dev.anvil.gateway.iam.AdministratorIamExecutor;
 import dev.anvil.gateway.identityprovider.ProviderDiagnostics;
+import dev.anvil.gateway.operation.bucket.StaleBucketRetry;
+import dev.anvil.gateway.operation.object.MultipartPut;
+import dev.anvil.gateway.operation.object.ObjectCopy;
+import dev.anvil.gateway.operation.object.ObjectDelete;
+import dev.anvil.gateway.operation.object.ObjectGet;
+import dev.anvil.gateway.operation.object.ObjectPut;
 import dev.anvil.gateway.outbound.LocalAddressFilter;
 import dev.anvil.gateway.redundancy.RedundancyReporter;
 import dev.anvil.gateway.replication.TargetBucketPreparer;
-import dev.anvil.gateway.s3.StaleBucketRetry;
-import dev.anvil.gateway.s3.object.ObjectLookup;
 import dev.anvil.gateway.setting.StoredSettingCache;
 import dev.anvil.gateway.setting.StoredSettingSchema;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
@@ -111,23 +116,20 @@ class ApiConfiguration {
     }
 
     @Bean
-    GrpcPutObjectHandler.QuotaCheck grpcQuotaCheck(QuotaGuard quotas) {
-        return quotas::admit;
-    }
-
-    @Bean
     BindableService objectGrpcService(
             AuthorizingBucketLookup buckets,
-            StaleBucketRetry retry,
+            ObjectPut puts,
+            ObjectGet gets,
+            ObjectCopy copies,
+            ObjectDelete deletes,
+            MultipartPut multipart,
             ObjectCatalogue objects,
-            ObjectLookup lookup,
-            GrpcPutObjectHandler upload,
-            GrpcMultipartUploadHandler multipartUploads,
-            GrpcCopyObjectHandler copier,
-            GrpcGetObjectHandler download,
+            UploadCatalogue uploads,
+            StaleBucketRetry retry,
+            BodyBufferPool buffers,
             FairRequestMemoryLimiter admission) {
         ObjectGrpcService service = new ObjectGrpcService(
-                buckets, retry, objects, lookup, upload, multipartUploads, copier, download, admission);
+                buckets, puts, gets, copies, deletes, multipart, objects, uploads, retry, buffers, admission);
         return () -> PutObjectRequestMarshaller.in(service.bindService());
     }
 }

@@ -9,7 +9,9 @@ import dev.anvil.gateway.auth.RequiredHistoryPermission;
 import dev.anvil.gateway.auth.RequiredPermission;
 import dev.anvil.gateway.auth.Resource;
 import dev.anvil.gateway.cache.BucketLookup;
+import dev.anvil.gateway.operation.object.Requester;
 import dev.anvil.gateway.s3.PointInTimeBucket;
+import dev.anvil.model.AppId;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.PointInTime;
@@ -24,8 +26,6 @@ import org.springframework.stereotype.Component;
 /** Looks up the bucket of a call and authorizes the caller. */
 @Component
 final class AuthorizingBucketLookup {
-    /** An existing bucket and the key of an object, which may not exist. */
-    record Target(Bucket bucket, ObjectKey key) {}
 
     private final BucketLookup buckets;
     private final Authorizer authorizer;
@@ -37,46 +37,42 @@ final class AuthorizingBucketLookup {
         this.authorizer = authorizer;
     }
 
-    Target authorizeObject(ApiCaller caller, AppPolicyAction action, String bucketName, String objectKey) {
-        return authorizeObject(caller, RequiredPermission.of(action), bucketName, objectKey);
+    /**
+     * Returns the caller for the operations on objects. This API reaches only the buckets of the caller's tenant in
+     * this region, and decides by policies alone, before the object is looked up.
+     */
+    Requester requester(ApiCaller caller) {
+        return new Requester() {
+            @Override
+            public AppId id() {
+                return caller.app().id();
+            }
+
+            @Override
+            public void require(RequiredPermission permission, Bucket bucket, ObjectKey key) {
+                caller.require(authorizer, inPolicies(permission), new Resource.OfObject(bucket, key));
+                requireLocalRegion(bucket);
+            }
+
+            @Override
+            public boolean allows(RequiredPermission permission, Bucket bucket, ObjectKey key) {
+                return caller.allows(
+                        authorizer,
+                        RequiredHistoryPermission.of(inPolicies(permission), new Resource.OfObject(bucket, key)));
+            }
+        };
     }
 
-    /** Requires the permission for versions if the request contains a version id. */
-    Target authorizeVersion(
-            ApiCaller caller, AppPolicyAction action, String bucketName, String objectKey, boolean hasVersionId) {
-        return authorizeObject(
+    private static RequiredPermission inPolicies(RequiredPermission permission) {
+        return RequiredPermission.of(permission.action(), permission.policyAction());
+    }
+
+    /** Requires only what the past needs in addition. The operation authorizes the read itself. */
+    Bucket findToRead(ApiCaller caller, String bucketName, ObjectKey key) {
+        return findToRead(
                 caller,
-                hasVersionId ? RequiredPermission.ofVersion(action) : RequiredPermission.of(action),
                 bucketName,
-                objectKey);
-    }
-
-    /** Requires the permissions to read the tags of the source and to set those of the target, as in S3. */
-    void requireCopyOfTags(ApiCaller caller, Target from, Target to, boolean hasVersionId) {
-        caller.require(
-                authorizer,
-                RequiredPermission.of(
-                        AppPolicyAction.OBJECT_READ,
-                        hasVersionId ? "s3:GetObjectVersionTagging" : "s3:GetObjectTagging"),
-                new Resource.OfObject(from.bucket(), from.key()));
-        caller.require(
-                authorizer,
-                RequiredPermission.of(AppPolicyAction.OBJECT_WRITE, "s3:PutObjectTagging"),
-                new Resource.OfObject(to.bucket(), to.key()));
-    }
-
-    private Target authorizeObject(
-            ApiCaller caller, RequiredPermission requirement, String bucketName, String objectKey) {
-        ObjectKey key = read(objectKey, ObjectKey::new);
-        Bucket bucket = requirement.action() == AppPolicyAction.OBJECT_READ
-                ? findToRead(
-                        caller,
-                        bucketName,
-                        present -> RequiredHistoryPermission.toReadPast(present, new Resource.OfObject(present, key)))
-                : find(bucketName);
-        caller.require(authorizer, requirement, new Resource.OfObject(bucket, key));
-        requireLocalRegion(bucket);
-        return new Target(bucket, key);
+                present -> RequiredHistoryPermission.toReadPast(present, new Resource.OfObject(present, key)));
     }
 
     Bucket authorizeBucket(ApiCaller caller, AppPolicyAction action, String bucketName) {
@@ -155,7 +151,8 @@ final class AuthorizingBucketLookup {
         return past.viewOf(present);
     }
 
-    private Bucket find(String name) {
+    /** Returns the bucket for an operation that authorizes the caller itself. */
+    Bucket find(String name) {
         if (name.contains(PointInTime.SEPARATOR)) {
             throw RefusalReason.METHOD_NOT_ALLOWED.failure(
                     "'" + name + "' is a bucket at a point in time, whose objects can only be listed and read");

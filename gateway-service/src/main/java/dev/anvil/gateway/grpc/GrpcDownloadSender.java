@@ -1,7 +1,6 @@
 package dev.anvil.gateway.grpc;
 
 import com.google.protobuf.ByteString;
-import dev.anvil.api.v1.GetObjectRequest;
 import dev.anvil.api.v1.GetObjectResponse;
 import dev.anvil.api.v1.ObjectInfo;
 import dev.anvil.gateway.admission.FairRequestMemoryLimiter;
@@ -22,7 +21,12 @@ import java.util.concurrent.locks.ReentrantLock;
  * A download, sent by a thread of its own that waits while the client cannot receive more. A slow client therefore
  * costs a parked thread instead of buffered chunks.
  */
-final class GrpcDownloadSender implements GrpcGetObjectHandler.Receiver {
+final class GrpcDownloadSender {
+    /** Sends the metadata and then the bytes. Runs in the context of the call. */
+    interface Download {
+        void run() throws IOException;
+    }
+
     private static final int MAX_CHUNK_BYTES = 512 << 10;
     private static final int MAX_UNSENT_BYTES = 512 << 10;
     private static final Duration READ_TIMEOUT = Duration.ofMinutes(5);
@@ -42,11 +46,11 @@ final class GrpcDownloadSender implements GrpcGetObjectHandler.Receiver {
         call.setOnCancelHandler(this::signal);
     }
 
-    void send(GetObjectRequest request, GrpcGetObjectHandler download) {
+    void start(Download download) {
         ApiCaller caller = ApiCaller.current();
         Runnable work = () -> {
             try {
-                get(caller, request, download);
+                get(caller, download);
                 call.onCompleted();
             } catch (Throwable e) {
                 call.onError(GrpcResponses.toStatus(e));
@@ -55,19 +59,17 @@ final class GrpcDownloadSender implements GrpcGetObjectHandler.Receiver {
         Thread.ofVirtual().name("download").start(Context.current().wrap(RequestIdContext.propagate(work)));
     }
 
-    private void get(ApiCaller caller, GetObjectRequest request, GrpcGetObjectHandler download) throws IOException {
+    private void get(ApiCaller caller, Download download) throws IOException {
         try (FairRequestMemoryLimiter.Place _ = admission.enter(caller.app().id(), transfer)) {
-            download.get(caller, request, this);
+            download.run();
         }
     }
 
-    @Override
-    public void info(ObjectInfo info) throws IOException {
+    void info(ObjectInfo info) throws IOException {
         send(GetObjectResponse.newBuilder().setMetadata(info).build());
     }
 
-    @Override
-    public OutputStream bytes() {
+    OutputStream bytes() {
         return new OutputStream() {
             @Override
             public void write(int b) throws IOException {

@@ -9,21 +9,25 @@ import io.grpc.Context;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
+import java.io.InputStream;
 
 /**
  * An upload: metadata followed by chunks. A separate thread reads the messages, because gRPC's thread must not block.
  * The first message is requested after admission, because each may have several MiB.
  */
 final class GrpcUploadStreamObserver implements StreamObserver<PutObjectRequest> {
-    private final GrpcPutObjectHandler upload;
+    /** Stores the chunks. Runs in the context of the call. */
+    interface Receiver {
+        PutObjectResponse put(ObjectMetadata metadata, InputStream chunks) throws IOException;
+    }
+
+    private final Receiver upload;
     private final FairRequestMemoryLimiter admission;
     private final ApiCaller caller = ApiCaller.current();
     private final GrpcUploadInputStream chunks;
 
     GrpcUploadStreamObserver(
-            ServerCallStreamObserver<PutObjectResponse> observer,
-            GrpcPutObjectHandler upload,
-            FairRequestMemoryLimiter admission) {
+            ServerCallStreamObserver<PutObjectResponse> observer, Receiver upload, FairRequestMemoryLimiter admission) {
         this.upload = upload;
         this.admission = admission;
         this.chunks = new GrpcUploadInputStream(() -> observer.request(1), admission::transfer);
@@ -38,7 +42,7 @@ final class GrpcUploadStreamObserver implements StreamObserver<PutObjectRequest>
         try (FairRequestMemoryLimiter.Place _ =
                 admission.enter(caller.app().id(), chunks.transfer(), FairRequestMemoryLimiter.GRPC_UPLOAD)) {
             ObjectMetadata metadata = chunks.begin();
-            return upload.put(caller, metadata, chunks);
+            return upload.put(metadata, chunks);
         }
     }
 

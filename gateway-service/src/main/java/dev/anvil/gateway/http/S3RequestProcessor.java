@@ -26,7 +26,6 @@ import dev.anvil.s3.http.Method;
 import dev.anvil.s3.http.RequestHeaders;
 import dev.anvil.signature.AuthenticatedRequest;
 import dev.anvil.signature.Authenticator;
-import dev.anvil.signature.CredentialScopeCheck;
 import dev.anvil.signature.PayloadSigningMode;
 import dev.anvil.signature.SignedRequest;
 import java.io.IOException;
@@ -109,7 +108,7 @@ final class S3RequestProcessor {
         AuthenticatedRequest<Caller.App> authenticated;
         try {
             authenticated = authenticate(incoming, addressing);
-        } catch (S3ErrorException e) {
+        } catch (S3ErrorException.WrongRegion e) {
             incoming = incoming.withRegion(bucketRegion(e, incoming, bucketAndKey.bucket()));
             authenticated = authenticate(incoming, addressing);
         }
@@ -164,7 +163,7 @@ final class S3RequestProcessor {
      * @throws S3ErrorException the given error, if verifying again for the bucket's region would not help
      */
     private RegionName bucketRegion(S3ErrorException error, IncomingRequest incoming, String bucket) {
-        if (!error.details().containsKey(CredentialScopeCheck.REGION_ELEMENT) || !BucketName.isValid(bucket)) {
+        if (!BucketName.isValid(bucket)) {
             throw error;
         }
         return buckets.find(PointInTimeBucket.presentName(new BucketName(bucket)))

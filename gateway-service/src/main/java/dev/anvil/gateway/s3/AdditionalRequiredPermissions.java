@@ -4,6 +4,7 @@ import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.auth.AppPolicyAction;
 import dev.anvil.gateway.auth.RequiredAclPermission;
 import dev.anvil.gateway.auth.RequiredPermission;
+import dev.anvil.gateway.operation.object.ObjectPermissions;
 import dev.anvil.s3.http.ReplicaHeaders;
 import dev.anvil.s3.http.RequestHeaders;
 import java.util.ArrayList;
@@ -21,11 +22,9 @@ final class AdditionalRequiredPermissions {
      * The write permission in a bucket's access control list does not include retention and legal holds, because they
      * could harm the bucket's owner.
      */
-    private static final RequiredPermission TAGS =
-            writeRequirement("s3:PutObjectTagging", RequiredAclPermission.BUCKET_WRITE);
-
     private static final RequiredPermission ACL =
             writeRequirement("s3:PutObjectAcl", RequiredAclPermission.BUCKET_WRITE);
+
     private static final RequiredPermission RETENTION =
             writeRequirement("s3:PutObjectRetention", RequiredAclPermission.NONE);
     private static final RequiredPermission LEGAL_HOLD =
@@ -55,15 +54,10 @@ final class AdditionalRequiredPermissions {
         return List.of(REPLICA, DELETE_MARKER_REPLICA);
     }
 
-    /** For the tags that a copy takes over from its source. */
-    static RequiredPermission forCopiedTags() {
-        return TAGS;
-    }
-
     private static List<RequiredPermission> ofUpload(RequestHeaders headers, Bucket bucket) {
         List<RequiredPermission> requirements = new ArrayList<>(0);
         if (headers.contains("x-amz-tagging") || headers.contains(ReplicaHeaders.TAGS_CHANGED)) {
-            requirements.add(TAGS);
+            requirements.add(ObjectPermissions.WRITE_TAGS);
         }
         if (grantsToOthers(headers, bucket)) {
             requirements.add(ACL);

@@ -14,7 +14,6 @@ import static dev.anvil.gateway.s3.S3Operation.UPLOAD_PART_COPY;
 
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
-import dev.anvil.s3.http.RequestHeaders;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -84,13 +83,9 @@ public final class CriticalHeaders {
      * call this after they have read the headers, and before they read the content or change anything.
      */
     public static void requireRead(S3RequestContext context) {
-        requireRead(context.operation(), context.headers());
-    }
-
-    public static void requireRead(S3Operation operation, RequestHeaders headers) {
-        for (String name : headers.unread()) {
-            if (isCritical(operation, name)) {
-                throw unsupported(operation, name);
+        for (String name : context.headers().unread()) {
+            if (isCritical(context.operation(), name)) {
+                throw unsupported(context.operation(), name);
             }
         }
     }

@@ -21,6 +21,7 @@ import dev.anvil.gateway.auth.CallerConditionKeys;
 import dev.anvil.gateway.auth.ConnectionConditionKeys;
 import dev.anvil.gateway.body.FormUploadBody;
 import dev.anvil.policy.ConditionContext;
+import dev.anvil.s3.http.HttpDates;
 import dev.anvil.s3.http.QueryParameters;
 import dev.anvil.s3.http.ReplicaHeaders;
 import dev.anvil.s3.http.Rfc2047HeaderCodec;

@@ -16,16 +16,21 @@ import dev.anvil.gateway.auth.RequiredAclPermission;
 import dev.anvil.gateway.auth.RequiredHistoryPermission;
 import dev.anvil.gateway.auth.RequiredPermission;
 import dev.anvil.gateway.auth.Resource;
+import dev.anvil.gateway.operation.object.Requester;
+import dev.anvil.model.AppId;
+import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.policy.CachedConditionKeys;
 import dev.anvil.policy.ConditionContext;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.http.CpuTimeSlicer;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
@@ -36,15 +41,6 @@ import org.springframework.stereotype.Component;
 public final class S3RequestAuthorizer {
     private static final RequiredPermission LIST_BUCKET = new RequiredPermission(
             AppPolicyAction.OBJECT_LIST, "s3:ListBucket", RequiredAclPermission.BUCKET_READ, false);
-
-    static final RequiredPermission BYPASS_GOVERNANCE = new RequiredPermission(
-            AppPolicyAction.OBJECT_BYPASS_GOVERNANCE,
-            "s3:BypassGovernanceRetention",
-            RequiredAclPermission.NONE,
-            false);
-
-    private static final RequiredPermission DELETE_VERSION =
-            RequiredPermission.ofVersion(AppPolicyAction.OBJECT_DELETE);
 
     private final Authorizer authorizer;
 
@@ -211,100 +207,35 @@ public final class S3RequestAuthorizer {
                 conditionKeys);
     }
 
-    /** Called after the object was looked up. */
-    public void authorize(S3Request.OfObject request, ObjectVersion found) {
+    /** Decides about a version that a listing has found. */
+    void authorize(S3Request.OfObject request, ObjectVersion found) {
+        requester(request).confirm(permissionOf(request.context()), request.bucket(), found);
+        confirmAdditional(request, found);
+    }
+
+    /** Decides about the {@link AdditionalRequiredPermissions} after the object was looked up. */
+    public void confirmAdditional(S3Request.OfObject request, ObjectVersion found) {
         S3RequestContext context = request.context();
-        context.operation().permission().action().ifPresent(action -> {
-            AuthorizationRequest authorization = authorizationRequest(context, action, request.resource());
-            requireAllowed(authorization, context, found);
-            for (RequiredPermission requirement :
-                    AdditionalRequiredPermissions.of(context, request.bucket(), hasVersionId(context))) {
-                requireAllowed(authorization.withRequirement(requirement), context, found);
-            }
-        });
-    }
-
-    /**
-     * Returns the error for a missing object or source of a copy. As on AWS, only callers that may list the keys learn
-     * that it does not exist.
-     */
-    public S3ErrorException notFoundOrDenied(
-            S3RequestContext context, Bucket bucket, ObjectKey key, S3ErrorException notFound) {
-        RequestConditionKeys conditionKeys = RequestConditionKeys.of(context).asListing(key.value());
-        AuthorizationRequest listing = new AuthorizationRequest(
-                context.caller(), LIST_BUCKET, new Resource.OfPrefix(bucket, key.value()), conditionKeys);
-        AuthorizationResult result = authorizer.explain(listing);
-        if (result.decision() == AuthorizationDecision.ALLOWED) {
-            return notFound;
+        for (RequiredPermission permission :
+                AdditionalRequiredPermissions.of(context, request.bucket(), hasVersionId(context))) {
+            requester(request).confirm(permission, request.bucket(), found);
         }
-        return authorizer
-                .denial(listing, result)
-                .withReason("the object does not exist, and only callers that may list it get 404")
-                .toError();
     }
 
-    /** Called before the source of a copy is looked up. Postpones decisions that depend on the object. */
-    public void authorizeSource(S3RequestContext context, Bucket bucket, ObjectKey key, boolean hasVersionId) {
-        refuseIfDenied(sourceAuthorizationRequest(context, bucket, key, hasVersionId));
+    /** Returns the permission in {@link S3Operation} that the request needs. */
+    public static RequiredPermission permissionOf(S3RequestContext context) {
+        OperationPermission permission = context.operation().permission();
+        return permission.requirement(permission.action().orElseThrow(), hasVersionId(context));
     }
 
-    public void authorizeSource(S3RequestContext context, Bucket bucket, ObjectVersion found, boolean hasVersionId) {
-        requireAllowed(sourceAuthorizationRequest(context, bucket, found.key(), hasVersionId), context, found);
-    }
-
-    /** A copy that includes the tags reads those of its source and sets those of its target. */
-    public void requireCopyOfTags(S3Request.OfObject target, Bucket source, ObjectVersion found, boolean hasVersionId) {
-        S3RequestContext context = target.context();
-        RequiredPermission readTags =
-                S3Operation.GET_OBJECT_TAGGING.permission().requirement(AppPolicyAction.OBJECT_READ, hasVersionId);
-        requireAllowed(
-                sourceAuthorizationRequest(context, source, found.key(), hasVersionId)
-                        .withRequirement(readTags),
-                context,
-                found);
-        refuseIfDenied(new AuthorizationRequest(
-                context.caller(),
-                AdditionalRequiredPermissions.forCopiedTags(),
-                target.resource(),
-                RequestConditionKeys.of(context)));
-    }
-
-    /** Returns whether the caller may delete versions with retention in governance mode, or shorten it. */
-    public boolean mayBypassGovernance(S3RequestContext context, Bucket bucket, ObjectKey key) {
-        return allows(BYPASS_GOVERNANCE, context, bucket, key);
-    }
-
-    /** Returns whether the caller may delete versions for good. */
-    public boolean mayDeleteVersions(S3RequestContext context, Bucket bucket, ObjectKey key) {
-        return allows(DELETE_VERSION, context, bucket, key);
-    }
-
-    private boolean allows(RequiredPermission permission, S3RequestContext context, Bucket bucket, ObjectKey key) {
-        Resource object = new Resource.OfObject(bucket, key);
-        return authorizer.evaluate(new AuthorizationRequest(
-                        context.caller(), permission, object, RequestConditionKeys.of(context)))
-                == AuthorizationDecision.ALLOWED;
-    }
-
-    /** Returns the authorizer for the keys in the body of a request. */
-    public BatchObjectKeyAuthorizer keyAuthorizer(S3Request.OfBucket request) {
-        return new BatchObjectKeyAuthorizer(authorizer, request);
+    /** Returns the caller of a request that has passed {@link #authorize}, for the operations on objects. */
+    public Requester requester(S3Request.WithBucket authorized) {
+        return new S3Requester(authorized);
     }
 
     /** Returns the settings of the bucket that affect authorization. */
     public BucketAccessControl accessControlOf(Bucket bucket) {
         return authorizer.accessControlOf(bucket);
-    }
-
-    private void requireAllowed(AuthorizationRequest authorization, S3RequestContext context, ObjectVersion found) {
-        ObjectLookupState state = new ObjectLookupState.Present(AclJsonCodec.ofObject(found.attributes()));
-        RequestConditionKeys conditionKeys =
-                RequestConditionKeys.of(context).withTags(found.attributes().tags());
-        AuthorizationRequest withObject = authorization.withObject(state, conditionKeys);
-        AuthorizationResult result = authorizer.explain(withObject);
-        if (result.decision() != AuthorizationDecision.ALLOWED) {
-            throw authorizer.denial(withObject, result).toError();
-        }
     }
 
     private void refuseIfDenied(AuthorizationRequest authorization) {
@@ -354,14 +285,6 @@ public final class S3RequestAuthorizer {
         return id != null && !id.isEmpty();
     }
 
-    private static AuthorizationRequest sourceAuthorizationRequest(
-            S3RequestContext context, Bucket bucket, ObjectKey key, boolean hasVersionId) {
-        RequiredPermission requirement =
-                S3Operation.GET_OBJECT.permission().requirement(AppPolicyAction.OBJECT_READ, hasVersionId);
-        return new AuthorizationRequest(
-                context.caller(), requirement, new Resource.OfObject(bucket, key), RequestConditionKeys.of(context));
-    }
-
     private static Resource targetOf(S3Request request) {
         return switch (request) {
             case S3Request.OfAccount _ -> new Resource.Account();
@@ -377,5 +300,78 @@ public final class S3RequestAuthorizer {
                         bucketRequest.bucket(),
                         bucketRequest.context().parameter("prefix").orElse(""))
                 : targetOf(request);
+    }
+
+    private final class S3Requester implements Requester {
+        private final S3Request.WithBucket request;
+        private final S3RequestContext context;
+
+        /** The conditions are evaluated once for all keys in the body of a request. */
+        private final Map<BucketId, CachedConditionKeys> cachedKeys = new HashMap<>();
+
+        S3Requester(S3Request.WithBucket request) {
+            this.request = request;
+            this.context = request.context();
+        }
+
+        @Override
+        public @Nullable AppId id() {
+            return context.caller() instanceof Caller.App app ? app.id() : null;
+        }
+
+        @Override
+        public void require(RequiredPermission permission, Bucket bucket, ObjectKey key) {
+            boolean decided = request instanceof S3Request.OfObject own
+                    && own.bucket().id().equals(bucket.id())
+                    && own.key().equals(key)
+                    && permissionOf(context).equals(permission);
+            if (!decided) {
+                refuseIfDenied(new AuthorizationRequest(
+                        context.caller(),
+                        permission,
+                        new Resource.OfObject(bucket, key),
+                        RequestConditionKeys.of(context)));
+            }
+        }
+
+        @Override
+        public void confirm(RequiredPermission permission, Bucket bucket, ObjectVersion found) {
+            AuthorizationRequest authorization = new AuthorizationRequest(
+                    context.caller(),
+                    permission,
+                    new Resource.OfObject(bucket, found.key()),
+                    RequestConditionKeys.of(context).withTags(found.attributes().tags()),
+                    new ObjectLookupState.Present(AclJsonCodec.ofObject(found.attributes())));
+            AuthorizationResult result = authorizer.explain(authorization);
+            if (result.decision() != AuthorizationDecision.ALLOWED) {
+                throw authorizer.denial(authorization, result).toError();
+            }
+        }
+
+        @Override
+        public boolean allows(RequiredPermission permission, Bucket bucket, ObjectKey key) {
+            CachedConditionKeys conditionKeys = cachedKeys.computeIfAbsent(
+                    bucket.id(), _ -> authorizer.conditionKeysOf(bucket, RequestConditionKeys.of(context)));
+            Resource object = new Resource.OfObject(bucket, key);
+            return authorizer.evaluate(new AuthorizationRequest(context.caller(), permission, object, conditionKeys))
+                    == AuthorizationDecision.ALLOWED;
+        }
+
+        /** As on AWS, only callers that may list the key learn that it does not exist. */
+        @Override
+        public S3ErrorException notFound(Bucket bucket, ObjectKey key, S3ErrorException error) {
+            RequestConditionKeys conditionKeys =
+                    RequestConditionKeys.of(context).asListing(key.value());
+            AuthorizationRequest listing = new AuthorizationRequest(
+                    context.caller(), LIST_BUCKET, new Resource.OfPrefix(bucket, key.value()), conditionKeys);
+            AuthorizationResult result = authorizer.explain(listing);
+            if (result.decision() == AuthorizationDecision.ALLOWED) {
+                return error;
+            }
+            return authorizer
+                    .denial(listing, result)
+                    .withReason("the object does not exist, and only callers that may list it get 404")
+                    .toError();
+        }
     }
 }

@@ -2,7 +2,6 @@ package dev.anvil.gateway.s3;
 
 import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.body.RequestBody;
-import dev.anvil.model.AppId;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.http.QueryParameters;
@@ -10,7 +9,6 @@ import dev.anvil.s3.http.RequestHeaders;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The properties that all requests have.
@@ -70,10 +68,5 @@ public record S3RequestContext(
             case Caller.App app -> app;
             case Caller.Anonymous _ -> throw new S3ErrorException(S3ErrorCode.ACCESS_DENIED);
         };
-    }
-
-    /** Returns the id of the calling app, or null for anonymous callers. */
-    public @Nullable AppId appId() {
-        return caller instanceof Caller.App app ? app.id() : null;
     }
 }

@@ -1,11 +1,10 @@
 package dev.anvil.gateway.s3;
 
+import dev.anvil.s3.http.HttpDates;
 import dev.anvil.s3.xml.XmlWriter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Instant;
-import java.time.LocalDateTime;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,9 +13,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A response: status, headers in order, and body. */
 public record S3Response(int status, List<Header> headers, Body body) {
-    private static final List<String> DAYS = List.of("Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun");
-    private static final List<String> MONTHS =
-            List.of("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec");
 
     /** The length of streams that are sent in chunks. */
     public static final long UNKNOWN_LENGTH = -1;
@@ -83,20 +79,7 @@ public record S3Response(int status, List<Header> headers, Body body) {
 
     /** Adds a date in the format of {@code Last-Modified}. */
     public S3Response header(String name, Instant value) {
-        return header(name, httpDate(value));
-    }
-
-    /** Most responses have such a date, and a {@code DateTimeFormatter} is several times slower. */
-    public static String httpDate(Instant value) {
-        LocalDateTime time = LocalDateTime.ofEpochSecond(value.getEpochSecond(), 0, ZoneOffset.UTC);
-        return DAYS.get(time.getDayOfWeek().getValue() - 1) + ", " + twoDigits(time.getDayOfMonth()) + " "
-                + MONTHS.get(time.getMonthValue() - 1) + " " + twoDigits(time.getYear() / 100)
-                + twoDigits(time.getYear() % 100) + " " + twoDigits(time.getHour()) + ":"
-                + twoDigits(time.getMinute()) + ":" + twoDigits(time.getSecond()) + " GMT";
-    }
-
-    private static String twoDigits(int number) {
-        return number < 10 ? "0" + number : Integer.toString(number);
+        return header(name, HttpDates.format(value));
     }
 
     public S3Response withStatus(int replacement) {

@@ -21,11 +21,14 @@ import dev.anvil.gateway.identityprovider.IdentityProviderStatus;
 import dev.anvil.gateway.identityprovider.ProviderDiagnostics;
 import dev.anvil.gateway.memory.KeptRequests;
 import dev.anvil.gateway.memory.MemoryGateway;
+import dev.anvil.gateway.operation.bucket.StaleBucketRetry;
+import dev.anvil.gateway.operation.object.MultipartPut;
+import dev.anvil.gateway.operation.object.ObjectCopy;
+import dev.anvil.gateway.operation.object.ObjectDelete;
+import dev.anvil.gateway.operation.object.ObjectGet;
+import dev.anvil.gateway.operation.object.ObjectPut;
 import dev.anvil.gateway.outbound.LocalAddressFilter;
-import dev.anvil.gateway.s3.StaleBucketRetry;
 import dev.anvil.gateway.s3.bucket.BucketSettingsCheck;
-import dev.anvil.gateway.s3.object.ObjectLookup;
-import dev.anvil.gateway.s3.object.ServerSideObjectCopier;
 import dev.anvil.gateway.setting.StoredSetting;
 import dev.anvil.gateway.setting.StoredSettingCache;
 import dev.anvil.gateway.setting.StoredSettingSchema;
@@ -36,6 +39,7 @@ import dev.anvil.metadata.v1.TenantCatalogueGrpc;
 import dev.anvil.model.IamErrorCode;
 import dev.anvil.model.RegionName;
 import dev.anvil.model.TenantId;
+import dev.anvil.model.finding.Finding.Kind;
 import dev.anvil.model.redundancy.RedundancyReport;
 import dev.anvil.runtime.credential.ClientFacingGrpcServices;
 import dev.anvil.runtime.credential.ClusterSecret;
@@ -129,7 +133,6 @@ final class MemoryApi implements AutoCloseable {
         AuthorizingBucketLookup buckets =
                 new AuthorizingBucketLookup(gateway.buckets, authorizer, MemoryGateway.REGION);
         StaleBucketRetry retry = gateway.part(StaleBucketRetry.class);
-        ObjectLookup lookup = gateway.part(ObjectLookup.class);
         CatalogueChangeListeners changes = new CatalogueChangeListeners(List.of());
         LocalAddressFilter addresses = LocalAddressFilter.allowing(Set.of(), SystemDefaultDnsResolver.INSTANCE);
         server = started(InProcessServerBuilder.forName("api-" + System.identityHashCode(this))
@@ -138,33 +141,15 @@ final class MemoryApi implements AutoCloseable {
                         gateway.buckets, buckets, authorizer, changes, gateway.usage, MemoryGateway.REGION))
                 .addService(PutObjectRequestMarshaller.in(new ObjectGrpcService(
                                 buckets,
-                                retry,
+                                gateway.part(ObjectPut.class),
+                                gateway.part(ObjectGet.class),
+                                gateway.part(ObjectCopy.class),
+                                gateway.part(ObjectDelete.class),
+                                gateway.part(MultipartPut.class),
                                 gateway.objects,
-                                lookup,
-                                new GrpcPutObjectHandler(
-                                        buckets,
-                                        retry,
-                                        gateway.writer,
-                                        gateway.objects,
-                                        gateway.uploads,
-                                        gateway.blocks,
-                                        (_, _, _) -> {},
-                                        new BucketDefaultsForNewObjects(gateway.keys, gateway.clock),
-                                        gateway.clock),
-                                new GrpcMultipartUploadHandler(
-                                        buckets,
-                                        retry,
-                                        gateway.uploads,
-                                        (_, _, _) -> {},
-                                        new BucketDefaultsForNewObjects(gateway.keys, gateway.clock),
-                                        gateway.clock),
-                                new GrpcCopyObjectHandler(
-                                        buckets,
-                                        lookup,
-                                        gateway.part(ServerSideObjectCopier.class),
-                                        (_, _, _) -> {},
-                                        new BucketDefaultsForNewObjects(gateway.keys, gateway.clock)),
-                                new GrpcGetObjectHandler(buckets, lookup, gateway.reader, gateway.keys),
+                                gateway.uploads,
+                                retry,
+                                gateway.blocks,
                                 admission)
                         .bindService()))
                 .addService(new RecentRequestsGrpcService(

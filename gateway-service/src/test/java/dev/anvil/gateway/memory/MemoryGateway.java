@@ -2,6 +2,7 @@ package dev.anvil.gateway.memory;
 
 import dev.anvil.blob.BlobIoFactory;
 import dev.anvil.blob.BlobIoSettings;
+import dev.anvil.blob.BlobWriter;
 import dev.anvil.blob.BufferPool;
 import dev.anvil.blob.ShardDamage;
 import dev.anvil.catalogue.ObjectCatalogue;
@@ -31,9 +32,8 @@ import dev.anvil.gateway.catalogue.ReplicationRuleCatalogue;
 import dev.anvil.gateway.catalogue.StagingBucketCatalogue;
 import dev.anvil.gateway.catalogue.Tenant;
 import dev.anvil.gateway.catalogue.TenantSource;
-import dev.anvil.gateway.content.ContentCopier;
+import dev.anvil.gateway.cluster.PlacementViewSource;
 import dev.anvil.gateway.content.ContentReader;
-import dev.anvil.gateway.content.ContentWriter;
 import dev.anvil.gateway.content.LongReadBlobPinRenewer;
 import dev.anvil.gateway.encryption.ObjectDataKeyFactory;
 import dev.anvil.gateway.event.WebhookRegistry;
@@ -92,6 +92,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
 import org.springframework.util.ClassUtils;
@@ -116,14 +117,15 @@ public final class MemoryGateway implements AutoCloseable {
     private final QuotaGuard quotas = new QuotaGuard(usage, System::nanoTime);
     public final ObjectDataKeyFactory keys = ObjectDataKeyFactory.of(new byte[32]);
     public final ContentReader reader;
-    public final ContentWriter writer;
+    public volatile boolean catalogueFull;
 
     /** Found once, because a scan takes longer than most tests. */
-    private static final Class<?>[] COMPONENTS = new ClassPathScanningCandidateComponentProvider(true)
-            .findCandidateComponents("dev.anvil.gateway.s3").stream()
-                    .map(component ->
-                            ClassUtils.resolveClassName(Objects.requireNonNull(component.getBeanClassName()), null))
-                    .toArray(Class<?>[]::new);
+    private static final Class<?>[] COMPONENTS = Stream.of(
+                    "dev.anvil.gateway.s3", "dev.anvil.gateway.operation.bucket", "dev.anvil.gateway.operation.object")
+            .flatMap(name ->
+                    new ClassPathScanningCandidateComponentProvider(true).findCandidateComponents(name).stream())
+            .map(component -> ClassUtils.resolveClassName(Objects.requireNonNull(component.getBeanClassName()), null))
+            .toArray(Class<?>[]::new);
 
     private final AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
     private RequestHeaders lastHeaders = RequestHeaders.of(Map.of());
@@ -159,7 +161,6 @@ public final class MemoryGateway implements AutoCloseable {
                 damages::add,
                 new LongReadBlobPinRenewer(_ -> new BlobPins.PinResult(Set.of(), Duration.ZERO)),
                 drives::view);
-        writer = new ContentWriter(blobs.writer(), drives::view, InstantSource.system(), quotas);
         context.registerBean(BucketCatalogue.class, () -> buckets, one -> one.setPrimary(true));
         context.registerBean("directory", BucketLookup.class, () -> buckets);
         context.registerBean(ObjectCatalogue.class, () -> objects);
@@ -167,8 +168,8 @@ public final class MemoryGateway implements AutoCloseable {
         context.registerBean(ReplicationRuleCatalogue.class, MemoryReplicationRules::new);
         context.registerBean(UploadCatalogue.class, () -> uploads);
         context.registerBean(ContentReader.class, () -> reader);
-        context.registerBean(ContentWriter.class, () -> writer);
-        context.registerBean(ContentCopier.class, () -> new ContentCopier(reader, writer, blocks));
+        context.registerBean(BlobWriter.class, blobs::writer);
+        context.registerBean(PlacementViewSource.class, () -> drives::view);
         context.registerBean(CatalogueChangeListeners.class, () -> new CatalogueChangeListeners(List.of()));
         context.registerBean(RegionName.class, () -> region);
         context.registerBean(RegionDirectory.class, () -> new MemoryRegions(Map.of()));
@@ -201,7 +202,7 @@ public final class MemoryGateway implements AutoCloseable {
 
             @Override
             public boolean isFull() {
-                return false;
+                return catalogueFull;
             }
         });
         context.register(COMPONENTS);

@@ -38,7 +38,7 @@ public final class MemoryStagingBuckets implements StagingBucketCatalogue {
 
     @Override
     public void publish(BucketId staging, Bucket target, @Nullable Retention retention, String caller) {
-        objects.addAll(staging, target.id());
+        objects.addAll(staging, target.id(), retention);
         delete(staging);
     }
 

@@ -184,24 +184,23 @@ public final class BlobWriter {
      */
     public void discard(BlobLayout blob) {
         for (ShardPlacement shard : blob.shards().values()) {
-            Thread.startVirtualThread(() -> discard(blob, shard));
+            discard(context, shard);
         }
     }
 
-    private void discard(BlobLayout blob, ShardPlacement shard) {
-        try {
-            context.drives()
-                    .delete(
-                            shard.drive(),
-                            List.of(shard.shard()),
-                            ShardDeletionReason.ABANDONED_WRITE,
-                            context.settings().sealTimeout());
-        } catch (ShardException e) {
-            LOG.info(
-                    "Cannot delete shard {} of the discarded blob {}; the sweep will delete it: {}",
-                    shard,
-                    blob.blob(),
-                    e.getMessage());
-        }
+    /** Deletes a shard in the background. Nothing may refer to it. */
+    static void discard(BlobIoComponents context, ShardPlacement shard) {
+        Thread.startVirtualThread(() -> {
+            try {
+                context.drives()
+                        .delete(
+                                shard.drive(),
+                                List.of(shard.shard()),
+                                ShardDeletionReason.ABANDONED_WRITE,
+                                context.settings().sealTimeout());
+            } catch (ShardException e) {
+                LOG.info("Cannot delete the discarded shard {}; the sweep will delete it: {}", shard, e.getMessage());
+            }
+        });
     }
 }

@@ -2,7 +2,6 @@ package dev.anvil.blob;
 
 import dev.anvil.erasure.UnitBuffer;
 import dev.anvil.model.ShardPlacement;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -94,21 +93,7 @@ final class SlotWrite {
             writer.abort();
         }
         if (sealing != null) {
-            var _ = sealing.thenRun(() -> Thread.startVirtualThread(() -> delete(placement)));
-        }
-    }
-
-    private void delete(ShardPlacement durable) {
-        try {
-            context.drives()
-                    .delete(
-                            durable.drive(),
-                            List.of(durable.shard()),
-                            ShardDeletionReason.ABANDONED_WRITE,
-                            context.settings().sealTimeout());
-        } catch (ShardException _) {
-            // Nothing references the shard, so the sweep deletes it.
-            return;
+            var _ = sealing.thenRun(() -> BlobWriter.discard(context, placement));
         }
     }
 

@@ -6,8 +6,6 @@ import dev.anvil.s3.error.S3ErrorException;
 
 /** Verifies that a signature was made for an accepted region, this service and the day of the request. */
 public record CredentialScopeCheck(RegionName region, AnyRegionSetting anyRegion) {
-    /** The element of the error response that contains the expected region. */
-    public static final String REGION_ELEMENT = "Region";
 
     /** The service that clients sign for if the name of a bucket ends like that of a directory bucket. */
     private static final String S3_EXPRESS = "s3express";
@@ -26,9 +24,9 @@ public record CredentialScopeCheck(RegionName region, AnyRegionSetting anyRegion
             throw error(signature, "incorrect service \"" + scope.service() + "\". This endpoint belongs to \"s3\".");
         }
         if (!scope.region().equals(region.value()) && !anyRegion.isEnabled()) {
-            throw error(signature, "the region '" + scope.region() + "' is wrong; expecting '" + region + "'")
-                    .with(REGION_ELEMENT, region.value())
-                    .withHeader("x-amz-bucket-region", region.value());
+            throw new S3ErrorException.WrongRegion(
+                    error(signature, "the region '" + scope.region() + "' is wrong; expecting '" + region + "'"),
+                    region.value());
         }
         checkForAnyService(signature);
     }

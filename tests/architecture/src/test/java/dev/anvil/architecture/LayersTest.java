@@ -4,12 +4,18 @@ import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static dev.anvil.architecture.AnvilClasses.in;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -122,6 +128,38 @@ class LayersTest {
                 .should()
                 .dependOnClassesThat(AnvilClasses.GENERATED_TYPES.and(not(PUBLIC_CONTRACTS)))
                 .check(AnvilClasses.ALL);
+    }
+
+    @Test
+    void protocolsDoNotCommitByThemselves() {
+        Set<String> commits = Set.of(
+                "ObjectCatalogue.commit",
+                "ObjectCatalogue.copy",
+                "ObjectCatalogue.delete",
+                "ObjectCatalogue.deleteAll",
+                "ObjectCatalogue.mergeReplica",
+                "UploadCatalogue.create",
+                "UploadCatalogue.commitPart",
+                "UploadCatalogue.complete",
+                "StagingBucketCatalogue.publish",
+                "BlobWriter.write",
+                "BlobWriter.discard",
+                "QuotaGuard.admit");
+        Map<String, Set<String>> callers = new HashMap<>();
+        for (JavaClass type : AnvilClasses.ALL.that(in("dev.anvil.gateway.."))) {
+            for (JavaAccess<?> access : type.getAccessesFromSelf()) {
+                String target = access.getTargetOwner().getSimpleName() + "." + access.getName();
+                if (commits.contains(target)) {
+                    callers.computeIfAbsent(target, _ -> new HashSet<>()).add(type.getPackageName());
+                }
+            }
+        }
+        assertThat(callers)
+                .as("only the operations create and delete objects, so that no protocol can omit a rule")
+                .containsOnlyKeys(commits)
+                .allSatisfy((method, packages) -> assertThat(packages)
+                        .as("callers of %s", method)
+                        .containsExactly("dev.anvil.gateway.operation.object"));
     }
 
     @Test

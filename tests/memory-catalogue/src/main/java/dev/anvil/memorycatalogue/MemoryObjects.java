@@ -106,9 +106,12 @@ public final class MemoryObjects implements ObjectCatalogue {
     }
 
     /** Adds the objects of a bucket without versioning to another one. */
-    public synchronized void addAll(BucketId from, BucketId to) {
+    public synchronized void addAll(BucketId from, BucketId to, @Nullable Retention retention) {
         for (StoredVersion one : in(from)) {
-            add(to, draft(one.key(), VersionId.create(now()), one.content(), one.attributes()), null);
+            ObjectAttributes locked = one.attributes()
+                    .with(new ObjectLockAndEncryption(
+                            retention, null, one.attributes().protection().encryption()));
+            add(to, draft(one.key(), VersionId.create(now()), one.content(), locked), null);
         }
     }
 

@@ -1,24 +1,15 @@
 package dev.anvil.gateway.s3.archive;
 
-import dev.anvil.catalogue.CommittedVersion;
-import dev.anvil.catalogue.ObjectCatalogue;
-import dev.anvil.catalogue.ObjectCommit;
-import dev.anvil.catalogue.UncommittedContent;
 import dev.anvil.catalogue.WritePreconditions;
-import dev.anvil.catalogue.attribute.ObjectAttributes;
-import dev.anvil.catalogue.attribute.ObjectLockAndEncryption;
 import dev.anvil.catalogue.attribute.StoredChecksum;
 import dev.anvil.catalogue.bucket.Bucket;
-import dev.anvil.gateway.admission.QuotaGuard;
 import dev.anvil.gateway.auth.Caller;
 import dev.anvil.gateway.body.BodyDigests;
 import dev.anvil.gateway.body.BodyStream;
-import dev.anvil.gateway.body.DigestingBodyStreamFactory;
 import dev.anvil.gateway.body.FormUploadBody;
-import dev.anvil.gateway.catalogue.StagingBucketCatalogue;
-import dev.anvil.gateway.content.ContentWriter;
-import dev.anvil.gateway.content.RequiredDigests;
-import dev.anvil.gateway.encryption.NewObjectDataKey;
+import dev.anvil.gateway.operation.object.NewContent;
+import dev.anvil.gateway.operation.object.NewObject;
+import dev.anvil.gateway.operation.object.ObjectPut;
 import dev.anvil.gateway.s3.CriticalHeaders;
 import dev.anvil.gateway.s3.RequestTarget;
 import dev.anvil.gateway.s3.S3Request;
@@ -26,17 +17,11 @@ import dev.anvil.gateway.s3.S3RequestAuthorizer;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.gateway.s3.acl.RequestedAclResolver;
-import dev.anvil.gateway.s3.encryption.ObjectEncryptionKeyResolver;
+import dev.anvil.gateway.s3.encryption.EncryptionHeaders;
 import dev.anvil.gateway.s3.header.ChecksumCodec;
 import dev.anvil.gateway.s3.header.ObjectMetadataHeaders;
-import dev.anvil.gateway.s3.header.UploadHeaderValidator;
-import dev.anvil.gateway.s3.lock.BucketObjectLock;
-import dev.anvil.model.AppId;
-import dev.anvil.model.BucketId;
 import dev.anvil.model.Checksum;
 import dev.anvil.model.ObjectKey;
-import dev.anvil.model.VersionId;
-import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.http.CpuTimeSlicer;
@@ -46,12 +31,12 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
-import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
@@ -59,7 +44,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaTypeFactory;
 import org.springframework.stereotype.Component;
 
@@ -85,34 +69,14 @@ public final class ArchiveExtraction {
 
     private static final int MAX_CONCURRENT = 8;
 
-    private static final Set<Checksum.Algorithm> CHECKSUMS = Set.of(Checksum.Algorithm.CRC64NVME);
-
-    private final StagingBucketCatalogue stagingBuckets;
-    private final ObjectCatalogue objects;
-    private final ContentWriter contents;
-    private final ObjectEncryptionKeyResolver keys;
+    private final ObjectPut puts;
     private final RequestedAclResolver acls;
     private final S3RequestAuthorizer access;
-    private final QuotaGuard quotas;
-    private final InstantSource clock;
 
-    ArchiveExtraction(
-            StagingBucketCatalogue stagingBuckets,
-            ObjectCatalogue objects,
-            ContentWriter contents,
-            ObjectEncryptionKeyResolver keys,
-            RequestedAclResolver acls,
-            S3RequestAuthorizer access,
-            QuotaGuard quotas,
-            InstantSource clock) {
-        this.stagingBuckets = stagingBuckets;
-        this.objects = objects;
-        this.contents = contents;
-        this.keys = keys;
+    ArchiveExtraction(ObjectPut puts, RequestedAclResolver acls, S3RequestAuthorizer access) {
+        this.puts = puts;
         this.acls = acls;
         this.access = access;
-        this.quotas = quotas;
-        this.clock = clock;
     }
 
     /** The replica of an object with this metadata is an ordinary object. */
@@ -122,33 +86,21 @@ public final class ArchiveExtraction {
 
     public S3Response extract(S3Request.OfObject request) throws IOException {
         S3RequestContext context = request.context();
-        Bucket bucket = request.bucket();
         requireSupported(request);
-        Set<Checksum.Algorithm> checksums = UploadHeaderValidator.checksums(context.body());
-        BucketId staging = stagingBuckets.create(bucket.id());
+        NewObject example = newObject(request, context.headers());
+        Set<Checksum.Algorithm> checksums = NewContent.of(context.body()).storedChecksums();
+        CriticalHeaders.requireRead(context);
+        ObjectPut.Batch batch = puts.beginBatch(example);
         BodyDigests digests;
         try {
             BodyStream body = context.body().open(checksums);
-            storeFiles(request, body, staging);
+            storeFiles(request, body, batch);
             digests = body.digests();
         } catch (IOException | RuntimeException e) {
-            discard(staging, e);
+            batch.discard(e);
             throw e;
         }
-        try {
-            stagingBuckets.publish(
-                    staging,
-                    bucket,
-                    BucketObjectLock.of(bucket)
-                            .flatMap(lock -> lock.retention(bucket, clock.instant()))
-                            .orElse(null),
-                    context.caller().description());
-        } catch (ServiceFailure e) {
-            if (e.kind() != ServiceFailure.Kind.UNAVAILABLE && e.kind() != ServiceFailure.Kind.INTERNAL) {
-                discard(staging, e);
-            }
-            throw e;
-        }
+        batch.publish(context.caller());
         // SDKs compare these values with those of the body that they have sent.
         return ChecksumCodec.addTo(
                 S3Response.ok().header("ETag", digests.md5().quoted()),
@@ -159,7 +111,7 @@ public final class ArchiveExtraction {
     }
 
     /** Checks the headers before the body is read. */
-    private void requireSupported(S3Request.OfObject request) {
+    private static void requireSupported(S3Request.OfObject request) {
         S3RequestContext context = request.context();
         // A presigned URL or a form permits one key, and its holder chooses the body.
         if (context.caller() instanceof Caller.Anonymous
@@ -174,26 +126,15 @@ public final class ArchiveExtraction {
                     S3ErrorCode.NOT_IMPLEMENTED,
                     "The files of an archive can only get the default retention of the bucket.");
         }
-        ObjectMetadataHeaders.of(context.headers());
-        BucketObjectLock.of(request.bucket()).ifPresent(lock -> lock.retention(request.bucket(), clock.instant()));
-        keys.forNewObject(context.headers(), request.bucket());
-        acls.ofNewObject(context, request.bucket());
-        UploadHeaderValidator.checksums(context.body());
-        CriticalHeaders.requireRead(context);
     }
 
-    private void discard(BucketId staging, Exception cause) {
-        try {
-            stagingBuckets.delete(staging);
-        } catch (ServiceFailure e) {
-            cause.addSuppressed(e);
-        }
-    }
-
-    private void storeFiles(S3Request.OfObject request, InputStream body, BucketId staging) throws IOException {
+    private void storeFiles(S3Request.OfObject request, InputStream body, ObjectPut.Batch batch) throws IOException {
         S3RequestContext context = request.context();
         String folder = context.header(OPTIONS + "prefix").orElse("").replaceFirst("^/", "");
         String prefix = folder.isEmpty() || folder.endsWith("/") ? folder : folder + "/";
+        // The omitted headers describe the archive, not its files.
+        RequestHeaders shared =
+                context.headers().withoutPrefix(EXTRACT).withoutPrefix(OPTIONS).withoutPrefix("content-");
         SequencedMap<ObjectKey, Future<?>> running = new LinkedHashMap<>();
         CpuTimeSlicer slice = new CpuTimeSlicer();
         try (ArchiveReader archive = new ArchiveReader(body);
@@ -202,17 +143,22 @@ public final class ArchiveExtraction {
                 slice.pauseIfOver();
                 ArchiveReader.File file = next.get();
                 ObjectKey key = keyOf(request.bucket(), prefix + file.name());
-                access.authorize(new S3Request.OfObject(context, request.bucket(), key));
-                quotas.admit(request.bucket(), 1, file.size());
+                // The headers of the request can need further permissions for each key.
+                S3Request.OfObject put = new S3Request.OfObject(context, request.bucket(), key);
+                access.authorize(put);
+                ObjectPut.Admitted object = puts.admit(
+                        access.requester(put),
+                        newObject(put, shared.with(headersOf(file))),
+                        OptionalLong.of(file.size()));
                 // The last of several files with the same name must be stored last.
                 boolean alone = file.size() > MAX_SMALL_BYTES || running.containsKey(key);
                 awaitAllBut(alone ? 0 : MAX_CONCURRENT - 1, running);
-                NewObject object = newObject(request, staging, key, file);
                 if (alone) {
-                    store(object, file.content());
+                    batch.add(object, NewContent.of(file.content(), file.size()));
                 } else {
-                    byte[] content = file.content().readAllBytes();
-                    running.put(key, threads.submit(() -> store(object, new ByteArrayInputStream(content))));
+                    NewContent content = NewContent.of(
+                            new ByteArrayInputStream(file.content().readAllBytes()), file.size());
+                    running.put(key, threads.submit(() -> batch.add(object, content)));
                 }
             }
             awaitAllBut(0, running);
@@ -223,35 +169,15 @@ public final class ArchiveExtraction {
         return ((RequestTarget.OfObject) RequestTarget.of(bucket.name().value(), name)).key();
     }
 
-    private record NewObject(
-            Bucket target,
-            BucketId staging,
-            ObjectKey key,
-            ObjectAttributes attributes,
-            RequiredDigests digests,
-            @Nullable NewObjectDataKey dataKey,
-            @Nullable AppId writer) {}
-
-    private NewObject newObject(S3Request.OfObject request, BucketId staging, ObjectKey key, ArchiveReader.File file) {
+    private NewObject newObject(S3Request.OfObject request, RequestHeaders metadata) {
         S3RequestContext context = request.context();
-        Optional<NewObjectDataKey> dataKey = keys.forNewObject(context.headers(), request.bucket());
-        ObjectAttributes attributes = ObjectMetadataHeaders.of(context.headers()
-                        .withoutPrefix(EXTRACT)
-                        .withoutPrefix(OPTIONS)
-                        // These describe the archive.
-                        .withoutPrefix("content-")
-                        .with(headersOf(file)))
-                .with(ObjectLockAndEncryption.NONE.with(
-                        dataKey.map(NewObjectDataKey::encryption).orElse(null)))
-                .withAcl(acls.ofNewObject(context, request.bucket()));
         return new NewObject(
                 request.bucket(),
-                staging,
-                key,
-                attributes,
-                RequiredDigests.of(CHECKSUMS, request.bucket(), attributes),
-                dataKey.orElse(null),
-                context.appId());
+                request.key(),
+                ObjectMetadataHeaders.of(metadata).withAcl(acls.ofNewObject(context, request.bucket())),
+                EncryptionHeaders.ofNewObject(context.headers()),
+                WritePreconditions.NONE,
+                null);
     }
 
     private static Map<String, String> headersOf(ArchiveReader.File file) {
@@ -271,23 +197,6 @@ public final class ArchiveExtraction {
             headers.put(header, value);
         });
         return headers;
-    }
-
-    private CommittedVersion store(NewObject object, InputStream bytes) throws IOException {
-        try (BodyStream body = DigestingBodyStreamFactory.openOnCallingThread(
-                bytes, object.digests().algorithms())) {
-            UncommittedContent content = contents.write(body, object.dataKey()).toStoredContent(object.digests());
-            ObjectCommit commit = new ObjectCommit(
-                    object.staging(),
-                    object.key(),
-                    VersionId.create(clock.instant()),
-                    content,
-                    object.attributes(),
-                    WritePreconditions.NONE,
-                    object.writer(),
-                    null);
-            return contents.commit(object.target(), content, () -> objects.commit(commit));
-        }
     }
 
     private static void awaitAllBut(int remaining, SequencedMap<ObjectKey, Future<?>> running) throws IOException {

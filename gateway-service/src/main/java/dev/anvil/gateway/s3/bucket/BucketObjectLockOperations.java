@@ -4,12 +4,12 @@ import static dev.anvil.gateway.s3.S3OperationHandler.onBucket;
 
 import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.catalogue.bucket.Versioning;
+import dev.anvil.gateway.operation.bucket.BucketObjectLock;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
 import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3Response;
-import dev.anvil.gateway.s3.lock.BucketObjectLock;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import java.util.List;

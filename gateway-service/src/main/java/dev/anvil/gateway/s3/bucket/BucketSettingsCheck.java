@@ -12,7 +12,7 @@ import dev.anvil.gateway.cache.BucketLookup;
 import dev.anvil.gateway.encryption.ObjectDataKeyFactory;
 import dev.anvil.gateway.event.NotificationRules;
 import dev.anvil.gateway.event.WebhookRegistry;
-import dev.anvil.gateway.s3.lock.BucketObjectLock;
+import dev.anvil.gateway.operation.bucket.BucketObjectLock;
 import dev.anvil.gateway.s3.logging.BucketLoggingTarget;
 import dev.anvil.policy.PublicReadPolicyEditor;
 import dev.anvil.s3.error.S3ErrorCode;

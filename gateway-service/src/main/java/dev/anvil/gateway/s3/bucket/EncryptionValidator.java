@@ -2,7 +2,7 @@ package dev.anvil.gateway.s3.bucket;
 
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.encryption.ObjectDataKeyFactory;
-import dev.anvil.gateway.s3.encryption.BucketEncryption;
+import dev.anvil.gateway.operation.bucket.BucketEncryption;
 import java.nio.charset.StandardCharsets;
 
 /** Validates the default encryption of a bucket. */

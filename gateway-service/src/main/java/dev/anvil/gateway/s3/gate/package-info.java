@@ -1,4 +1,4 @@
-/** Checks between authorization and handler, such as quotas and the region of a bucket. */
+/** Checks between authorization and handler, such as the region of a bucket. */
 @NullMarked
 package dev.anvil.gateway.s3.gate;
 

@@ -9,6 +9,7 @@ import dev.anvil.catalogue.lifecycle.LifecycleRules;
 import dev.anvil.gateway.cache.ParsedBucketSettingsCache;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.model.ObjectKey;
+import dev.anvil.s3.http.HttpDates;
 import dev.anvil.s3.xml.UrlEncoding;
 import java.time.Instant;
 import java.util.List;
@@ -33,7 +34,7 @@ public final class ExpirationHeader {
                         () -> tags.stream().collect(Collectors.toMap(Tag::key, Tag::value))))
                 .map(due -> response.header(
                         "x-amz-expiration",
-                        "expiry-date=\"" + S3Response.httpDate(due.when()) + "\", rule-id=\""
+                        "expiry-date=\"" + HttpDates.format(due.when()) + "\", rule-id=\""
                                 + UrlEncoding.encode(due.rule()) + "\""))
                 .orElse(response);
     }

@@ -1,9 +1,9 @@
 package dev.anvil.gateway.s3.header;
 
-import dev.anvil.gateway.s3.HttpDates;
 import dev.anvil.model.ETag;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.http.HttpDates;
 import dev.anvil.s3.http.RequestHeaders;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

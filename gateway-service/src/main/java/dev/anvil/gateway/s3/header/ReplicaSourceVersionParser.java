@@ -2,11 +2,11 @@ package dev.anvil.gateway.s3.header;
 
 import dev.anvil.catalogue.ReplicaSourceVersion;
 import dev.anvil.catalogue.attribute.AttributeChangeTimes;
-import dev.anvil.gateway.s3.HttpDates;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.model.VersionId;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.http.HttpDates;
 import dev.anvil.s3.http.ReplicaHeaders;
 import dev.anvil.s3.http.RequestHeaders;
 import java.time.Instant;

@@ -1,17 +1,15 @@
 package dev.anvil.gateway.s3.header;
 
 import dev.anvil.gateway.body.RequestBody;
-import dev.anvil.gateway.content.ContentWriter;
-import dev.anvil.model.Checksum.Algorithm;
+import dev.anvil.gateway.operation.object.ObjectPut;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.http.RequestHeaders;
-import java.util.Set;
 
 /** Checks the headers of requests whose bodies become objects or parts. */
 public final class UploadHeaderValidator {
     /** S3's limit for an object that is uploaded at once, and for a part. */
-    public static final long MAX_BYTES = ContentWriter.MAX_BYTES;
+    public static final long MAX_BYTES = ObjectPut.MAX_BYTES;
 
     private UploadHeaderValidator() {}
 
@@ -26,11 +24,6 @@ public final class UploadHeaderValidator {
                     .with("ProposedSize", Long.toString(length))
                     .with("MaxSizeAllowed", Long.toString(MAX_BYTES));
         }
-    }
-
-    /** Every object gets a checksum. If the client chose no algorithm, it is the one that S3 uses by default. */
-    public static Set<Algorithm> checksums(RequestBody body) {
-        return Set.of(body.declaredChecksum().orElse(Algorithm.CRC64NVME));
     }
 
     public static void requireCopyable(long bytes) {

@@ -4,9 +4,9 @@ import dev.anvil.catalogue.ObjectCatalogue;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.listing.ListQuery;
 import dev.anvil.catalogue.listing.ObjectPage;
+import dev.anvil.gateway.operation.bucket.StaleBucketRetry;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
-import dev.anvil.gateway.s3.StaleBucketRetry;
 import dev.anvil.gateway.s3.header.NumberParameter;
 import java.util.List;
 

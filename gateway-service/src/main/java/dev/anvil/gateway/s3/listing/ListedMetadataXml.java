@@ -4,7 +4,7 @@ import dev.anvil.catalogue.attribute.Encryption;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.gateway.s3.S3Response;
-import dev.anvil.gateway.s3.encryption.ObjectEncryptionKeyResolver;
+import dev.anvil.gateway.s3.encryption.EncryptionHeaders;
 import dev.anvil.gateway.s3.header.ObjectMetadataHeaders;
 import dev.anvil.gateway.s3.lock.ObjectLockHeaders;
 import dev.anvil.s3.http.RequestHeaders;
@@ -12,7 +12,6 @@ import dev.anvil.s3.xml.XmlText;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 
 /** Writes the metadata and tags of a listed object with the names that MinIO uses, which {@code mc find} compares. */
 final class ListedMetadataXml {
@@ -23,8 +22,7 @@ final class ListedMetadataXml {
     /** Appends the stored headers that HeadObject returns. Without the key of a client it returns none of them. */
     static void appendMetadata(StringBuilder xml, ObjectAttributes attributes) {
         Encryption encryption = attributes.protection().encryption();
-        S3Response head =
-                ObjectEncryptionKeyResolver.addTo(S3Response.ok(), Optional.ofNullable(encryption), NO_HEADERS);
+        S3Response head = EncryptionHeaders.addTo(S3Response.ok(), encryption, NO_HEADERS);
         if (!(encryption instanceof Encryption.CustomerKeyCheck)) {
             head = ObjectLockHeaders.addTo(
                     ObjectMetadataHeaders.addTo(head, attributes.withTags(List.of())), attributes.protection());

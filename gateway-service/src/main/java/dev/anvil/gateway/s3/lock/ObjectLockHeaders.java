@@ -4,18 +4,16 @@ import static dev.anvil.s3.error.S3ErrorException.invalidArgument;
 
 import dev.anvil.catalogue.attribute.ObjectLockAndEncryption;
 import dev.anvil.catalogue.attribute.Retention;
-import dev.anvil.catalogue.attribute.RetentionMode;
-import dev.anvil.catalogue.bucket.Bucket;
-import dev.anvil.gateway.s3.HttpDates;
+import dev.anvil.gateway.operation.bucket.BucketObjectLock;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.http.HttpDates;
 import dev.anvil.s3.http.ReplicaHeaders;
 import dev.anvil.s3.http.RequestHeaders;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -36,34 +34,18 @@ public final class ObjectLockHeaders {
 
     private ObjectLockHeaders() {}
 
-    /** Returns the lock of a new object, as specified by the request or else by the bucket. */
-    public static ObjectLockAndEncryption of(RequestHeaders headers, Bucket bucket, Instant now) {
+    /** Returns the lock that the request specifies for a new object. */
+    public static ObjectLockAndEncryption of(RequestHeaders headers, Instant now) {
         if (!headers.first(EVENT_HOLD).orElse("OFF").equals("OFF")) {
             throw new S3ErrorException(
                             S3ErrorCode.NOT_IMPLEMENTED,
                             "The header '" + EVENT_HOLD + "' can only be OFF. Use a legal hold.")
                     .with("Header", EVENT_HOLD);
         }
-        Optional<Retention> requestedRetention = retention(headers, now);
-        @Nullable
-        Boolean legalHold =
-                headers.first(LEGAL_HOLD).map(ObjectLockHeaders::isOn).orElse(null);
-        boolean lockRequested = requestedRetention.isPresent() || legalHold != null;
-        Optional<BucketObjectLock> lock =
-                lockRequested ? Optional.of(BucketObjectLock.require(bucket)) : BucketObjectLock.of(bucket);
-        if (lock.isEmpty()) {
-            return ObjectLockAndEncryption.NONE;
-        }
-        if (requestedRetention.isPresent()) {
-            bucket.quotas().requireLockAllowed(requestedRetention.get().until(), now);
-            return new ObjectLockAndEncryption(requestedRetention.get(), legalHold, null);
-        }
-        // Of a replica, the retention may have been removed.
-        Optional<Retention> defaultRetention =
-                ReplicaHeaders.areIn(headers) && headers.contains(ReplicaHeaders.RETENTION_CHANGED)
-                        ? Optional.empty()
-                        : lock.get().retention(bucket, now);
-        return new ObjectLockAndEncryption(defaultRetention.orElse(null), legalHold, null);
+        return new ObjectLockAndEncryption(
+                retention(headers, now).orElse(null),
+                headers.first(LEGAL_HOLD).map(ObjectLockHeaders::isOn).orElse(null),
+                null);
     }
 
     private static Optional<Retention> retention(RequestHeaders headers, Instant now) {
@@ -79,7 +61,8 @@ public final class ObjectLockHeaders {
                     "");
         }
         return Optional.of(new Retention(
-                mode(mode).orElseThrow(() -> invalidArgument("Unknown wormMode directive.", MODE, mode)),
+                BucketObjectLock.mode(mode)
+                        .orElseThrow(() -> invalidArgument("Unknown wormMode directive.", MODE, mode)),
                 requireFuture(
                         instant(until)
                                 .orElseThrow(() -> invalidArgument(
@@ -88,13 +71,6 @@ public final class ObjectLockHeaders {
                                         until)),
                         // The retention of a replica may have ended.
                         ReplicaHeaders.areIn(headers) ? Instant.EPOCH : now)));
-    }
-
-    /** Accepts exactly the names that S3 defines. */
-    public static Optional<RetentionMode> mode(String text) {
-        return Arrays.stream(RetentionMode.values())
-                .filter(mode -> mode.name().equals(text))
-                .findFirst();
     }
 
     public static Optional<Instant> instant(String text) {

@@ -1,7 +1,4 @@
-/**
- * Object lock: the default of a bucket, and the settings of single objects. The catalogue enforces it in its
- * transactions.
- */
+/** The headers of object lock. The catalogue enforces locks in its transactions. */
 @NullMarked
 package dev.anvil.gateway.s3.lock;
 

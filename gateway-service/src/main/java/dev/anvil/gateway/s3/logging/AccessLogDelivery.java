@@ -1,26 +1,23 @@
 package dev.anvil.gateway.s3.logging;
 
+import dev.anvil.catalogue.attribute.ObjectAttributes;
+import dev.anvil.catalogue.attribute.StoredHttpHeader;
 import dev.anvil.catalogue.bucket.Bucket;
-import dev.anvil.gateway.admission.QuotaGuard;
-import dev.anvil.gateway.auth.Caller;
-import dev.anvil.gateway.body.BodyBufferPool;
-import dev.anvil.gateway.body.HttpRequestBody;
+import dev.anvil.gateway.auth.RequiredPermission;
 import dev.anvil.gateway.cache.BucketLookup;
 import dev.anvil.gateway.catalogue.Tenant;
 import dev.anvil.gateway.catalogue.TenantSource;
-import dev.anvil.gateway.s3.HandlerTable;
-import dev.anvil.gateway.s3.RequestOrigin;
-import dev.anvil.gateway.s3.S3Operation;
-import dev.anvil.gateway.s3.S3Request;
-import dev.anvil.gateway.s3.S3RequestContext;
+import dev.anvil.gateway.operation.object.NewContent;
+import dev.anvil.gateway.operation.object.NewObject;
+import dev.anvil.gateway.operation.object.ObjectPermissions;
+import dev.anvil.gateway.operation.object.ObjectPut;
+import dev.anvil.gateway.operation.object.Requester;
+import dev.anvil.model.AppId;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
-import dev.anvil.s3.http.QueryParameters;
-import dev.anvil.s3.http.RequestHeaders;
-import dev.anvil.signature.PayloadSigningMode;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.ByteArrayInputStream;
@@ -35,6 +32,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.annotation.Bean;
@@ -54,9 +52,7 @@ final class AccessLogDelivery implements AutoCloseable {
     private final BucketLookup buckets;
     private final LogDeliveryPermission permission;
     private final TenantSource tenants;
-    private final QuotaGuard quotas;
-    private final HandlerTable handlers;
-    private final BodyBufferPool blocks;
+    private final ObjectPut puts;
     private final InstantSource clock;
 
     AccessLogDelivery(
@@ -64,17 +60,13 @@ final class AccessLogDelivery implements AutoCloseable {
             BucketLookup buckets,
             LogDeliveryPermission permission,
             TenantSource tenants,
-            QuotaGuard quotas,
-            HandlerTable handlers,
-            BodyBufferPool blocks,
+            ObjectPut puts,
             InstantSource clock) {
         this.logs = logs;
         this.buckets = buckets;
         this.permission = permission;
         this.tenants = tenants;
-        this.quotas = quotas;
-        this.handlers = handlers;
-        this.blocks = blocks;
+        this.puts = puts;
         this.clock = clock;
     }
 
@@ -145,26 +137,35 @@ final class AccessLogDelivery implements AutoCloseable {
                 .filter(found ->
                         found.region().equals(log.source().region()) && permission.isGranted(log.source(), found, rule))
                 .orElseThrow(() -> new S3ErrorException(S3ErrorCode.ACCESS_DENIED));
-        quotas.admit(target, 1, records.length);
-        Instant now = clock.instant();
-        RequestHeaders headers = RequestHeaders.of(Map.of(
-                "content-length", List.of(Integer.toString(records.length)), "content-type", List.of("text/plain")));
-        try (HttpRequestBody body = new HttpRequestBody(
-                () -> new ByteArrayInputStream(records), headers, new PayloadSigningMode.Unsigned(), blocks)) {
-            S3RequestContext context = new S3RequestContext(
-                    "access-log",
-                    now,
-                    S3Operation.PUT_OBJECT,
-                    new RequestOrigin("https", "", "", "", target.region(), false),
-                    headers,
-                    QueryParameters.NONE,
-                    new Caller.Anonymous(),
-                    body);
-            var _ = handlers.find(S3Operation.PUT_OBJECT)
-                    .orElseThrow()
-                    .handle(new S3Request.OfObject(context, target, new ObjectKey(keyOf(log, now))));
+        ObjectAttributes text =
+                ObjectAttributes.of(Map.of(StoredHttpHeader.CONTENT_TYPE, "text/plain"), Map.of(), List.of());
+        try {
+            puts.put(
+                    new LogWriter(target),
+                    new NewObject(target, new ObjectKey(keyOf(log, clock.instant())), text),
+                    NewContent.of(new ByteArrayInputStream(records), records.length));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /** May only write, and only to the bucket that has granted the delivery. */
+    private record LogWriter(Bucket target) implements Requester {
+        @Override
+        public @Nullable AppId id() {
+            return null;
+        }
+
+        @Override
+        public void require(RequiredPermission permission, Bucket bucket, ObjectKey key) {
+            if (!allows(permission, bucket, key)) {
+                throw new S3ErrorException(S3ErrorCode.ACCESS_DENIED);
+            }
+        }
+
+        @Override
+        public boolean allows(RequiredPermission permission, Bucket bucket, ObjectKey key) {
+            return permission.equals(ObjectPermissions.WRITE) && bucket.id().equals(target.id());
         }
     }
 

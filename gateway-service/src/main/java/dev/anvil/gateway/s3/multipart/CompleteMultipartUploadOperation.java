@@ -8,29 +8,26 @@ import dev.anvil.catalogue.attribute.Encryption;
 import dev.anvil.catalogue.attribute.StoredChecksum;
 import dev.anvil.catalogue.listing.Upload;
 import dev.anvil.catalogue.multipart.CompletedPart;
-import dev.anvil.catalogue.multipart.UploadCatalogue;
-import dev.anvil.catalogue.multipart.UploadCompletion;
 import dev.anvil.gateway.encryption.NewObjectDataKey;
+import dev.anvil.gateway.operation.object.MultipartPut;
 import dev.anvil.gateway.s3.CriticalHeaders;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
 import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
+import dev.anvil.gateway.s3.S3RequestAuthorizer;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
-import dev.anvil.gateway.s3.StaleBucketRetry;
-import dev.anvil.gateway.s3.encryption.ObjectEncryptionKeyResolver;
+import dev.anvil.gateway.s3.encryption.EncryptionHeaders;
 import dev.anvil.gateway.s3.header.ChecksumCodec;
 import dev.anvil.gateway.s3.header.ReplicaSourceVersionParser;
 import dev.anvil.gateway.s3.header.WritePreconditionsParser;
 import dev.anvil.gateway.s3.object.ObjectResponseHeaders;
-import dev.anvil.model.VersionId;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.xml.XmlWriter;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -39,20 +36,12 @@ import org.springframework.stereotype.Component;
 /** Completes a multipart upload. */
 @Component
 final class CompleteMultipartUploadOperation implements S3OperationProvider {
-    private final UploadCatalogue uploads;
-    private final StaleBucketRetry bucketRetry;
-    private final ObjectEncryptionKeyResolver keys;
-    private final InstantSource clock;
+    private final S3RequestAuthorizer access;
+    private final MultipartPut puts;
 
-    CompleteMultipartUploadOperation(
-            UploadCatalogue uploads,
-            StaleBucketRetry bucketRetry,
-            ObjectEncryptionKeyResolver keys,
-            InstantSource clock) {
-        this.uploads = uploads;
-        this.bucketRetry = bucketRetry;
-        this.keys = keys;
-        this.clock = clock;
+    CompleteMultipartUploadOperation(S3RequestAuthorizer access, MultipartPut puts) {
+        this.access = access;
+        this.puts = puts;
     }
 
     @Override
@@ -73,24 +62,18 @@ final class CompleteMultipartUploadOperation implements S3OperationProvider {
         }
         Optional<Upload> upload = upload(request);
         upload.ifPresent(found -> new CompleteUploadChecksumValidator(found).check(context.headers(), parts));
-        Optional<Encryption> encryption = upload.flatMap(
-                        found -> keys.forPart(context.headers(), request.bucket(), found))
-                .map(NewObjectDataKey::encryption);
+        Encryption encryption = upload.map(
+                        found -> puts.dataKey(request.bucket(), found, EncryptionHeaders.ofPart(context.headers())))
+                .map(NewObjectDataKey::encryption)
+                .orElse(null);
         // Completing an upload again changes nothing, and needs fewer headers.
         upload.ifPresent(_ -> CriticalHeaders.requireRead(context));
-        VersionId version = VersionId.create(clock.instant());
-        CommittedVersion committed = bucketRetry.call(
-                request.bucket(),
-                bucket -> uploads.complete(new UploadCompletion(
-                        UploadParameters.in(bucket, request),
-                        version,
-                        parts,
-                        conditions,
-                        checksums,
-                        size,
-                        context.appId(),
-                        ReplicaSourceVersionParser.parseTime(context))));
-        return ObjectEncryptionKeyResolver.addTo(S3Response.ok(), encryption, context.headers())
+        CommittedVersion committed = puts.complete(
+                access.requester(request),
+                UploadParameters.target(request),
+                new MultipartPut.Completion(
+                        parts, conditions, checksums, size, ReplicaSourceVersionParser.parseTime(context)));
+        return EncryptionHeaders.addTo(S3Response.ok(), encryption, context.headers())
                 .header("x-amz-version-id", ObjectResponseHeaders.versionId(committed))
                 .xml(xml -> write(xml, request, committed));
     }
@@ -101,8 +84,7 @@ final class CompleteMultipartUploadOperation implements S3OperationProvider {
      */
     private Optional<Upload> upload(S3Request.OfObject request) {
         try {
-            return Optional.of(
-                    bucketRetry.call(request.bucket(), bucket -> uploads.lookUp(UploadParameters.in(bucket, request))));
+            return Optional.of(puts.find(access.requester(request), UploadParameters.target(request)));
         } catch (ServiceFailure e) {
             if (!e.is(RefusalReason.NO_SUCH_UPLOAD)) {
                 throw e;
@@ -113,7 +95,7 @@ final class CompleteMultipartUploadOperation implements S3OperationProvider {
 
     /** Returns the error for an entity tag that no part can have. A missing upload is reported first. */
     private S3ErrorException invalidPart(S3Request.OfObject request) {
-        bucketRetry.call(request.bucket(), bucket -> uploads.lookUp(UploadParameters.in(bucket, request)));
+        puts.find(access.requester(request), UploadParameters.target(request));
         return new S3ErrorException(S3ErrorCode.INVALID_PART);
     }
 

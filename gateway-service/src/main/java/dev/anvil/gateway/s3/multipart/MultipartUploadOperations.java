@@ -3,21 +3,19 @@ package dev.anvil.gateway.s3.multipart;
 import static dev.anvil.gateway.s3.S3OperationHandler.onBucket;
 import static dev.anvil.gateway.s3.S3OperationHandler.onObject;
 
-import dev.anvil.catalogue.ObjectCatalogue;
-import dev.anvil.catalogue.WritePreconditions;
-import dev.anvil.catalogue.attribute.Encryption;
-import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.listing.CommonPrefix;
 import dev.anvil.catalogue.listing.Upload;
 import dev.anvil.catalogue.listing.UploadEntry;
 import dev.anvil.catalogue.listing.UploadPage;
 import dev.anvil.catalogue.listing.UploadQuery;
-import dev.anvil.catalogue.multipart.NewUpload;
 import dev.anvil.catalogue.multipart.Part;
 import dev.anvil.catalogue.multipart.PartPage;
 import dev.anvil.catalogue.multipart.UploadCatalogue;
-import dev.anvil.gateway.encryption.NewObjectDataKey;
+import dev.anvil.gateway.operation.bucket.StaleBucketRetry;
+import dev.anvil.gateway.operation.object.MultipartPut;
+import dev.anvil.gateway.operation.object.NewContent;
+import dev.anvil.gateway.operation.object.NewObject;
 import dev.anvil.gateway.s3.CriticalHeaders;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
@@ -25,21 +23,14 @@ import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
-import dev.anvil.gateway.s3.StaleBucketRetry;
-import dev.anvil.gateway.s3.acl.RequestedAclResolver;
-import dev.anvil.gateway.s3.encryption.ObjectEncryptionKeyResolver;
+import dev.anvil.gateway.s3.encryption.EncryptionHeaders;
 import dev.anvil.gateway.s3.header.ChecksumCodec;
 import dev.anvil.gateway.s3.header.NumberParameter;
-import dev.anvil.gateway.s3.header.ObjectMetadataHeaders;
-import dev.anvil.gateway.s3.header.WritePreconditionsParser;
 import dev.anvil.gateway.s3.listing.ListingKeyEncoder;
-import dev.anvil.gateway.s3.lock.ObjectLockHeaders;
-import dev.anvil.gateway.s3.object.EarlyWritePreconditionCheck;
-import dev.anvil.gateway.s3.object.ReplicaOrImportOrigin;
+import dev.anvil.gateway.s3.object.ObjectRequestParser;
 import dev.anvil.model.Checksum;
 import dev.anvil.s3.xml.XmlWriter;
 import java.util.List;
-import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /** Serves CreateMultipartUpload, AbortMultipartUpload, ListMultipartUploads and ListParts. */
@@ -47,26 +38,17 @@ import org.springframework.stereotype.Component;
 final class MultipartUploadOperations implements S3OperationProvider {
     private static final int MAX_PAGE = 1000;
 
+    private final ObjectRequestParser parser;
+    private final MultipartPut puts;
     private final UploadCatalogue uploads;
     private final StaleBucketRetry bucketRetry;
-    private final ObjectEncryptionKeyResolver keys;
-    private final RequestedAclResolver acls;
-    private final ReplicaOrImportOrigin.Parser origins;
-    private final EarlyWritePreconditionCheck earlyPreconditions;
 
     MultipartUploadOperations(
-            UploadCatalogue uploads,
-            ObjectCatalogue objects,
-            StaleBucketRetry bucketRetry,
-            ObjectEncryptionKeyResolver keys,
-            RequestedAclResolver acls,
-            ReplicaOrImportOrigin.Parser origins) {
+            ObjectRequestParser parser, MultipartPut puts, UploadCatalogue uploads, StaleBucketRetry bucketRetry) {
+        this.parser = parser;
+        this.puts = puts;
         this.uploads = uploads;
         this.bucketRetry = bucketRetry;
-        this.keys = keys;
-        this.acls = acls;
-        this.origins = origins;
-        this.earlyPreconditions = new EarlyWritePreconditionCheck(objects, bucketRetry);
     }
 
     @Override
@@ -81,32 +63,12 @@ final class MultipartUploadOperations implements S3OperationProvider {
     /** Creates an upload with the metadata of the future object. */
     private S3Response create(S3Request.OfObject request) {
         S3RequestContext context = request.context();
-        Optional<Encryption> encryption =
-                keys.forNewObject(context.headers(), request.bucket()).map(NewObjectDataKey::encryption);
-        ReplicaOrImportOrigin origin = origins.parse(request);
-        ObjectAttributes attributes = origin.addTo(ObjectMetadataHeaders.of(context.headers())
-                .with(ObjectLockHeaders.of(context.headers(), request.bucket(), context.received())
-                        .with(encryption.orElse(null)))
-                .withAcl(acls.ofNewObject(context, request.bucket())));
+        NewObject object = parser.newObject(request);
         UploadChecksumType checksum = UploadChecksumType.of(context.headers());
         CriticalHeaders.requireRead(context);
-        ReplicaOrImportOrigin.Accepted accepted = origin.requireNew(attributes);
-        // S3 expects conditions with the completion, but MinIO's clients send them only here.
-        WritePreconditions conditions = WritePreconditionsParser.ofPut(context.headers());
-        earlyPreconditions.require(request.bucket(), request.key(), conditions);
-        Upload upload = bucketRetry.call(
-                request.bucket(),
-                bucket -> uploads.create(new NewUpload(
-                        bucket.id(),
-                        request.key(),
-                        accepted.attributes(),
-                        checksum.algorithm(),
-                        checksum.fullObject(),
-                        context.appId(),
-                        accepted.original(),
-                        conditions)));
-        return checksum.addTo(
-                        ObjectEncryptionKeyResolver.addTo(S3Response.ok(), accepted.encryption(), context.headers()))
+        MultipartPut.Begun upload =
+                puts.begin(parser.requester(request), object, checksum.algorithm(), checksum.fullObject());
+        return checksum.addTo(EncryptionHeaders.addTo(S3Response.ok(), upload.encryption(), context.headers()))
                 .xml(xml -> xml.openRoot("InitiateMultipartUploadResult")
                         .element("Bucket", request.bucket().name().value())
                         .element("Key", request.key().value())
@@ -118,7 +80,7 @@ final class MultipartUploadOperations implements S3OperationProvider {
     private S3Response abort(S3Request.OfObject request) {
         CriticalHeaders.requireRead(request.context());
         return bucketRetry.call(request.bucket(), bucket -> {
-            uploads.abort(UploadParameters.in(bucket, request));
+            uploads.abort(UploadParameters.target(request).in(bucket));
             return S3Response.noContent();
         });
     }
@@ -186,7 +148,8 @@ final class MultipartUploadOperations implements S3OperationProvider {
         int marker = NumberParameter.of(context, "part-number-marker", 0, Integer.MAX_VALUE)
                 .orElse(0);
         PartPage page = bucketRetry.call(
-                request.bucket(), bucket -> uploads.listParts(UploadParameters.in(bucket, request), marker, limit));
+                request.bucket(),
+                bucket -> uploads.listParts(UploadParameters.target(request).in(bucket), marker, limit));
         return S3Response.ok().xml(xml -> write(xml, request, text, marker, limit, page));
     }
 
@@ -220,7 +183,7 @@ final class MultipartUploadOperations implements S3OperationProvider {
                 xml,
                 part.checksums().stream()
                         .filter(stored -> declared == null
-                                ? stored.checksum().algorithm() != UploadChecksumType.DEFAULT_ALGORITHM
+                                ? stored.checksum().algorithm() != NewContent.DEFAULT_CHECKSUM
                                 : stored.checksum().algorithm() == declared)
                         .toList());
         xml.close();

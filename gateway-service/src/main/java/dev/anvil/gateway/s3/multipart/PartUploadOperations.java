@@ -2,16 +2,17 @@ package dev.anvil.gateway.s3.multipart;
 
 import static dev.anvil.gateway.s3.S3OperationHandler.onObject;
 
+import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.UncommittedContent;
 import dev.anvil.catalogue.attribute.StoredChecksum;
 import dev.anvil.catalogue.listing.Upload;
-import dev.anvil.catalogue.multipart.PartCommit;
-import dev.anvil.catalogue.multipart.UploadCatalogue;
-import dev.anvil.gateway.content.ContentCopier;
-import dev.anvil.gateway.content.ContentWriter;
-import dev.anvil.gateway.content.RequiredDigests;
-import dev.anvil.gateway.encryption.DataKey;
-import dev.anvil.gateway.encryption.NewObjectDataKey;
+import dev.anvil.gateway.body.BodyBufferPool;
+import dev.anvil.gateway.operation.bucket.RequestedEncryption;
+import dev.anvil.gateway.operation.object.MultipartPut;
+import dev.anvil.gateway.operation.object.NewContent;
+import dev.anvil.gateway.operation.object.ObjectCopy;
+import dev.anvil.gateway.operation.object.ObjectGet;
+import dev.anvil.gateway.operation.object.Requester;
 import dev.anvil.gateway.s3.CriticalHeaders;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
@@ -19,48 +20,38 @@ import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
-import dev.anvil.gateway.s3.StaleBucketRetry;
-import dev.anvil.gateway.s3.encryption.ObjectEncryptionKeyResolver;
+import dev.anvil.gateway.s3.encryption.EncryptionHeaders;
 import dev.anvil.gateway.s3.header.ChecksumCodec;
 import dev.anvil.gateway.s3.header.CopySourceRangeParser;
 import dev.anvil.gateway.s3.header.UploadHeaderValidator;
-import dev.anvil.gateway.s3.object.CopySourceLookup;
+import dev.anvil.gateway.s3.object.ObjectRequestParser;
 import dev.anvil.model.ByteRange;
 import dev.anvil.model.Checksum.Algorithm;
-import dev.anvil.s3.error.S3ErrorCode;
-import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.xml.XmlWriter;
 import java.io.IOException;
+import java.io.InputStream;
 import java.time.Instant;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.OptionalLong;
 import org.springframework.stereotype.Component;
 
 /** Serves UploadPart and UploadPartCopy. */
 @Component
 final class PartUploadOperations implements S3OperationProvider {
-    private final CopySourceLookup sources;
-    private final ContentWriter writer;
-    private final ContentCopier copier;
-    private final ObjectEncryptionKeyResolver keys;
-    private final UploadCatalogue uploads;
-    private final StaleBucketRetry bucketRetry;
+    private final ObjectRequestParser parser;
+    private final MultipartPut puts;
+    private final ObjectCopy copies;
+    private final ObjectGet gets;
+    private final BodyBufferPool buffers;
 
     PartUploadOperations(
-            CopySourceLookup sources,
-            ContentWriter writer,
-            ContentCopier copier,
-            ObjectEncryptionKeyResolver keys,
-            UploadCatalogue uploads,
-            StaleBucketRetry bucketRetry) {
-        this.sources = sources;
-        this.writer = writer;
-        this.copier = copier;
-        this.keys = keys;
-        this.uploads = uploads;
-        this.bucketRetry = bucketRetry;
+            ObjectRequestParser parser, MultipartPut puts, ObjectCopy copies, ObjectGet gets, BodyBufferPool buffers) {
+        this.parser = parser;
+        this.puts = puts;
+        this.copies = copies;
+        this.gets = gets;
+        this.buffers = buffers;
     }
 
     @Override
@@ -69,25 +60,14 @@ final class PartUploadOperations implements S3OperationProvider {
                 onObject(S3Operation.UPLOAD_PART, this::upload), onObject(S3Operation.UPLOAD_PART_COPY, this::copy));
     }
 
-    /** Stores a part, after checking that the upload exists. */
     private S3Response upload(S3Request.OfObject request) throws IOException {
         S3RequestContext context = request.context();
         int number = UploadParameters.partNumber(context);
         UploadHeaderValidator.requireLength(context.headers(), context.body());
-        Upload upload = find(request);
-        Set<Algorithm> checksums = checksums(upload, context);
-        Optional<NewObjectDataKey> dataKey = keys.forPart(context.headers(), request.bucket(), upload);
-        CriticalHeaders.requireRead(context);
-        RequiredDigests digests = RequiredDigests.of(checksums, request.bucket(), upload.attributes());
-        UncommittedContent content = writer.write(context.body().open(digests.algorithms()), dataKey.orElse(null))
-                .toStoredContent(digests);
-        commit(request, number, content);
+        MultipartPut.StoredPart part = put(request, number, NewContent.of(context.body()));
         return ChecksumCodec.addTo(
-                ObjectEncryptionKeyResolver.addTo(
-                        S3Response.ok().header("ETag", content.etag().quoted()),
-                        dataKey.map(NewObjectDataKey::encryption),
-                        context.headers()),
-                reportedChecksums(upload, context, content.checksums()));
+                response(context, part).header("ETag", part.content().etag().quoted()),
+                reportedChecksums(part.upload(), context, part.content().checksums()));
     }
 
     /** Returns the checksums for the response, without one that was only computed for the future object. */
@@ -101,50 +81,43 @@ final class PartUploadOperations implements S3OperationProvider {
                 .toList();
     }
 
-    /** The upload determines the checksum algorithm of its parts. A different one is refused. */
-    private static Set<Algorithm> checksums(Upload upload, S3RequestContext context) {
-        Algorithm algorithm = upload.checksumAlgorithm();
-        Optional<Algorithm> declared = context.body().declaredChecksum();
-        if (algorithm == null) {
-            Set<Algorithm> all = EnumSet.of(UploadChecksumType.DEFAULT_ALGORITHM);
-            declared.ifPresent(all::add);
-            return all;
-        }
-        if (declared.isPresent() && declared.get() != algorithm) {
-            throw new S3ErrorException(
-                    S3ErrorCode.INVALID_REQUEST,
-                    "Checksum Type mismatch occurred, expected checksum Type: " + algorithm.name()
-                            + ", actual checksum Type: " + declared.get().name());
-        }
-        return Set.of(algorithm);
-    }
-
     /** Copies a range of an object to a part. */
     private S3Response copy(S3Request.OfObject request) throws IOException {
         S3RequestContext context = request.context();
         int number = UploadParameters.partNumber(context);
-        Upload upload = find(request);
-        CopySourceLookup.Source source = sources.find(request, CopySourceRangeParser.selection(context.headers()));
-        ByteRange range =
-                CopySourceRangeParser.of(context.headers(), source.version().size());
+        Requester requester = parser.requester(request);
+        // A missing upload is reported before any error of the source.
+        Upload upload = puts.find(requester, UploadParameters.target(request));
+        ObjectCopy.Source source = parser.copySource(request);
+        ObjectVersion found = copies.findSource(
+                requester, source, request.bucket(), CopySourceRangeParser.selection(context.headers()));
+        ByteRange range = CopySourceRangeParser.of(context.headers(), found.size());
         UploadHeaderValidator.requireCopyable(range.length());
-        Optional<DataKey> sourceKey = keys.toCopy(context.headers(), source.version());
-        Optional<NewObjectDataKey> targetKey = keys.forPart(context.headers(), request.bucket(), upload);
-        Algorithm algorithm = upload.checksumAlgorithm();
-        Set<Algorithm> checksums = Set.of(algorithm == null ? UploadChecksumType.DEFAULT_ALGORITHM : algorithm);
-        CriticalHeaders.requireRead(context);
-        RequiredDigests digests = RequiredDigests.of(checksums, request.bucket(), upload.attributes());
-        UncommittedContent content = copier.copy(
-                        source.version(), sourceKey.orElse(null), range, digests.algorithms(), targetKey.orElse(null))
-                .toStoredContent(digests);
-        Instant modified = commit(request, number, content);
-        String sourceVersion = source.bucket().versioning().wasEnabled()
-                ? source.version().version().value()
-                : null;
-        return ObjectEncryptionKeyResolver.addTo(
-                        S3Response.ok(), targetKey.map(NewObjectDataKey::encryption), context.headers())
-                .header("x-amz-copy-source-version-id", sourceVersion)
-                .xml(xml -> write(xml, content, algorithm == null ? List.of() : content.checksums(), modified));
+        MultipartPut.StoredPart part;
+        try (InputStream bytes = gets.content(found, source.key()).open(range)) {
+            part = put(request, number, NewContent.of(bytes, OptionalLong.of(range.length()), buffers));
+        }
+        boolean versioned = source.object().bucket().versioning().wasEnabled();
+        List<StoredChecksum> checksums =
+                upload.checksumAlgorithm() == null ? List.of() : part.content().checksums();
+        return response(context, part)
+                .header(
+                        "x-amz-copy-source-version-id",
+                        versioned ? found.version().value() : null)
+                .xml(xml -> write(xml, part.content(), checksums, part.modified()));
+    }
+
+    private MultipartPut.StoredPart put(S3Request.OfObject request, int number, NewContent content) throws IOException {
+        MultipartPut.Target target = UploadParameters.target(request);
+        RequestedEncryption encryption =
+                EncryptionHeaders.ofPart(request.context().headers());
+        CriticalHeaders.requireRead(request.context());
+        return puts.putPart(parser.requester(request), target, number, encryption, content);
+    }
+
+    private static S3Response response(S3RequestContext context, MultipartPut.StoredPart part) {
+        return EncryptionHeaders.addTo(
+                S3Response.ok(), part.upload().attributes().protection().encryption(), context.headers());
     }
 
     private static void write(
@@ -154,20 +127,5 @@ final class PartUploadOperations implements S3OperationProvider {
                 .element("ETag", content.etag().quoted());
         ChecksumCodec.write(xml, checksums);
         xml.close();
-    }
-
-    private Upload find(S3Request.OfObject request) {
-        return bucketRetry.call(request.bucket(), bucket -> uploads.lookUp(UploadParameters.in(bucket, request)));
-    }
-
-    /** Returns the time of the part. */
-    private Instant commit(S3Request.OfObject request, int number, UncommittedContent content) {
-        return writer.commit(
-                request.bucket(),
-                content,
-                () -> bucketRetry.call(
-                        request.bucket(),
-                        bucket -> uploads.commitPart(
-                                new PartCommit(UploadParameters.in(bucket, request), number, content))));
     }
 }

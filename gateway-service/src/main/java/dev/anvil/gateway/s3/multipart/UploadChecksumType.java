@@ -9,12 +9,12 @@ import dev.anvil.s3.http.ReplicaHeaders;
 import dev.anvil.s3.http.RequestHeaders;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.zip.CRC32;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /** The type of checksum for a multipart object: over all of its bytes, or over the checksums of its parts. */
 record UploadChecksumType(@Nullable Algorithm algorithm, boolean fullObject) {
-    /** The algorithm if the client specifies none. The checksum covers all bytes of the object. */
-    static final Algorithm DEFAULT_ALGORITHM = Algorithm.CRC64NVME;
 
     private static final String TYPE = "x-amz-checksum-type";
 

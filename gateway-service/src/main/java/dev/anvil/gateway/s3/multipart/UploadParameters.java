@@ -1,9 +1,8 @@
 package dev.anvil.gateway.s3.multipart;
 
-import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.listing.UploadId;
 import dev.anvil.catalogue.multipart.UploadCatalogue;
-import dev.anvil.catalogue.multipart.UploadRef;
+import dev.anvil.gateway.operation.object.MultipartPut;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.header.NumberParameter;
@@ -22,8 +21,8 @@ final class UploadParameters {
         return new UploadId(id);
     }
 
-    static UploadRef in(Bucket bucket, S3Request.OfObject request) {
-        return new UploadRef(bucket.id(), request.key(), id(request.context()));
+    static MultipartPut.Target target(S3Request.OfObject request) {
+        return new MultipartPut.Target(request.bucket(), request.key(), id(request.context()));
     }
 
     static int partNumber(S3RequestContext context) {

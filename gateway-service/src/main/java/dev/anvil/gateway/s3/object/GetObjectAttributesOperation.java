@@ -11,7 +11,6 @@ import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
-import dev.anvil.gateway.s3.encryption.ObjectEncryptionKeyResolver;
 import dev.anvil.gateway.s3.header.ChecksumCodec;
 import dev.anvil.gateway.s3.header.ObjectMetadataHeaders;
 import dev.anvil.s3.error.S3ErrorCode;
@@ -50,11 +49,9 @@ final class GetObjectAttributesOperation implements S3OperationProvider {
     }
 
     private final ObjectLookup lookup;
-    private final ObjectEncryptionKeyResolver keys;
 
-    GetObjectAttributesOperation(ObjectLookup lookup, ObjectEncryptionKeyResolver keys) {
+    GetObjectAttributesOperation(ObjectLookup lookup) {
         this.lookup = lookup;
-        this.keys = keys;
     }
 
     @Override
@@ -66,7 +63,8 @@ final class GetObjectAttributesOperation implements S3OperationProvider {
         S3RequestContext context = request.context();
         Set<Attribute> attributes = requestedAttributes(context);
         ObjectVersion version = lookup.find(request);
-        keys.toRead(context.headers(), version);
+        // The attributes must not be revealed without the client's key.
+        var _ = lookup.content(request, version);
         ObjectPartsPageRequest page = ObjectPartsPageRequest.of(context);
         ObjectPartPage parts = attributes.contains(Attribute.OBJECT_PARTS)
                 ? lookup.parts(request, version, page.marker(), page.limit())

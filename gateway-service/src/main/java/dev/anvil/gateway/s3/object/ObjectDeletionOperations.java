@@ -7,9 +7,7 @@ import dev.anvil.catalogue.DeletionRefused;
 import dev.anvil.catalogue.DeletionRequest;
 import dev.anvil.catalogue.DeletionResult;
 import dev.anvil.catalogue.DeletionSucceeded;
-import dev.anvil.catalogue.ObjectCatalogue;
-import dev.anvil.catalogue.ReplicaSourceVersion;
-import dev.anvil.gateway.s3.BatchObjectKeyAuthorizer;
+import dev.anvil.gateway.operation.object.ObjectDelete;
 import dev.anvil.gateway.s3.CriticalHeaders;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
@@ -19,37 +17,28 @@ import dev.anvil.gateway.s3.S3RequestAuthorizer;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.gateway.s3.ServiceFailureToS3ErrorConverter;
-import dev.anvil.gateway.s3.StaleBucketRetry;
 import dev.anvil.gateway.s3.header.ChecksumCodec;
 import dev.anvil.gateway.s3.header.ReplicaSourceVersionParser;
 import dev.anvil.gateway.s3.header.VersionParameter;
 import dev.anvil.gateway.s3.header.WritePreconditionsParser;
 import dev.anvil.gateway.s3.lock.ObjectLockHeaders;
 import dev.anvil.gateway.s3.logging.AccessLogCollector;
-import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.http.ReplicaHeaders;
-import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.IntStream;
 import org.springframework.stereotype.Component;
 
-/** Serves DeleteObject and DeleteObjects. Deleting a missing object succeeds. */
+/** Translates DeleteObject and DeleteObjects to {@link ObjectDelete}. */
 @Component
 final class ObjectDeletionOperations implements S3OperationProvider {
-    private final ObjectCatalogue objects;
-    private final StaleBucketRetry bucketRetry;
+    private final ObjectDelete deletes;
     private final S3RequestAuthorizer access;
     private final AccessLogCollector logs;
 
-    ObjectDeletionOperations(
-            ObjectCatalogue objects,
-            StaleBucketRetry bucketRetry,
-            S3RequestAuthorizer access,
-            AccessLogCollector logs) {
-        this.objects = objects;
-        this.bucketRetry = bucketRetry;
+    ObjectDeletionOperations(ObjectDelete deletes, S3RequestAuthorizer access, AccessLogCollector logs) {
+        this.deletes = deletes;
         this.access = access;
         this.logs = logs;
     }
@@ -65,26 +54,14 @@ final class ObjectDeletionOperations implements S3OperationProvider {
     private S3Response delete(S3Request.OfObject request) {
         S3RequestContext context = request.context();
         boolean isReplica = ReplicaHeaders.areOfDeleteMarker(context.headers());
-        if (isReplica) {
-            StoredReplicaUpdater.requireVersioning(request.bucket());
-        }
-        @Nullable ReplicaSourceVersion original = isReplica ? ReplicaSourceVersionParser.parse(context) : null;
-        if (original != null
-                && original.id().isNull()
-                && !access.mayDeleteVersions(context, request.bucket(), request.key())) {
-            throw new S3ErrorException(
-                    S3ErrorCode.ACCESS_DENIED,
-                    "The replica would replace an object from before versioning, which needs the permission"
-                            + " s3:DeleteObjectVersion.");
-        }
         DeletionRequest deletion = new DeletionRequest(
                 request.key(),
                 isReplica ? null : VersionParameter.of(context).orElse(null),
                 WritePreconditionsParser.ofDelete(context.headers()),
-                ObjectLockOperations.mayBypass(access, context, request.bucket(), request.key()),
-                original);
+                ObjectLockHeaders.requestsBypass(context.headers()),
+                isReplica ? ReplicaSourceVersionParser.parse(context) : null);
         CriticalHeaders.requireRead(context);
-        DeletionSucceeded deleted = bucketRetry.call(request.bucket(), bucket -> objects.delete(bucket.id(), deletion));
+        DeletionSucceeded deleted = deletes.delete(access.requester(request), request.bucket(), deletion);
         return S3Response.noContent()
                 .header(ObjectResponseHeaders.DELETE_MARKER, deleted.deleteMarker() ? "true" : null)
                 .header(
@@ -100,25 +77,20 @@ final class ObjectDeletionOperations implements S3OperationProvider {
         requireIntegrity(context);
         DeleteObjectsDocument document =
                 context.body().readDocument(DeleteObjectsDocument.MAX_BYTES, DeleteObjectsDocument::parse);
-        BatchObjectKeyAuthorizer keys = access.keyAuthorizer(request);
-        List<DeletionRequest> allowed = document.deletions().stream()
-                .filter(deletion -> keys.allows(deletion.key(), deletion.version() != null))
-                .toList();
-        List<DeletionResult> results = allowed.isEmpty() ? List.of() : delete(request, keys, allowed);
-        DeleteObjectsResult result =
-                new DeleteObjectsResult(document.quiet(), outcomes(document.deletions(), allowed, results));
+        List<DeletionRequest> deletions = ObjectLockHeaders.requestsBypass(context.headers())
+                ? document.deletions().stream()
+                        .map(DeletionRequest::bypassingGovernance)
+                        .toList()
+                : document.deletions();
+        CriticalHeaders.requireRead(context);
+        List<DeletionResult> results = deletes.deleteAll(access.requester(request), request.bucket(), deletions);
+        DeleteObjectsResult result = new DeleteObjectsResult(
+                document.quiet(),
+                IntStream.range(0, deletions.size())
+                        .mapToObj(index -> new DeleteObjectsResult.Outcome(deletions.get(index), results.get(index)))
+                        .toList());
         result.outcomes().forEach(outcome -> log(request, outcome));
         return S3Response.ok().xml(result::writeTo);
-    }
-
-    private List<DeletionResult> delete(
-            S3Request.OfBucket request, BatchObjectKeyAuthorizer keys, List<DeletionRequest> allowed) {
-        List<DeletionRequest> deletions =
-                ObjectLockHeaders.requestsBypass(request.context().headers())
-                        ? withGovernanceBypass(keys, allowed)
-                        : allowed;
-        CriticalHeaders.requireRead(request.context());
-        return bucketRetry.call(request.bucket(), bucket -> objects.deleteAll(bucket.id(), deletions));
     }
 
     private void log(S3Request.OfBucket request, DeleteObjectsResult.Outcome outcome) {
@@ -126,28 +98,6 @@ final class ObjectDeletionOperations implements S3OperationProvider {
                 ? ServiceFailureToS3ErrorConverter.codeOf(refused.refusal())
                 : null;
         logs.addDeletion(request, outcome.deletion().key(), outcome.deletion().version(), error);
-    }
-
-    private static List<DeletionRequest> withGovernanceBypass(
-            BatchObjectKeyAuthorizer keys, List<DeletionRequest> deletions) {
-        return deletions.stream()
-                .map(deletion -> keys.mayBypassGovernance(deletion.key()) ? deletion.bypassingGovernance() : deletion)
-                .toList();
-    }
-
-    private static List<DeleteObjectsResult.Outcome> outcomes(
-            List<DeletionRequest> all, List<DeletionRequest> allowed, List<DeletionResult> results) {
-        List<DeleteObjectsResult.Outcome> outcomes = new ArrayList<>();
-        int next = 0;
-        for (DeletionRequest deletion : all) {
-            // Both lists contain the same objects in the order of the document.
-            boolean wasAllowed = next < allowed.size() && allowed.get(next) == deletion;
-            DeletionResult result = wasAllowed
-                    ? results.get(next++)
-                    : new DeletionRefused(RefusalReason.ACCESS_DENIED, S3ErrorCode.ACCESS_DENIED.message());
-            outcomes.add(new DeleteObjectsResult.Outcome(deletion, result));
-        }
-        return outcomes;
     }
 
     /** A truncated document could delete other objects than intended, so a digest is required. */

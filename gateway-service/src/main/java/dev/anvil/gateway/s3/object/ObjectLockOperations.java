@@ -7,7 +7,9 @@ import dev.anvil.catalogue.ObjectLockChange;
 import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.attribute.ObjectLockAndEncryption;
 import dev.anvil.catalogue.attribute.Retention;
-import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.gateway.operation.bucket.BucketObjectLock;
+import dev.anvil.gateway.operation.bucket.StaleBucketRetry;
+import dev.anvil.gateway.operation.object.ObjectPermissions;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
 import dev.anvil.gateway.s3.S3OperationProvider;
@@ -15,11 +17,8 @@ import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestAuthorizer;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
-import dev.anvil.gateway.s3.StaleBucketRetry;
 import dev.anvil.gateway.s3.header.VersionParameter;
-import dev.anvil.gateway.s3.lock.BucketObjectLock;
 import dev.anvil.gateway.s3.lock.ObjectLockHeaders;
-import dev.anvil.model.ObjectKey;
 import dev.anvil.model.VersionId;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
@@ -61,8 +60,10 @@ final class ObjectLockOperations implements S3OperationProvider {
      * Returns whether the request asks to bypass retention in governance mode, and the caller may do so. Without the
      * permission, the header is ignored.
      */
-    static boolean mayBypass(S3RequestAuthorizer access, S3RequestContext context, Bucket bucket, ObjectKey key) {
-        return ObjectLockHeaders.requestsBypass(context.headers()) && access.mayBypassGovernance(context, bucket, key);
+    private boolean mayBypass(S3Request.OfObject request) {
+        return ObjectLockHeaders.requestsBypass(request.context().headers())
+                && access.requester(request)
+                        .allows(ObjectPermissions.BYPASS_GOVERNANCE, request.bucket(), request.key());
     }
 
     private S3Response getRetention(S3Request.OfObject request) {
@@ -94,7 +95,7 @@ final class ObjectLockOperations implements S3OperationProvider {
         return change(
                 request,
                 new ObjectLockChange.RetentionChange(
-                        retention, mayBypass(access, authorized, request.bucket(), request.key())));
+                        retention, mayBypass(new S3Request.OfObject(authorized, request.bucket(), request.key()))));
     }
 
     /** An empty document removes the retention. */
@@ -109,7 +110,7 @@ final class ObjectLockOperations implements S3OperationProvider {
             return Optional.empty();
         }
         return Optional.of(new Retention(
-                mode.map(String::strip).flatMap(ObjectLockHeaders::mode).orElseThrow(XmlReader::malformed),
+                mode.map(String::strip).flatMap(BucketObjectLock::mode).orElseThrow(XmlReader::malformed),
                 ObjectLockHeaders.requireFuture(
                         until.flatMap(ObjectLockHeaders::instant).orElseThrow(XmlReader::malformed), now)));
     }
@@ -139,11 +140,7 @@ final class ObjectLockOperations implements S3OperationProvider {
     }
 
     private ObjectLockAndEncryption protection(S3Request.OfObject request) {
-        ObjectVersion version = lookup.find(
-                request.bucket(),
-                request.key(),
-                VersionParameter.of(request.context()).orElse(null),
-                null);
+        ObjectVersion version = lookup.findAuthorized(request);
         BucketObjectLock.require(request.bucket());
         return version.attributes().protection();
     }

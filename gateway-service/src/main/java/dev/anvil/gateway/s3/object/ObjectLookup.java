@@ -1,68 +1,66 @@
 package dev.anvil.gateway.s3.object;
 
-import dev.anvil.catalogue.DeleteMarker;
 import dev.anvil.catalogue.ObjectCatalogue;
 import dev.anvil.catalogue.ObjectPartPage;
 import dev.anvil.catalogue.ObjectVersion;
-import dev.anvil.catalogue.ResolvedVersion;
 import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.gateway.auth.RequiredPermission;
+import dev.anvil.gateway.operation.bucket.StaleBucketRetry;
+import dev.anvil.gateway.operation.object.ObjectGet;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestAuthorizer;
-import dev.anvil.gateway.s3.S3Response;
-import dev.anvil.gateway.s3.StaleBucketRetry;
+import dev.anvil.gateway.s3.encryption.EncryptionHeaders;
 import dev.anvil.gateway.s3.header.VersionParameter;
 import dev.anvil.model.ByteSelection;
-import dev.anvil.model.ObjectKey;
-import dev.anvil.model.VersionId;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
-import dev.anvil.s3.error.S3ErrorCode;
-import dev.anvil.s3.error.S3ErrorException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Looks up the version that a request names. A delete marker results in an error that identifies it. */
+/** Asks {@link ObjectGet} for the version that an S3 request names. */
 @Component
 public final class ObjectLookup {
+    private final ObjectGet gets;
     private final ObjectCatalogue objects;
     private final StaleBucketRetry bucketRetry;
     private final S3RequestAuthorizer access;
 
-    ObjectLookup(ObjectCatalogue objects, StaleBucketRetry bucketRetry, S3RequestAuthorizer access) {
+    ObjectLookup(ObjectGet gets, ObjectCatalogue objects, StaleBucketRetry bucketRetry, S3RequestAuthorizer access) {
+        this.gets = gets;
         this.objects = objects;
         this.bucketRetry = bucketRetry;
         this.access = access;
     }
 
-    /** Returns the version without its layout. */
-    public ObjectVersion find(S3Request.OfObject request) {
-        return find(request, null);
+    /** Returns the version with the layout of these bytes, if the caller may read it. */
+    public ObjectVersion findToRead(S3Request.OfObject request, @Nullable ByteSelection bytes) {
+        return gets.find(access.requester(request), target(request), bytes);
     }
 
-    /** Returns the version with the layout of these bytes, if the caller may read it. */
-    public ObjectVersion find(S3Request.OfObject request, @Nullable ByteSelection bytes) {
-        VersionId version = VersionParameter.of(request.context()).orElse(null);
-        ObjectVersion found;
-        try {
-            found = find(request.bucket(), request.key(), version, bytes);
-        } catch (S3ErrorException e) {
-            throw e.code() == S3ErrorCode.NO_SUCH_KEY
-                            || e.code() == S3ErrorCode.NO_SUCH_VERSION
-                            || e.code() == S3ErrorCode.METHOD_NOT_ALLOWED
-                    ? access.notFoundOrDenied(request.context(), request.bucket(), request.key(), e)
-                    : e;
-        }
-        access.authorize(request, found);
+    /** Returns the content, or throws if the request lacks the client's key. */
+    public ObjectGet.Content content(S3Request.OfObject request, ObjectVersion version) {
+        return gets.content(version, EncryptionHeaders.ofRead(request.context().headers()));
+    }
+
+    /** Returns the version without its layout, if the caller has the permissions of the request's operation. */
+    ObjectVersion find(S3Request.OfObject request) {
+        RequiredPermission permission = S3RequestAuthorizer.permissionOf(request.context());
+        ObjectVersion found = gets.find(access.requester(request), permission, target(request), null);
+        access.confirmAdditional(request, found);
         return found;
     }
 
-    public ObjectVersion find(
-            Bucket bucket, ObjectKey key, @Nullable VersionId version, @Nullable ByteSelection bytes) {
-        return switch (resolve(bucket, key, version, bytes)) {
-            case ObjectVersion found -> found;
-            case DeleteMarker marker -> throw deleted(marker, version);
-        };
+    /** For operations whose permission does not depend on the object, so that it was decided before the handler. */
+    ObjectVersion findAuthorized(S3Request.OfObject request) {
+        return gets.lookUp(target(request), null);
+    }
+
+    private static ObjectGet.Target target(S3Request.OfObject request) {
+        return new ObjectGet.Target(
+                request.bucket(),
+                request.key(),
+                VersionParameter.of(request.context()).orElse(null));
     }
 
     /** Returns up to {@code limit} parts of a multipart object after the given number, with their checksums. */
@@ -88,37 +86,5 @@ public final class ObjectLookup {
             var _ = find(request);
             throw RefusalReason.CONFLICT.failure("the object was replaced during the request: try again");
         }
-    }
-
-    private ResolvedVersion resolve(
-            Bucket bucket, ObjectKey key, @Nullable VersionId version, @Nullable ByteSelection bytes) {
-        try {
-            return bucketRetry.call(bucket, current -> objects.lookUp(current.id(), key, version, bytes));
-        } catch (ServiceFailure e) {
-            switch (e.refusal()) {
-                case NO_SUCH_KEY ->
-                    throw new S3ErrorException(S3ErrorCode.NO_SUCH_KEY)
-                            .with("Key", key.value())
-                            .withHeader(ObjectResponseHeaders.DELETE_MARKER, "false");
-                case NO_SUCH_VERSION ->
-                    throw new S3ErrorException(S3ErrorCode.NO_SUCH_VERSION)
-                            .with("Key", key.value())
-                            .with("VersionId", version == null ? "" : version.value());
-                default -> throw e;
-            }
-        }
-    }
-
-    private static S3ErrorException deleted(DeleteMarker marker, @Nullable VersionId requested) {
-        S3ErrorException error = requested == null
-                ? new S3ErrorException(S3ErrorCode.NO_SUCH_KEY)
-                        .with("Key", marker.key().value())
-                : new S3ErrorException(S3ErrorCode.METHOD_NOT_ALLOWED)
-                        .with("Method", "GET")
-                        .with("ResourceType", "DeleteMarker")
-                        .withHeader("Allow", "DELETE")
-                        .withHeader("Last-Modified", S3Response.httpDate(marker.modified()));
-        return error.withHeader(ObjectResponseHeaders.DELETE_MARKER, "true")
-                .withHeader(ObjectResponseHeaders.VERSION_ID, marker.version().value());
     }
 }

@@ -5,40 +5,32 @@ import static dev.anvil.gateway.s3.S3OperationHandler.onObject;
 import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.attribute.StoredChecksum;
 import dev.anvil.catalogue.bucket.Bucket;
-import dev.anvil.gateway.content.ContentReader;
-import dev.anvil.gateway.encryption.DataKey;
+import dev.anvil.gateway.operation.object.ObjectGet;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
 import dev.anvil.gateway.s3.S3OperationProvider;
 import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
-import dev.anvil.gateway.s3.encryption.ObjectEncryptionKeyResolver;
+import dev.anvil.gateway.s3.encryption.EncryptionHeaders;
 import dev.anvil.gateway.s3.header.ChecksumCodec;
 import dev.anvil.gateway.s3.header.ExpirationHeader;
 import dev.anvil.gateway.s3.header.RangeHeader;
 import dev.anvil.gateway.s3.header.ReadPreconditions;
-import dev.anvil.gateway.s3.header.VersionParameter;
 import dev.anvil.model.ByteRange;
 import dev.anvil.model.ByteSelection;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import java.util.List;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /** Serves GetObject, HeadObject, GetObjectTorrent and RestoreObject. */
 @Component
 final class ObjectReadOperations implements S3OperationProvider {
     private final ObjectLookup lookup;
-    private final ContentReader contents;
-    private final ObjectEncryptionKeyResolver keys;
 
-    ObjectReadOperations(ObjectLookup lookup, ContentReader contents, ObjectEncryptionKeyResolver keys) {
+    ObjectReadOperations(ObjectLookup lookup) {
         this.lookup = lookup;
-        this.contents = contents;
-        this.keys = keys;
     }
 
     @Override
@@ -67,11 +59,7 @@ final class ObjectReadOperations implements S3OperationProvider {
 
     /** Objects are never archived, so there is nothing to restore. */
     private S3Response restore(S3Request.OfObject request) {
-        lookup.find(
-                request.bucket(),
-                request.key(),
-                VersionParameter.of(request.context()).orElse(null),
-                null);
+        lookup.findAuthorized(request);
         throw new S3ErrorException(
                 S3ErrorCode.INVALID_OBJECT_STATE, "Restore is not allowed for the object's current storage class");
     }
@@ -80,28 +68,28 @@ final class ObjectReadOperations implements S3OperationProvider {
         S3RequestContext context = request.context();
         Bucket bucket = request.bucket();
         ByteSelection bytes = RequestedRange.bytes(context);
-        ObjectVersion version = lookup.find(request, withLayout ? bytes : null);
+        ObjectVersion version = lookup.findToRead(request, withLayout ? bytes : null);
         RequestedRange.requirePart(context, version);
         // Conditions refer to the entity tag, which must not be revealed without the key.
-        DataKey key = keys.toRead(context.headers(), version).orElse(null);
+        ObjectGet.Content content = lookup.content(request, version);
         ReadPreconditions conditions = ReadPreconditions.of(context.headers());
         ReadPreconditions.Result result = conditions.evaluate(version.etag(), version.modified());
         return switch (result) {
-            case PROCEED -> content(request, version, key);
+            case PROCEED -> content(request, version, content);
             case NOT_MODIFIED -> ObjectResponseHeaders.validators(S3Response.status(304), bucket, version);
             case FAILED -> throw conditions.error(result);
         };
     }
 
-    private S3Response content(S3Request.OfObject request, ObjectVersion version, @Nullable DataKey key) {
+    private S3Response content(S3Request.OfObject request, ObjectVersion version, ObjectGet.Content content) {
         S3RequestContext context = request.context();
         Bucket bucket = request.bucket();
         RequestedRange selection = RequestedRange.of(context, version);
         ByteRange range = selection.range();
         S3Response response =
                 ObjectResponseHeaders.read(S3Response.status(selection.partial() ? 206 : 200), bucket, version);
-        response = ObjectEncryptionKeyResolver.addTo(
-                response, Optional.ofNullable(version.attributes().protection().encryption()), context.headers());
+        response = EncryptionHeaders.addTo(
+                response, version.attributes().protection().encryption(), context.headers());
         if (version.latest()) {
             response = ExpirationHeader.addTo(
                     response,
@@ -121,7 +109,7 @@ final class ObjectReadOperations implements S3OperationProvider {
             response = ChecksumCodec.addTo(response, checksums(request, version, selection));
         }
         return ResponseOverrides.of(context).applyTo(response).stream(
-                range.length(), out -> contents.read(version, key, range, out));
+                range.length(), out -> content.writeTo(out, range));
     }
 
     /** Returns the checksums of the returned data: the whole object or a part; a range has none. */

@@ -5,8 +5,7 @@ import static dev.anvil.gateway.s3.S3OperationHandler.onObject;
 import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.gateway.admission.FairRequestMemoryLimiter;
 import dev.anvil.gateway.auth.Caller;
-import dev.anvil.gateway.content.ContentReader;
-import dev.anvil.gateway.encryption.DataKey;
+import dev.anvil.gateway.operation.object.ObjectGet;
 import dev.anvil.gateway.s3.S3Operation;
 import dev.anvil.gateway.s3.S3OperationHandler;
 import dev.anvil.gateway.s3.S3OperationProvider;
@@ -14,7 +13,7 @@ import dev.anvil.gateway.s3.S3Request;
 import dev.anvil.gateway.s3.S3RequestContext;
 import dev.anvil.gateway.s3.S3Response;
 import dev.anvil.gateway.s3.ServiceFailureToS3ErrorConverter;
-import dev.anvil.gateway.s3.encryption.ObjectEncryptionKeyResolver;
+import dev.anvil.gateway.s3.encryption.EncryptionHeaders;
 import dev.anvil.gateway.s3.object.ObjectLookup;
 import dev.anvil.model.ByteRange;
 import dev.anvil.model.ByteSelection;
@@ -25,9 +24,6 @@ import dev.anvil.select.SelectRequest;
 import dev.anvil.select.sql.Query;
 import java.io.InputStream;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
@@ -40,19 +36,12 @@ import org.springframework.stereotype.Component;
 final class SelectObjectContentOperation implements S3OperationProvider {
 
     private final ObjectLookup lookup;
-    private final ContentReader contents;
-    private final ObjectEncryptionKeyResolver keys;
     private final FairRequestMemoryLimiter requests;
 
-    SelectObjectContentOperation(
-            ObjectLookup lookup,
-            ContentReader contents,
-            ObjectEncryptionKeyResolver keys,
-            FairRequestMemoryLimiter requests) {
+    SelectObjectContentOperation(ObjectLookup lookup, FairRequestMemoryLimiter requests) {
+
         this.requests = requests;
         this.lookup = lookup;
-        this.contents = contents;
-        this.keys = keys;
     }
 
     @Override
@@ -64,21 +53,19 @@ final class SelectObjectContentOperation implements S3OperationProvider {
     private S3Response select(S3Request.OfObject request) {
         S3RequestContext context = request.context();
         Caller.App caller = context.app();
-        ObjectVersion version = lookup.find(request, ByteSelection.ALL);
-        DataKey key = keys.toRead(context.headers(), version).orElse(null);
+        ObjectVersion version = lookup.findToRead(request, ByteSelection.ALL);
+        ObjectGet.Content content = lookup.content(request, version);
         SelectRequest select = SelectRequest.parse(context.body().readFully(SelectRequest.MAX_BYTES));
-        S3Response response = ObjectEncryptionKeyResolver.addTo(
-                S3Response.ok(),
-                Optional.ofNullable(version.attributes().protection().encryption()),
-                context.headers());
+        S3Response response = EncryptionHeaders.addTo(
+                S3Response.ok(), version.attributes().protection().encryption(), context.headers());
         return response.stream(S3Response.UNKNOWN_LENGTH, out -> {
             try (var _ = requests.enterQuery(caller.id(), caller.tenant().id())) {
                 PlatformThreadQueryRunner.run(() -> {
                     // Not earlier, because a parsed query may need much more memory than its text.
                     Query query = Query.parse(select.expression(), context.received());
                     SelectExecution execution = new SelectExecution(select, query, out);
-                    try (InputStream content = open(select, version, key)) {
-                        execution.run(content);
+                    try (InputStream bytes = open(select, version, content)) {
+                        execution.run(bytes);
                     } catch (ServiceFailure e) {
                         execution.fail(e, ServiceFailureToS3ErrorConverter.translate(e));
                     }
@@ -87,11 +74,10 @@ final class SelectObjectContentOperation implements S3OperationProvider {
         });
     }
 
-    private InputStream open(SelectRequest select, ObjectVersion version, @Nullable DataKey key) {
-        Function<ByteRange, InputStream> content = range -> contents.open(version, key, range);
+    private InputStream open(SelectRequest select, ObjectVersion version, ObjectGet.Content content) {
         ScanRange range = select.scanRange();
         return range == null
-                ? content.apply(ByteRange.whole(version.size()))
-                : range.open(content, version.size(), select.input());
+                ? content.open(ByteRange.whole(version.size()))
+                : range.open(content::open, version.size(), select.input());
     }
 }

@@ -4,8 +4,16 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SequencedMap;
 
-/** An error that is reported to the client. It is caught only where responses are written. */
-public final class S3ErrorException extends RuntimeException {
+/** An error that is reported to the client. */
+public sealed class S3ErrorException extends RuntimeException {
+    /** A signature names another region than the expected one. It may still be valid for the region of the bucket. */
+    public static final class WrongRegion extends S3ErrorException {
+        public WrongRegion(S3ErrorException error, String expected) {
+            super(error.code(), error.text());
+            with("Region", expected).withHeader("x-amz-bucket-region", expected);
+        }
+    }
+
     private final S3ErrorCode code;
     private final transient SequencedMap<String, String> details = new LinkedHashMap<>();
     private final transient SequencedMap<String, String> headers = new LinkedHashMap<>();

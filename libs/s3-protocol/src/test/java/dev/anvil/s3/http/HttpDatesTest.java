@@ -1,4 +1,4 @@
-package dev.anvil.gateway.s3;
+package dev.anvil.s3.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,10 +8,10 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
-class S3ResponseTest {
+class HttpDatesTest {
     @Test
     void datesHaveTheFormatOfHttp() {
-        assertThat(S3Response.httpDate(Instant.parse("2006-03-01T02:04:09.999Z")))
+        assertThat(HttpDates.format(Instant.parse("2006-03-01T02:04:09.999Z")))
                 .isEqualTo("Wed, 01 Mar 2006 02:04:09 GMT");
     }
 
@@ -23,7 +23,7 @@ class S3ResponseTest {
         for (Instant time = Instant.parse("0001-01-01T00:00:00Z");
                 time.isBefore(end);
                 time = time.plusSeconds(31_415_927)) {
-            assertThat(S3Response.httpDate(time)).isEqualTo(jdk.format(time));
+            assertThat(HttpDates.format(time)).isEqualTo(jdk.format(time));
         }
     }
 }

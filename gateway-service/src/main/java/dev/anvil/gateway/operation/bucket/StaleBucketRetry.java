@@ -1,7 +1,8 @@
-package dev.anvil.gateway.s3;
+package dev.anvil.gateway.operation.bucket;
 
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.cache.BucketLookup;
+import dev.anvil.model.PointInTime;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.s3.error.S3ErrorCode;
@@ -28,14 +29,16 @@ public final class StaleBucketRetry {
             if (!e.is(RefusalReason.NO_SUCH_BUCKET)) {
                 throw e;
             }
-            if (bucket.id().at() != null) {
+            PointInTime at = bucket.id().at();
+            if (at != null) {
                 // The current id would name the present.
                 throw new S3ErrorException(
                                 S3ErrorCode.NO_SUCH_BUCKET,
-                                "The bucket '" + bucket.name() + "' has no snapshot or state at "
-                                        + bucket.id().at() + ".",
+                                "The bucket '" + bucket.name() + "' has no snapshot or state at " + at + ".",
                                 e)
-                        .with("BucketName", PointInTimeBucket.nameOf(bucket).value());
+                        .with(
+                                "BucketName",
+                                at.nameOf(bucket.name()).orElse(bucket.name()).value());
             }
             return call.apply(currentBucket(bucket, e));
         }

@@ -1,4 +1,4 @@
-package dev.anvil.gateway.s3.lock;
+package dev.anvil.gateway.operation.bucket;
 
 import dev.anvil.catalogue.attribute.Retention;
 import dev.anvil.catalogue.attribute.RetentionMode;
@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.Period;
 import java.time.ZoneOffset;
+import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,11 @@ public record BucketObjectLock(@Nullable DefaultRetention rule) {
         return PARSED.of(bucket);
     }
 
+    /** Returns the retention of an object that is created now, or null if the bucket has no default. */
+    public static @Nullable Retention defaultRetention(Bucket bucket, Instant now) {
+        return of(bucket).flatMap(lock -> lock.retention(bucket, now)).orElse(null);
+    }
+
     public static BucketObjectLock require(Bucket bucket) {
         return of(bucket)
                 .orElseThrow(() -> new S3ErrorException(
@@ -58,9 +64,8 @@ public record BucketObjectLock(@Nullable DefaultRetention rule) {
     private static DefaultRetention rule(XmlElement rule) {
         XmlElement retention = rule.requiredChild("DefaultRetention");
         retention.refuse("DefaultEventHold", "Use a default retention in days or years.");
-        RetentionMode mode = ObjectLockHeaders.mode(
-                        retention.text("Mode").map(String::strip).orElse(""))
-                .orElseThrow(XmlReader::malformed);
+        RetentionMode mode =
+                mode(retention.text("Mode").map(String::strip).orElse("")).orElseThrow(XmlReader::malformed);
         Optional<String> days = retention.text("Days");
         Optional<String> years = retention.text("Years");
         if (days.isPresent() == years.isPresent()) {
@@ -117,5 +122,12 @@ public record BucketObjectLock(@Nullable DefaultRetention rule) {
             }
             xml.close();
         });
+    }
+
+    /** Accepts exactly the names that S3 defines. */
+    public static Optional<RetentionMode> mode(String text) {
+        return Arrays.stream(RetentionMode.values())
+                .filter(mode -> mode.name().equals(text))
+                .findFirst();
     }
 }

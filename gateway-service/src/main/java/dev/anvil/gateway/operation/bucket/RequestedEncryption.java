@@ -1,4 +1,4 @@
-package dev.anvil.gateway.s3.encryption;
+package dev.anvil.gateway.operation.bucket;
 
 import dev.anvil.catalogue.attribute.EncryptionContext;
 import dev.anvil.catalogue.attribute.KmsKeyReference;
@@ -10,11 +10,23 @@ import dev.anvil.s3.error.S3ErrorException;
 import java.util.Optional;
 
 /** The encryption that a request or a bucket specifies for new objects. */
-public sealed interface RequestedEncryption {
+public sealed interface RequestedEncryption permits RequestedEncryption.SseS3, RequestedEncryption.SseKms, CustomerKey {
+    /** The names of the algorithms in headers and in the settings of buckets. */
+    String AES256 = "AES256";
+
+    String KMS = "aws:kms";
+    String KMS_DSSE = "aws:kms:dsse";
+
+    static S3ErrorException dsseNotImplemented() {
+        return new S3ErrorException(
+                S3ErrorCode.NOT_IMPLEMENTED,
+                "Encryption in two layers (aws:kms:dsse) is not implemented. Use aws:kms.");
+    }
+
     /** Creates a data key. Named keys belong to the bucket's owner, not to the writer. */
     NewObjectDataKey createDataKey(ObjectDataKeyFactory dataKeys, Bucket bucket);
 
-    /** Throws if the key does not exist. */
+    /** Throws if the key does not exist, or the bucket does not accept it. */
     void check(ObjectDataKeyFactory dataKeys, Bucket bucket);
 
     /** Encryption with the key of the installation. */

@@ -1,4 +1,4 @@
-package dev.anvil.gateway.s3.encryption;
+package dev.anvil.gateway.operation.bucket;
 
 import dev.anvil.catalogue.attribute.EncryptionContext;
 import dev.anvil.catalogue.bucket.Bucket;
@@ -57,7 +57,7 @@ public record BucketEncryption(
     }
 
     /** Refuses content that is encrypted with a key of the client, if the bucket blocks it. */
-    static void requireCustomerKeysAllowed(Bucket bucket) {
+    public static void requireCustomerKeysAllowed(Bucket bucket) {
         if (blocksCustomerKeys(bucket)) {
             throw new S3ErrorException(
                     S3ErrorCode.ACCESS_DENIED,
@@ -94,7 +94,7 @@ public record BucketEncryption(
         Optional<String> key =
                 byDefault.text("KMSMasterKeyID").map(String::strip).filter(name -> !name.isEmpty());
         return switch (byDefault.text("SSEAlgorithm").map(String::strip).orElse("")) {
-            case EncryptionHeaders.AES256 -> {
+            case RequestedEncryption.AES256 -> {
                 if (key.isPresent()) {
                     throw new S3ErrorException(
                             S3ErrorCode.INVALID_ARGUMENT,
@@ -102,8 +102,8 @@ public record BucketEncryption(
                 }
                 yield new RequestedEncryption.SseS3();
             }
-            case EncryptionHeaders.KMS -> new RequestedEncryption.SseKms(key, EncryptionContext.NONE, bucketKey);
-            case EncryptionHeaders.KMS_DSSE -> throw EncryptionHeaders.dsseNotImplemented();
+            case RequestedEncryption.KMS -> new RequestedEncryption.SseKms(key, EncryptionContext.NONE, bucketKey);
+            case RequestedEncryption.KMS_DSSE -> throw RequestedEncryption.dsseNotImplemented();
             default -> throw XmlReader.malformed();
         };
     }
@@ -136,10 +136,11 @@ public record BucketEncryption(
     private static void writeDefault(XmlWriter xml, RequestedEncryption encryption) {
         xml.open("ApplyServerSideEncryptionByDefault");
         switch (encryption) {
-            case RequestedEncryption.SseS3 _ -> xml.element("SSEAlgorithm", EncryptionHeaders.AES256);
+            case RequestedEncryption.SseS3 _ -> xml.element("SSEAlgorithm", RequestedEncryption.AES256);
             case RequestedEncryption.SseKms sseKms ->
-                xml.element("SSEAlgorithm", EncryptionHeaders.KMS)
+                xml.element("SSEAlgorithm", RequestedEncryption.KMS)
                         .optional("KMSMasterKeyID", sseKms.name().orElse(null));
+            case CustomerKey _ -> throw new IllegalArgumentException("the key of a client cannot be a default");
         }
         xml.close();
     }

@@ -1,0 +1,54 @@
+package dev.anvil.gateway.operation.object;
+
+import dev.anvil.gateway.body.BodyBufferPool;
+import dev.anvil.gateway.body.BodyStream;
+import dev.anvil.gateway.body.DigestingBodyStreamFactory;
+import dev.anvil.gateway.body.RequestBody;
+import dev.anvil.model.Checksum.Algorithm;
+import java.io.InputStream;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * The bytes of a new object or part.
+ *
+ * @param length empty if the client has not declared it
+ * @param checksums those that the client has chosen; empty for the default
+ * @param opener opens the bytes so that the given checksums are computed; called after all checks have passed
+ */
+public record NewContent(OptionalLong length, Set<Algorithm> checksums, Function<Set<Algorithm>, BodyStream> opener) {
+    /** The checksum that S3 computes if the client has chosen none. */
+    public static final Algorithm DEFAULT_CHECKSUM = Algorithm.CRC64NVME;
+
+    public NewContent {
+        checksums = Set.copyOf(checksums);
+    }
+
+    public static NewContent of(RequestBody body) {
+        return new NewContent(
+                body.length(), body.declaredChecksum().map(Set::of).orElse(Set.of()), body::open);
+    }
+
+    /** Computes the digests in parallel, with buffers of the pool. */
+    public static NewContent of(InputStream bytes, OptionalLong length, BodyBufferPool buffers) {
+        return new NewContent(length, Set.of(), digests -> DigestingBodyStreamFactory.open(bytes, digests, buffers));
+    }
+
+    /** Computes the digests on the calling thread. */
+    public static NewContent of(InputStream bytes, long length) {
+        return new NewContent(
+                OptionalLong.of(length),
+                Set.of(),
+                digests -> DigestingBodyStreamFactory.openOnCallingThread(bytes, digests));
+    }
+
+    NewContent withChecksums(Set<Algorithm> other) {
+        return new NewContent(length, other, opener);
+    }
+
+    /** Returns the checksums that are stored. Every object gets one. */
+    public Set<Algorithm> storedChecksums() {
+        return checksums.isEmpty() ? Set.of(DEFAULT_CHECKSUM) : checksums;
+    }
+}

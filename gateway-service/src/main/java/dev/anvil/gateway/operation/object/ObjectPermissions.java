@@ -1,0 +1,42 @@
+package dev.anvil.gateway.operation.object;
+
+import dev.anvil.gateway.auth.AppPolicyAction;
+import dev.anvil.gateway.auth.RequiredAclPermission;
+import dev.anvil.gateway.auth.RequiredPermission;
+
+/** The permissions that the operations on objects need. */
+public final class ObjectPermissions {
+    public static final RequiredPermission WRITE = toChange(AppPolicyAction.OBJECT_WRITE, "s3:PutObject");
+    public static final RequiredPermission WRITE_TAGS = toChange(AppPolicyAction.OBJECT_WRITE, "s3:PutObjectTagging");
+    public static final RequiredPermission BYPASS_GOVERNANCE =
+            RequiredPermission.of(AppPolicyAction.OBJECT_BYPASS_GOVERNANCE);
+
+    /** For a replica that replaces an object from before versioning. No access control list grants it. */
+    static final RequiredPermission REPLACE_VERSION = RequiredPermission.ofVersion(AppPolicyAction.OBJECT_DELETE);
+
+    private ObjectPermissions() {}
+
+    public static RequiredPermission read(boolean hasVersionId) {
+        return new RequiredPermission(
+                AppPolicyAction.OBJECT_READ,
+                hasVersionId ? "s3:GetObjectVersion" : "s3:GetObject",
+                RequiredAclPermission.OBJECT_READ,
+                true);
+    }
+
+    static RequiredPermission readTags(boolean hasVersionId) {
+        return new RequiredPermission(
+                AppPolicyAction.OBJECT_READ,
+                hasVersionId ? "s3:GetObjectVersionTagging" : "s3:GetObjectTagging",
+                RequiredAclPermission.NONE,
+                true);
+    }
+
+    static RequiredPermission delete(boolean hasVersionId) {
+        return toChange(AppPolicyAction.OBJECT_DELETE, hasVersionId ? "s3:DeleteObjectVersion" : "s3:DeleteObject");
+    }
+
+    private static RequiredPermission toChange(AppPolicyAction action, String policyAction) {
+        return new RequiredPermission(action, policyAction, RequiredAclPermission.BUCKET_WRITE, false);
+    }
+}
