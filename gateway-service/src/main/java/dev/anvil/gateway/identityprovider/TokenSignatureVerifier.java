@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 final class TokenSignatureVerifier {
     /**
      * The number of requests that may wait for the providers of an account. Each occupies a place in
-     * {@link dev.anvil.gateway.admission.FairRequestMemoryLimiter}, and any account can have providers that do not
+     * {@code FairRequestMemoryLimiter}, and any account can have providers that do not
      * answer.
      */
     static final int MAX_PER_ACCOUNT = Math.max(32, 2 * Runtime.getRuntime().availableProcessors());

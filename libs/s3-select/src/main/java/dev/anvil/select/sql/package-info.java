@@ -1,6 +1,6 @@
 /**
  * The SQL dialect of S3 Select: parser and evaluation. An expression is parsed to a {@link
- * dev.anvil.gateway.s3.select.sql.Query}, which is then applied to one {@link dev.anvil.gateway.s3.select.sql.Row}
+ * dev.anvil.select.sql.Query}, which is then applied to one {@link dev.anvil.select.sql.Row}
  * after the other.
  */
 @NullMarked
