@@ -34,6 +34,7 @@ class ShrinkingClusterIT {
             cluster.useDisks(4);
             try (S3Client s3 = cluster.add().node().client()) {
                 objects.createBucket(s3);
+                s3.createBucket(b -> b.bucket(HotKeys.BUCKET));
             }
             cluster.addTwo();
             cluster.awaitHealthy();
@@ -64,7 +65,11 @@ class ShrinkingClusterIT {
         assertThat(unconfirmed.status()).isEqualTo(1);
         assertThat(unconfirmed.output()).contains("nothing was changed", "--yes");
 
-        run(other, "anvil admin nodes drain NODE --wait", leaving, "--yes").succeeded();
+        try (PauseMeter clients = new PauseMeter(cluster.except(leaving))) {
+            run(other, "anvil admin nodes drain NODE --wait", leaving, "--yes").succeeded();
+            System.out.println("The longest pause during the drain: " + clients.awaitRounds(1));
+            assertThat(clients.errors()).isEmpty();
+        }
         run(other, "anvil admin nodes decommission NODE", leaving).succeeded();
         run(leaving.node(), "anvil down", leaving).succeeded();
         leaving.node().close();
