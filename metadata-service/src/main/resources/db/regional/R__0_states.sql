@@ -1,5 +1,5 @@
--- The names of the numbers in the tables. The planner replaces each call by its value, so partial indexes remain usable,
--- and a misspelled name is an error. Flyway executes this file first.
+-- The names of the numbers in the tables. The planner replaces each call by its value, so partial indexes remain
+-- usable, and a misspelled name is an error. Flyway executes this file first.
 
 -- bucket.versioning
 create or replace function versioning_off() returns smallint immutable parallel safe return 0;
@@ -14,6 +14,10 @@ create or replace function blob_forgotten() returns smallint immutable parallel 
 -- object_version.retention_mode
 create or replace function retention_governance() returns smallint immutable parallel safe return 1;
 create or replace function retention_compliance() returns smallint immutable parallel safe return 2;
+
+-- object_version.ordinal is odd if the version had no older one when it was written, which saves searches.
+create or replace function may_have_older(p_ordinal bigint) returns boolean immutable parallel safe
+return p_ordinal % 2 = 0;
 
 -- The kind of a row of a listing. A continuation is the last row of a truncated page.
 create or replace function listed_entry() returns integer immutable parallel safe return 0;

@@ -1,7 +1,47 @@
 -- How the row of a version is built and stored. Functions pass whole rows, so a new column is added only here.
 
--- Stores rows as the latest ones of their keys, in place of the present ones. The caller holds the locks of the keys, and
--- adds the replaced rows to the history.
+-- The row for a put. It gets its place among the versions of its key from place_version.
+create or replace function new_version(p_put put) returns object_version language plpgsql stable as $$
+declare
+    fresh object_version;
+begin
+    fresh.bucket_id := p_put.bucket_id;
+    fresh.key := p_put.key;
+    fresh.commit_id := p_put.commit_id;
+    fresh.written_by := p_put.written_by;
+    fresh.blob_id := (p_put.blob).blob_id;
+    fresh.size := p_put.size;
+    fresh.etag := p_put.etag;
+    fresh.checksums := p_put.checksums;
+    fresh.attributes := p_put.attributes;
+    fresh.tags := p_put.tags;
+    fresh.part_count := 0;
+    fresh.delete_marker := false;
+    fresh.copied := false;
+    if p_put.extras is not null then
+        fresh := jsonb_populate_record(fresh, p_put.extras);
+    end if;
+    return fresh;
+end $$;
+
+create or replace function delete_marker_of(p_bucket uuid, p_key text, p_commit uuid) returns object_version
+language plpgsql stable as $$
+declare
+    nothing put;
+    marker object_version;
+begin
+    nothing.bucket_id := p_bucket;
+    nothing.key := p_key;
+    nothing.commit_id := p_commit;
+    nothing.size := 0;
+    nothing.etag := '';
+    marker := new_version(nothing);
+    marker.delete_marker := true;
+    return marker;
+end $$;
+
+-- Stores rows as the latest ones of their keys, in place of the present ones. The caller holds the locks of the keys,
+-- and adds the replaced rows to the history.
 create or replace function store_latest(p_rows object_version[]) returns void language plpgsql as $$
 begin
     insert into object_version select * from unnest(p_rows)

@@ -22,6 +22,20 @@ $$;
 create or replace function metadata_size(p_row object_version) returns bigint language sql stable parallel safe
 as $$ select coalesce(metadata_size(p_row.key, p_row.attributes, p_row.tags) + p_row.part_count * row_size(), 0) $$;
 
+-- Records a change of a bucket's usage. The parameters are columns of usage_delta; note_history writes the others.
+create or replace function note_usage(
+    p_bucket uuid, p_objects bigint default 0, p_versions bigint default 0, p_bytes bigint default 0,
+    p_pending_bytes bigint default 0, p_metadata_bytes bigint default 0, p_changed timestamptz default null,
+    p_removed integer default 0
+) returns void language plpgsql as $$
+begin
+    if (p_objects, p_versions, p_bytes, p_pending_bytes, p_metadata_bytes) <> (0, 0, 0, 0, 0)
+            or p_changed is not null then
+        insert into usage_delta (bucket_id, objects, versions, bytes, pending_bytes, metadata_bytes, changed, removed)
+        values (p_bucket, p_objects, p_versions, p_bytes, p_pending_bytes, p_metadata_bytes, p_changed, p_removed);
+    end if;
+end $$;
+
 -- Records that rows have entered the history or, with negative sizes, that they have left it.
 create or replace function note_history(p_bucket uuid, p_held boolean, p_bytes bigint, p_metadata_bytes bigint)
 returns void language plpgsql as $$
@@ -104,7 +118,7 @@ declare
     versioned boolean;
     held timestamptz;
 begin
-    select versioning <> 0 into versioned from bucket
+    select versioning <> versioning_off() into versioned from bucket
     where bucket_id = p_row.bucket_id and cut >= since_of(p_row);
     if not found then
         return '-infinity';

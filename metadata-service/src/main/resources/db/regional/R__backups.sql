@@ -12,7 +12,8 @@ end $$;
 -- because a restore would otherwise lose old objects that no client has touched.
 create or replace function age_of_unknown_backups() returns interval language sql stable
 as $$
-    select case when coalesce(current_setting('anvil.location', true), '') = '' or current_setting('archive_mode') <> 'off'
+    select case when coalesce(current_setting('anvil.location', true), '') = ''
+        or current_setting('archive_mode') <> 'off'
         then interval '48 hours' else interval '0' end
 $$;
 
@@ -123,7 +124,8 @@ begin
     ), passed_on as (
         update kept_blob k set backup = older from page where k.blob_id = page.blob_id and older is not null
     ), gone as (
-        delete from kept_blob where blob_id = any (array(select blob_id from page where older is null)) returning blob_id
+        delete from kept_blob where blob_id = any (array(select blob_id from page where older is null))
+        returning blob_id
     ), tasks as (
         insert into outbox (type, subject, due)
         select task_type('RECLAIM_BLOB'), blob_id::text, clock_timestamp() from gone
@@ -153,7 +155,7 @@ language plpgsql set jit = off as $$
 begin
     update backup b set repaired_drives = repaired_drives || p_drive
     where number > 0 and p_drive <> all (repaired_drives) and exists (
-        select from blob where blob_id = any (p_blobs) and state = 1 and blob_id <= b.newest_blob
+        select from blob where blob_id = any (p_blobs) and state = blob_live() and blob_id <= b.newest_blob
         union all
         select from kept_blob k where blob_id = any (p_blobs) and b.number <= k.backup and known_as <= b.newest_blob);
 end $$;

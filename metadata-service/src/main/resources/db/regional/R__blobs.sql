@@ -1,3 +1,45 @@
+-- Adds live blobs with one reference each, and returns their ids. A blob is left out if it exists, because its commit
+-- was sent before. Its time of birth is the answer to such a commit.
+create or replace function insert_blobs(p_blobs new_blob[], p_births timestamptz[]) returns uuid[]
+language plpgsql as $$
+declare
+    late_bound uuid := late_blob_bound(now());
+    inserted uuid[];
+    one new_blob;
+begin
+    if cardinality(p_blobs) = 1 then
+        -- This statement starts faster than the one for batches.
+        one := p_blobs[1];
+        insert into blob (blob_id, length, data, parity, unit_bytes, placement, sha256, born, refs, state)
+        values (
+            one.blob_id, one.length, one.data, one.parity, one.unit_bytes, one.placement, one.sha256, p_births[1], 1,
+            blob_live())
+        on conflict (blob_id) do nothing;
+        inserted := case when found then array[one.blob_id] else '{}' end;
+    else
+        with born as (
+            insert into blob (blob_id, length, data, parity, unit_bytes, placement, sha256, born, refs, state)
+            select blob_id, length, data, parity, unit_bytes, placement, sha256, p_births[ordinality], 1, blob_live()
+            from unnest(p_blobs) with ordinality
+            on conflict (blob_id) do nothing returning blob_id)
+        select array(select blob_id from born) into inserted;
+    end if;
+    foreach one in array p_blobs loop
+        continue when one.blob_id <> all (inserted);
+        if one.blob_id < late_bound then
+            insert into changed_blob (blob_id) values (one.blob_id);
+        end if;
+        if one.strays is not null then
+            perform record_stray_shards(one.blob_id, one.strays);
+        end if;
+        if one.needs_repair then
+            insert into outbox (type, subject, due)
+            values (task_type('REPAIR_BLOB'), one.blob_id::text, clock_timestamp());
+        end if;
+    end loop;
+    return inserted;
+end $$;
+
 -- Adds and removes references in one statement, so that a blob in both lists never dies in between. The caller has
 -- checked under the blobs' locks that those it adds references to are live (rule DEAD). A blob without references is
 -- dead, and is reclaimed unless a backup refers to it.
@@ -10,12 +52,12 @@ begin
         with dropped as (
             update blob set
                 refs = refs - 1,
-                state = case when refs = 1 then 2 else state end,
+                state = case when refs = 1 then blob_dead() else state end,
                 dead_at = case when refs = 1 then clock_timestamp() end
             where blob_id = p_dropped[1]
             returning blob_id, state
         )
-        select array_agg(blob_id) into dead from dropped where state = 2;
+        select array_agg(blob_id) into dead from dropped where state = blob_dead();
     elsif cardinality(p_taken) + cardinality(p_dropped) > 0 then
         perform from blob where blob_id = any (p_taken || p_dropped) order by blob_id for update;
         with change as (
@@ -26,13 +68,13 @@ begin
         ), shifted as (
             update blob set
                 refs = refs + change.by,
-                state = case when refs + change.by = 0 then 2 else state end,
+                state = case when refs + change.by = 0 then blob_dead() else state end,
                 dead_at = case when refs + change.by = 0 then clock_timestamp() end
             from change
             where blob_id = change.id
             returning blob_id, state
         )
-        select array_agg(blob_id) into dead from shifted where state = 2;
+        select array_agg(blob_id) into dead from shifted where state = blob_dead();
     end if;
     if dead is not null then
         perform reclaim_or_keep(dead, p_reclaim_delay);
@@ -52,8 +94,6 @@ begin
     end if;
 end $$;
 
-drop function if exists forget_shards(uuid, uuid[]);
-
 -- Clears the slots of deleted shards of dead blobs, and forgets a blob with its last shard. p_owners[i] is the blob of
 -- p_shards[i]. Returns those of p_blobs that are forgotten. Shards that were replaced while such a blob was live are
 -- reclaimed next, so that deleted content does not stay on the drives from which it was moved.
@@ -68,7 +108,8 @@ begin
     perform from blob where blob_id = any (p_blobs || retired) order by blob_id for update;
     with released as (
         update blob r set dead_at = (select dead_at from blob where blob_id = r.retired_from), retired_from = null
-        where r.blob_id = any (retired) and r.state = 2 and (select state from blob where blob_id = r.retired_from) = 2
+        where r.blob_id = any (retired) and r.state = blob_dead()
+            and (select state from blob where blob_id = r.retired_from) = blob_dead()
         returning r.blob_id
     ), no_longer_kept as (
         delete from kept_blob where blob_id = any (array(select blob_id from released))
@@ -80,16 +121,17 @@ begin
     select drive, count(*)
     from blob d, generate_series(0, length(d.placement) - 32, 32) as at,
         lateral (select encode(substr(d.placement, at + 1, 16), 'hex')::uuid as drive) as slot
-    where lost <> '{}' and d.blob_id = any (p_blobs) and d.state = 2 and drive = any (lost)
+    where lost <> '{}' and d.blob_id = any (p_blobs) and d.state = blob_dead() and drive = any (lost)
         and encode(substr(d.placement, at + 17, 16), 'hex')::uuid = any (p_shards)
     group by drive order by drive
     on conflict (drive_id) do update set shards = a.shards + excluded.shards;
     delete from stray_shard s
     where s.shard_id = any (p_shards)
-        and exists (select from blob b where b.blob_id = s.blob_id and b.blob_id = any (p_blobs) and b.state = 2);
+        and exists (select from blob b where b.blob_id = s.blob_id and b.blob_id = any (p_blobs)
+            and b.state = blob_dead());
     update blob b set
         placement = case when remaining.none then '' else remaining.placement end,
-        state = case when remaining.none then 3 else 2 end
+        state = case when remaining.none then blob_forgotten() else blob_dead() end
     from (
         select blob_id, bool_and(slot = nothing) as none, string_agg(slot, '' order by at) as placement
         from (
@@ -98,14 +140,14 @@ begin
                         in (select * from unnest(p_owners, p_shards))
                     then nothing else substr(d.placement, at + 1, 32) end as slot
             from blob d cross join generate_series(0, length(d.placement) - 32, 32) as at
-            where d.blob_id = any (p_blobs) and d.state = 2
+            where d.blob_id = any (p_blobs) and d.state = blob_dead()
         ) as slots
         group by blob_id
     ) as remaining
     where b.blob_id = remaining.blob_id;
     return query
     select id from unnest(p_blobs) as wanted (id)
-    where not exists (select from blob b where b.blob_id = wanted.id and b.state <> 3);
+    where not exists (select from blob b where b.blob_id = wanted.id and b.state <> blob_forgotten());
 end $$;
 
 -- Puts a new shard into a slot of a live blob, if its placement did not change since the caller read it and rule C
@@ -121,7 +163,7 @@ declare
     refusal text;
 begin
     select * into known from blob where blob_id = p_blob for update;
-    if not found or known.state <> 1 then
+    if not found or known.state <> blob_live() then
         return 'LOST';
     elsif p_slot < 0 or p_slot * 32 >= length(known.placement) then
         return 'INVALID_ARGUMENT';
@@ -152,12 +194,11 @@ begin
 end $$;
 
 -- Puts new shards into slots of a live blob, if its placement did not change since the caller read it and rule C allows
--- them. A slot of zeros in p_placement keeps its shard; with another scheme or unit size every slot must be given. The
+-- them. A slot of zeros in p_new keeps its shard; with another scheme or unit size every slot must be given. The
 -- replaced shards become the dead blob p_retired, which is kept for backups unless their drives need the space.
 create or replace function replace_shards(
-    p_blob uuid, p_placement_version integer, p_data smallint, p_parity smallint, p_unit_bytes integer,
-    p_placement bytea, p_strays bytea, p_oldest timestamptz, p_newest timestamptz, p_commit_age interval,
-    p_retired uuid, p_needs_space boolean, p_reclaim_delay interval
+    p_new new_blob, p_placement_version integer, p_retired uuid, p_needs_space boolean, p_commit_age interval,
+    p_reclaim_delay interval
 ) returns text
 language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 declare
@@ -165,24 +206,23 @@ declare
     known blob;
     same_coding boolean;
     merged bytea;
-    retired bytea;
     is_valid boolean;
     refusal text;
-    delay interval := greatest(p_reclaim_delay, case when not p_needs_space then age_of_unknown_backups() end);
 begin
-    select * into known from blob where blob_id = p_blob for update;
-    if not found or known.state <> 1 then
+    select * into known from blob where blob_id = p_new.blob_id for update;
+    if not found or known.state <> blob_live() then
         return 'LOST';
     end if;
-    same_coding := (known.data, known.parity, known.unit_bytes) = (p_data, p_parity, p_unit_bytes);
+    same_coding := (known.data, known.parity, known.unit_bytes) = (p_new.data, p_new.parity, p_new.unit_bytes);
     select string_agg(slot, '' order by at),
         (same_coding or bool_and(slot <> nothing))
-            and count(*) filter (where slot <> nothing) = count(distinct substr(slot, 1, 16)) filter (where slot <> nothing)
+            and count(*) filter (where slot <> nothing)
+                = count(distinct substr(slot, 1, 16)) filter (where slot <> nothing)
     into merged, is_valid
     from (
-        select at, case when same_coding and substr(p_placement, at + 1, 32) = nothing
-            then substr(known.placement, at + 1, 32) else substr(p_placement, at + 1, 32) end as slot
-        from generate_series(0, length(p_placement) - 32, 32) as at
+        select at, case when same_coding and substr(p_new.placement, at + 1, 32) = nothing
+            then substr(known.placement, at + 1, 32) else substr(p_new.placement, at + 1, 32) end as slot
+        from generate_series(0, length(p_new.placement) - 32, 32) as at
     ) as slots;
     if same_coding and merged = known.placement then
         return 'OK';
@@ -191,44 +231,48 @@ begin
     elsif not is_valid then
         return 'INVALID_ARGUMENT';
     end if;
-    refusal := check_id_ages(p_oldest, p_newest, p_commit_age);
+    refusal := check_id_ages(p_new.oldest, p_new.newest, p_commit_age);
     if refusal is not null then
         return refusal;
     end if;
     update blob set
-        data = p_data, parity = p_parity, unit_bytes = p_unit_bytes, placement = merged,
+        data = p_new.data, parity = p_new.parity, unit_bytes = p_new.unit_bytes, placement = merged,
         placement_version = placement_version + 1,
         repair_noted = null
-    where blob_id = p_blob;
-    perform record_stray_shards(p_blob, p_strays);
+    where blob_id = p_new.blob_id;
+    perform record_stray_shards(p_new.blob_id, p_new.strays);
+    perform retire_shards(known, merged, p_retired, p_needs_space, p_reclaim_delay);
+    return 'OK';
+end $$;
 
+-- Makes the dead blob p_retired of the shards that a blob had before it got p_placement.
+create or replace function retire_shards(
+    p_former blob, p_placement bytea, p_retired uuid, p_needs_space boolean, p_reclaim_delay interval
+) returns void language plpgsql as $$
+declare
+    nothing bytea := decode(repeat('00', 32), 'hex');
+    delay interval := greatest(p_reclaim_delay, case when not p_needs_space then age_of_unknown_backups() end);
+    retired bytea;
+begin
     -- A shard that is anywhere in the new placement is never retired.
-    select string_agg(case when position(slot in merged) > 0 then nothing else slot end, '' order by at) into retired
-    from generate_series(0, length(known.placement) - 32, 32) as at, substr(known.placement, at + 1, 32) as slot;
+    select string_agg(case when position(slot in p_placement) > 0 then nothing else slot end, '' order by at)
+    into retired
+    from generate_series(0, length(p_former.placement) - 32, 32) as at, substr(p_former.placement, at + 1, 32) as slot;
     insert into blob (blob_id, length, born, dead_at, refs, unit_bytes, data, parity, state, placement, retired_from)
-    values (p_retired, known.length, clock_timestamp(), clock_timestamp() + delay - p_reclaim_delay, 0,
-        known.unit_bytes, known.data, known.parity, 2, retired, p_blob);
-    -- The ids of these shards are not derived from p_retired. Without these rows, the sweep would delete them early, and
-    -- count them as signs of a catalogue that lost rows.
+    values (p_retired, p_former.length, clock_timestamp(), clock_timestamp() + delay - p_reclaim_delay, 0,
+        p_former.unit_bytes, p_former.data, p_former.parity, blob_dead(), retired, p_former.blob_id);
+    -- The ids of these shards are not derived from p_retired. Without these rows, the sweep would delete them early,
+    -- and count them as signs of a catalogue that lost rows.
     insert into stray_shard (shard_id, drive_id, blob_id)
     select encode(substr(slot, 17, 16), 'hex')::uuid, encode(substr(slot, 1, 16), 'hex')::uuid, p_retired
     from generate_series(0, length(retired) - 32, 32) as at, substr(retired, at + 1, 32) as slot
     where slot <> nothing
     on conflict (shard_id, drive_id) do update set blob_id = excluded.blob_id;
-    perform reclaim_or_keep(array[p_retired], delay, p_blob);
+    perform reclaim_or_keep(array[p_retired], delay, p_former.blob_id);
     if p_needs_space then
         perform give_up_blobs(array[p_retired], 'SPACE');
     end if;
-    return 'OK';
 end $$;
-
--- The earlier release calls this during a rolling upgrade, with a time to keep the shards that is zero for full drives.
-create or replace function replace_shards(
-    p_blob uuid, p_placement_version integer, p_data smallint, p_parity smallint, p_unit_bytes integer,
-    p_placement bytea, p_strays bytea, p_oldest timestamptz, p_newest timestamptz, p_commit_age interval,
-    p_retired uuid, p_keep interval, p_reclaim_delay interval
-) returns text language sql
-as $$ select replace_shards($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, p_keep = interval '0', $13) $$;
 
 -- Puts a repair task into the outbox, at most one per blob within p_quiet. A successful swap_shard allows the next one
 -- at once.
@@ -236,7 +280,7 @@ create or replace function note_damage(p_blob uuid, p_quiet interval) returns vo
 language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 begin
     update blob set repair_noted = clock_timestamp()
-    where blob_id = p_blob and state = 1
+    where blob_id = p_blob and state = blob_live()
         and (repair_noted is null or repair_noted < clock_timestamp() - p_quiet);
     if found then
         insert into outbox (type, subject, due) values (task_type('REPAIR_BLOB'), p_blob::text, clock_timestamp());
@@ -269,7 +313,7 @@ begin
         order by 1
     loop
         update blob set damaged_shards = damaged_shards || shard, repair_noted = null
-        where blob_id = broken and state = 1 and array_position(damaged_shards, shard) is null;
+        where blob_id = broken and state = blob_live() and array_position(damaged_shards, shard) is null;
         newly_damaged := newly_damaged + found::integer;
         perform note_damage(broken, p_quiet);
         noted := noted || broken;

@@ -1,7 +1,3 @@
-drop function if exists close_bucket(uuid, interval);
-drop function if exists close_bucket(uuid);
-drop function if exists abort_next_upload(uuid, interval);
-
 -- Closes a bucket if it has no version and no delete marker. As in S3, uploads do not keep a bucket: the
 -- caller aborts them afterwards. Every commit holds the bucket's lock shared, so it is either finished before or
 -- refused afterwards.
@@ -68,12 +64,15 @@ create or replace function set_versioning(p_bucket uuid, p_versioning smallint) 
 language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 begin
     perform lock_bucket_exclusively(p_bucket);
-    if p_versioning <> 0 and exists (select from bucket where bucket_id = p_bucket and base_id is not null) then
+    if p_versioning <> versioning_off()
+        and exists (select from bucket where bucket_id = p_bucket and base_id is not null) then
         perform refuse('INVALID_BUCKET_STATE', 'a branch cannot have versioning; its history keeps earlier objects');
-    elsif p_versioning = 1
-            and exists (select from bucket where bucket_id = p_bucket and change_id is not null and versioning <> 1) then
+    elsif p_versioning = versioning_enabled()
+            and exists (select from bucket
+                where bucket_id = p_bucket and change_id is not null and versioning <> versioning_enabled()) then
         -- Its staged rows have the id of the null version, which they could not keep.
-        perform refuse('CONFLICT', 'a restore or a merge of the bucket is running: enable versioning when it has ended');
+        perform refuse('CONFLICT',
+            'a restore or a merge of the bucket is running: enable versioning when it has ended');
     end if;
     update bucket set versioning = p_versioning where bucket_id = p_bucket and not closed;
     return found;

@@ -27,7 +27,7 @@ begin
 end $$;
 
 create or replace trigger note_changed_blob after update of placement, damaged_shards on blob
-for each row when (new.state = 1) execute function note_changed_blob();
+for each row when (new.state = blob_live()) execute function note_changed_blob();
 
 -- Cuts up to 64 ranges of p_rows rows off each range that has grown, and returns their number.
 create or replace function split_census_ranges(p_rows integer) returns integer language plpgsql as $$
@@ -146,7 +146,8 @@ begin
         select wanted.id, wanted.spare
         from unnest(p_blobs, p_versions, p_spare_shards) as wanted (id, version, spare),
             lateral (
-                select from blob where blob_id = wanted.id and state = 1 and placement_version = wanted.version
+                select from blob where blob_id = wanted.id and state = blob_live()
+                    and placement_version = wanted.version
                 for no key update skip locked) as locked
     ), noted as (
         update blob set repair_noted = now()

@@ -188,22 +188,6 @@ begin
     return c;
 end $$;
 
-create or replace function delete_marker_of(p_bucket uuid, p_key text, p_commit uuid) returns object_version
-language plpgsql immutable as $$
-declare
-    marker object_version;
-begin
-    marker.bucket_id := p_bucket;
-    marker.key := p_key;
-    marker.commit_id := p_commit;
-    marker.size := 0;
-    marker.part_count := 0;
-    marker.delete_marker := true;
-    marker.copied := false;
-    marker.etag := '';
-    return marker;
-end $$;
-
 -- Counts a staged row that replaces p_present, or with p_sign = -1 its removal.
 create or replace function count_difference(
     c bucket_change, p_present object_version, p_staged object_version, p_sign integer
@@ -338,7 +322,7 @@ begin
     if c.kind = 'EXTRACT' then
         update bucket set expires = now() where bucket_id = c.source_id;
         -- For note_mass_deletions, an archive is as many puts as it has files.
-        perform note_usage(c.bucket_id, 0, 0, 0, 0, 0, c.published, c.replaced::integer);
+        perform note_usage(c.bucket_id, p_changed => c.published, p_removed => c.replaced::integer);
     elsif restores_whole_bucket(c) then
         perform rewind_merges(c.bucket_id, c.source_at);
     end if;
@@ -351,8 +335,8 @@ begin
 end $$;
 
 -- Called when a whole bucket returns to its state at p_at, which undoes the later merges. The next merge of each branch
--- then continues from the one that was in effect at that time, and so contains their changes again. A branch stays as it
--- is if that merge, or the state that it had then, is no longer known.
+-- then continues from the one that was in effect at that time, and so contains their changes again. A branch stays as
+-- it is if that merge, or the state that it had then, is no longer known.
 create or replace function rewind_merges(p_bucket uuid, p_at timestamptz) returns void
 language plpgsql as $$
 declare
@@ -453,7 +437,9 @@ begin
         delete from object_version where bucket_id = p_bucket.bucket_id and key = p_key and latest;
         if found then
             perform add_to_history(present, p_bucket.published), add_event(present, true),
-                note_usage(p_bucket.bucket_id, -1, -1, -present.size, 0, -metadata_size(present));
+                note_usage(
+                    p_bucket.bucket_id, p_objects => -1, p_versions => -1, p_bytes => -present.size,
+                    p_metadata_bytes => -metadata_size(present));
         end if;
         return;
     end if;
@@ -501,7 +487,9 @@ begin
         moved := array_append(moved, v);
     end loop;
     insert into object_version select * from unnest(moved);
-    perform note_usage(p_bucket.bucket_id, count(*), count(*), sum(m.size)::bigint, 0, sum(metadata_size(m))::bigint)
+    perform note_usage(
+        p_bucket.bucket_id, p_objects => count(*), p_versions => count(*), p_bytes => sum(m.size)::bigint,
+        p_metadata_bytes => sum(metadata_size(m))::bigint)
     from unnest(moved) as m;
 end $$;
 
@@ -526,7 +514,9 @@ begin
         select held, count(*) as objects, sum(size)::bigint as bytes, sum(metadata_size(version))::bigint as metadata
         from gone group by held
     loop
-        perform note_usage(p_bucket, -total.objects, -total.objects, -total.bytes, 0, -total.metadata),
+        perform note_usage(
+            p_bucket, p_objects => -total.objects, p_versions => -total.objects, p_bytes => -total.bytes,
+            p_metadata_bytes => -total.metadata),
             note_history(p_bucket, total.held, total.bytes, total.metadata);
     end loop;
 end $$;
@@ -555,7 +545,9 @@ begin
         inherited.since := '-infinity';
         insert into object_version values (inherited.*);
         perform take_references(blobs_of(inherited)),
-            note_usage(p_bucket, 1, 1, inherited.size, 0, metadata_size(inherited));
+            note_usage(
+                p_bucket, p_objects => 1, p_versions => 1, p_bytes => inherited.size,
+                p_metadata_bytes => metadata_size(inherited));
     end if;
 end $$;
 

@@ -1,270 +1,216 @@
--- DeleteObject: with a version id it deletes that version for good. Without one it adds a delete marker, or deletes the
--- object where the bucket never had versioning.
---
--- With p_in_batch it never waits for a blob, as settling a key would, because other transactions may wait for the keys
--- of the deletions before it. Its outcome is then BUSY, and nothing has changed.
---
--- p_original is the time of the delete marker that p_marker names, if the new one is a replica of it. With p_restores
--- it is stored even if it was deleted for good. Without p_event webhooks are not notified.
-drop function if exists delete_object(uuid, text, uuid, uuid, text, timestamptz, bigint, interval, boolean);
-drop function if exists delete_object(uuid, text, uuid, uuid, text, timestamptz, bigint, interval, boolean, boolean);
-drop function if exists delete_object(
-    uuid, text, uuid, uuid, text, timestamptz, bigint, interval, boolean, boolean, timestamptz);
-drop function if exists delete_object(
-    uuid, text, uuid, uuid, text, timestamptz, bigint, interval, boolean, boolean, timestamptz, boolean);
-create or replace function delete_object(
-    p_bucket uuid, p_key text, p_version uuid, p_marker uuid, p_if_match text, p_if_unmodified_since timestamptz,
-    p_if_size bigint, p_reclaim_delay interval, p_bypass_governance boolean, p_in_batch boolean default false,
-    p_original timestamptz default null, p_event boolean default true, p_restores boolean default false,
-    out outcome text, out version_id uuid, out delete_marker boolean, out existed boolean, out versioned boolean
-) language plpgsql as $$
-#variable_conflict use_column
+-- Executes deletions that have arrived together, in the way of commit_objects.
+create or replace function delete_objects(p_deletions deletion[], p_reclaim_delay interval)
+returns table (outcome text, version_id uuid, delete_marker boolean, existed boolean, versioned boolean)
+language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 declare
-    versioning smallint;
-    layered boolean;
-    branch boolean;
-    over_quota boolean;
-    cut timestamptz;
-    changed timestamptz;
-    -- Lifecycles, unlike clients, state a time with milliseconds.
-    by_client boolean := p_event and coalesce(date_trunc('second', p_if_unmodified_since) = p_if_unmodified_since, true);
-    present object_version;
-    gone object_version;
-    fresh object_version;
-    heir object_version;
-begin
-    perform lock_key(p_bucket, p_key);
-    select b.versioning, b.layered, b.base_id is not null, b.cut, b.metadata_over_quota
-    into versioning, layered, branch, cut, over_quota
-    from bucket b where b.bucket_id = p_bucket and not b.closed;
-    if not found then
-        outcome := 'NO_SUCH_BUCKET';
-        return;
-    elsif layered and p_in_batch then
-        outcome := 'BUSY';
-        return;
-    elsif branch and over_quota and (find_version(p_bucket, p_key, null)).key is null then
-        -- The deletion of an inherited object only adds rows.
-        outcome := 'QUOTA_EXCEEDED';
-        return;
-    elsif layered then
-        perform settle_key(p_bucket, p_key);
-    end if;
-    if p_original is not null and versioning <> 1 then
-        outcome := 'INVALID_BUCKET_STATE';
-        return;
-    end if;
-    versioned := versioning <> 0;
-    delete_marker := false;
-    existed := false;
-    version_id := p_version;
-    outcome := 'OK';
-    select * into present from object_version o where o.bucket_id = p_bucket and o.key = p_key and o.latest;
-    gone := present;
-    if branch and present.delete_marker then
-        perform wait_for_standbys();
-        return;
-    elsif p_version is not null and present.version_id is distinct from p_version then
-        gone := null;
-        select * into gone from object_version o
-        where o.bucket_id = p_bucket and o.key = p_key and o.version_id = p_version and not o.latest;
-    end if;
-    if gone.key is null then
-        perform wait_for_standbys();
-    end if;
-    if p_if_match is not null or p_if_unmodified_since is not null or p_if_size is not null then
-        -- Deleting an object that does not exist succeeds, whatever the conditions.
-        if gone.key is null then
-            return;
-        end if;
-        -- All conditions must hold. In HTTP's conditional reads an entity tag overrides a time; here an object that was
-        -- written again with the same bytes must survive. A delete marker has a time, but neither entity tag nor size.
-        if gone.delete_marker and (p_version is null or p_if_match is not null or p_if_size is not null)
-                or p_if_match not in ('*', gone.etag)
-                -- Clients send whole seconds, workers the milliseconds that the catalogue returned.
-                or date_trunc(
-                    case when date_trunc('second', p_if_unmodified_since) = p_if_unmodified_since
-                        then 'second' else 'milliseconds' end,
-                    gone.modified) > p_if_unmodified_since
-                or gone.size <> p_if_size then
-            outcome := 'PRECONDITION_FAILED';
-            return;
-        end if;
-    end if;
-    -- These deletions only add a row, and clients can repeat them without limit.
-    if (over_quota or current_setting('anvil.disk_full', true) = 'on') and versioned and p_event then
-        if p_version is null and coalesce(present.delete_marker, true)
-                or p_version is not null and gone.key is null and remembers_deletions(p_bucket) then
-            outcome := case when over_quota then 'QUOTA_EXCEEDED' else 'STORAGE_FULL' end;
-            return;
-        end if;
-    end if;
-    if branch and gone.key is not null then
-        -- The marker hides the object of the bucket from which the branch was created.
-        perform place_version(
-            versioning, present, delete_marker_of(p_bucket, p_key, gen_random_uuid()), '{}', '{}', p_reclaim_delay);
-        version_id := gone.version_id;
-        existed := true;
-        return;
-    elsif p_version is null and versioning <> 0 then
-        fresh := delete_marker_of(p_bucket, p_key, p_marker);
-        if p_original is not null then
-            fresh.commit_id := gen_random_uuid();
-            fresh.version_id := p_marker;
-            fresh.modified := p_original;
-            -- A delete marker has no settings to merge, so it need not be sent again.
-            if check_replica(p_bucket, p_key, to_jsonb(fresh) || jsonb_build_object('restores', p_restores))
-                    is not null then
-                outcome := 'PRECONDITION_FAILED';
-                return;
-            end if;
-        end if;
-        fresh := place_version(versioning, present, fresh, '{}', '{}', p_reclaim_delay);
-        version_id := fresh.version_id;
-        delete_marker := true;
-        existed := present.key is not null and not present.delete_marker;
-        return;
-    end if;
-    if gone.key is null then
-        if versioned and p_event and p_version is not null then
-            -- Its replica may still be on the way.
-            gone.bucket_id := p_bucket;
-            gone.key := p_key;
-            gone.version_id := p_version;
-            gone.modified := catalogue_clock();
-            perform note_deleted_version(gone);
-        end if;
-        return;
-    end if;
-    if is_held(gone, p_bypass_governance) then
-        outcome := 'OBJECT_LOCKED';
-        return;
-    end if;
-    existed := true;
-    version_id := gone.version_id;
-    delete_marker := gone.delete_marker;
-    if gone.latest then
-        delete from object_version o where o.bucket_id = p_bucket and o.key = p_key and o.latest;
-        if gone.ordinal % 2 = 0 then
-            select * into heir from object_version o
-            where o.bucket_id = p_bucket and o.key = p_key and not o.latest order by o.ordinal desc limit 1;
-        end if;
-        if heir.key is not null then
-            update object_version o set latest = true
-            where o.bucket_id = p_bucket and o.key = p_key and o.ordinal = heir.ordinal and not o.latest;
-        end if;
-    else
-        delete from object_version o
-        where o.bucket_id = p_bucket and o.key = p_key and o.ordinal = gone.ordinal and not o.latest;
-    end if;
-    changed := next_time(cut, gone.since);
-    perform add_to_history(gone, changed);
-    if p_event then
-        perform add_event(gone, true);
-    end if;
-    -- Lifecycles delete millions of versions at a time, and would delete a version that returns again.
-    if versioned and by_client then
-        perform note_deleted_version(gone);
-    end if;
-    perform note_usage(
-        p_bucket,
-        case when gone.latest
-            then coalesce((not heir.delete_marker)::integer, 0) - (not gone.delete_marker)::integer
-            else 0 end,
-        -(not gone.delete_marker)::integer,
-        -gone.size,
-        0,
-        -metadata_size(gone),
-        changed,
-        (by_client and not gone.delete_marker)::integer);
-end $$;
-
--- Deletes several objects in one transaction, each as if it was deleted alone. As in commit_objects, none of them waits
--- for a lock: its outcome is BUSY, and the caller sends it alone.
-drop function if exists delete_objects(
-    uuid[], text[], uuid[], uuid[], text[], timestamptz[], bigint[], boolean[], interval);
-drop function if exists delete_objects(
-    uuid[], text[], uuid[], uuid[], text[], timestamptz[], bigint[], boolean[], interval, timestamptz[]);
-create or replace function delete_objects(
-    p_buckets uuid[], p_keys text[], p_versions uuid[], p_markers uuid[], p_if_match text[],
-    p_if_unmodified_since timestamptz[], p_if_size bigint[], p_bypass_governance boolean[], p_reclaim_delay interval,
-    p_originals timestamptz[] default null, p_restores boolean[] default null
-) returns table (
-    place integer, outcome text, version_id uuid, delete_marker boolean, existed boolean, versioned boolean
-) language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
-#variable_conflict use_column
-declare
-    alone boolean := cardinality(p_buckets) = 1;
-    locked boolean[] := '{true}';
-    done integer[] := '{}';
+    one deletion;
+    buckets uuid[];
+    keys text[];
+    locked boolean[];
     b bucket;
-    batch_time timestamptz;
-    last_held timestamptz;
+    done integer[];
 begin
-    if alone then
-        perform lock_key(p_buckets[1], p_keys[1]);
-    else
-        locked := array(select try_lock_key(id, key) from unnest(p_buckets, p_keys) as one (id, key));
-    end if;
-    -- The commonest case is one statement for all deletions of a bucket: an uploaded object, without versioning and
-    -- conditions. A key is deleted here only if no earlier deletion of the batch names it, so that their order stays.
-    for b in
-        select * from bucket
-        where bucket_id = any (p_buckets) and versioning = 0 and notifications is null and not layered and not closed
-    loop
-        batch_time := next_time(b.cut, null);
-        last_held := case when b.cut > '-infinity' then last_held_time(b.bucket_id, 'infinity') else b.cut end;
-        for place in
-            with gone as (
-                delete from object_version o
-                where o.bucket_id = b.bucket_id and o.latest and not o.copied and o.size > 0 and not is_held(o, false)
-                    and o.key = any (array(
-                        select p_keys[i] from generate_subscripts(p_keys, 1) as i
-                        where locked[i] and p_buckets[i] = b.bucket_id and array_position(p_keys, p_keys[i]) = i
-                            and num_nonnulls(
-                                p_versions[i], p_if_match[i], p_if_unmodified_since[i], p_if_size[i],
-                                p_originals[i]) = 0))
-                returning o::object_version as version, o.key, o.size,
-                    greatest(batch_time, o.since + interval '1 microsecond') as until,
-                    coalesce(o.since, o.modified) <= last_held as held
-            ), kept as (
-                insert into object_history (bucket_id, since, until, held_at, key, version)
-                select b.bucket_id, since_of(version), until, case when held then last_held else '-infinity' end, key,
-                    version
-                from gone
-            ), counted as (
-                insert into usage_delta (
-                    bucket_id, objects, versions, bytes, pending_bytes, history_bytes, changed, removed, snapshot_bytes,
-                    metadata_bytes, history_metadata_bytes)
-                select b.bucket_id, -count(*), -count(*), -sum(size), 0, sum(size), max(until), count(*),
-                    coalesce(sum(size) filter (where held), 0),
-                    -coalesce(sum(metadata_size(version)) filter (where not held), 0),
-                    coalesce(sum(metadata_size(version)) filter (where not held), 0)
-                from gone having count(*) > 0
-            )
-            select array_position(p_keys, key) from gone
-        loop
+    foreach one in array p_deletions loop
+        buckets := buckets || one.bucket_id;
+        keys := keys || one.key;
+    end loop;
+    locked := lock_keys(buckets, keys);
+    for b in select * from bucket k where k.bucket_id = any (buckets) and is_ordinary(k) loop
+        done := done || delete_ordinary_objects(b, p_deletions, keys, locked);
+    end loop;
+    for i in 1 .. cardinality(p_deletions) loop
+        if i = any (done) then
             outcome := 'OK';
             version_id := null_version();
             delete_marker := false;
             existed := true;
             versioned := false;
-            done := done || place;
-            return next;
-        end loop;
-    end loop;
-    for i in 1 .. cardinality(p_buckets) loop
-        continue when i = any (done);
-        place := i;
-        if locked[i] then
-            select d.* into outcome, version_id, delete_marker, existed, versioned
-            from delete_object(
-                p_buckets[i], p_keys[i], p_versions[i], p_markers[i], p_if_match[i], p_if_unmodified_since[i],
-                p_if_size[i], p_reclaim_delay, p_bypass_governance[i], not alone, p_originals[i],
-                p_restores => coalesce(p_restores[i], false)) d;
+        elsif locked[i] then
+            select * into outcome, version_id, delete_marker, existed, versioned
+            from delete_object(p_deletions[i], cardinality(p_deletions) > 1, p_reclaim_delay);
         else
             outcome := 'BUSY';
         end if;
         return next;
     end loop;
+end $$;
+
+-- DeleteObject: with a version id it deletes that version for good. Without one it adds a delete marker, or deletes the
+-- object where the bucket never had versioning. The caller holds the lock of the key.
+create or replace function delete_object(
+    p_deletion deletion, p_in_batch boolean, p_reclaim_delay interval,
+    out outcome text, out version_id uuid, out delete_marker boolean, out existed boolean, out versioned boolean
+) language plpgsql as $$
+declare
+    b bucket;
+    target object_version;
+    marker object_version;
+begin
+    select * into b from bucket where bucket_id = p_deletion.bucket_id and not closed;
+    outcome := prepare_deletion(b, p_deletion, p_in_batch);
+    if outcome is not null then
+        return;
+    end if;
+    version_id := p_deletion.version_id;
+    delete_marker := false;
+    existed := false;
+    versioned := b.versioning <> versioning_off();
+    target := find_version(b.bucket_id, p_deletion.key, p_deletion.version_id);
+    if target.key is null or b.base_id is not null and target.delete_marker then
+        target := null;
+        perform wait_for_standbys();
+    end if;
+    outcome := check_deletion(b, p_deletion, target);
+    if outcome is not null then
+        return;
+    end if;
+    outcome := 'OK';
+    if versioned and p_deletion.version_id is null then
+        marker := place_version(b.versioning, target, marker_for(p_deletion), '{}', '{}', p_reclaim_delay);
+        version_id := marker.version_id;
+        delete_marker := true;
+        existed := is_object(target);
+    elsif target.key is not null then
+        outcome := delete_version(b, p_deletion, target, p_reclaim_delay);
+        version_id := target.version_id;
+        delete_marker := target.delete_marker;
+        existed := true;
+    elsif versioned then
+        -- The replica of this version may still be on the way.
+        target.bucket_id := b.bucket_id;
+        target.key := p_deletion.key;
+        target.version_id := p_deletion.version_id;
+        target.modified := catalogue_clock();
+        perform note_deleted_version(target);
+    end if;
+end $$;
+
+-- Checks the bucket of a deletion and settles its key. Returns null, or the outcome.
+create or replace function prepare_deletion(p_bucket bucket, p_deletion deletion, p_in_batch boolean) returns text
+language plpgsql as $$
+begin
+    if p_bucket.bucket_id is null then
+        return 'NO_SUCH_BUCKET';
+    elsif p_bucket.layered and p_in_batch then
+        -- Settling has to wait for blobs, while other transactions may wait for the keys of the batch.
+        return 'BUSY';
+    elsif p_bucket.base_id is not null and p_bucket.metadata_over_quota
+            and (find_version(p_bucket.bucket_id, p_deletion.key, null)).key is null then
+        -- The deletion of an inherited object only adds rows.
+        return 'QUOTA_EXCEEDED';
+    elsif p_bucket.layered then
+        perform settle_key(p_bucket.bucket_id, p_deletion.key);
+    end if;
+    return case when p_deletion.original_modified is not null and p_bucket.versioning <> versioning_enabled()
+        then 'INVALID_BUCKET_STATE' end;
+end $$;
+
+-- Lifecycles state a time with the milliseconds that the catalogue has returned. Clients can only send whole seconds.
+create or replace function is_by_client(p_deletion deletion) returns boolean language sql stable as $$
+    select coalesce(date_trunc('second', p_deletion.if_unmodified_since) = p_deletion.if_unmodified_since, true)
+$$;
+
+-- The outcome of a deletion that changes nothing, otherwise null. p_target is the named version, or else the latest
+-- one.
+create or replace function check_deletion(p_bucket bucket, p_deletion deletion, p_target object_version) returns text
+language plpgsql as $$
+declare
+    named boolean := p_deletion.version_id is not null;
+begin
+    if num_nonnulls(p_deletion.if_match, p_deletion.if_unmodified_since, p_deletion.if_size) > 0 then
+        -- Deleting an object that does not exist succeeds, whatever the conditions.
+        if p_target.key is null then
+            return 'OK';
+        end if;
+        -- All conditions must hold. In HTTP's conditional reads an entity tag overrides a time; here an object that was
+        -- written again with the same bytes must survive. A delete marker has a time, but neither entity tag nor size.
+        if p_target.delete_marker and (not named or num_nonnulls(p_deletion.if_match, p_deletion.if_size) > 0)
+                or p_deletion.if_match not in ('*', p_target.etag)
+                or p_deletion.if_size <> p_target.size
+                or p_deletion.if_unmodified_since < date_trunc(
+                    case when is_by_client(p_deletion) then 'second' else 'milliseconds' end, p_target.modified) then
+            return 'PRECONDITION_FAILED';
+        end if;
+    end if;
+    if (p_bucket.metadata_over_quota or current_setting('anvil.disk_full', true) = 'on')
+            and p_bucket.versioning <> versioning_off() then
+        -- These deletions only add a row, and clients can repeat them without limit.
+        if not named and not is_object(p_target)
+                or named and p_target.key is null and remembers_deletions(p_bucket.bucket_id) then
+            return case when p_bucket.metadata_over_quota then 'QUOTA_EXCEEDED' else 'STORAGE_FULL' end;
+        end if;
+    end if;
+    -- The replica of a delete marker has no settings to merge, so it need not be sent again.
+    if not named and p_deletion.original_modified is not null and check_replica(
+            p_bucket.bucket_id, p_deletion.key,
+            to_jsonb(marker_for(p_deletion)) || jsonb_build_object('restores', p_deletion.restores)) is not null then
+        return 'PRECONDITION_FAILED';
+    end if;
+    return null;
+end $$;
+
+-- The delete marker that a deletion adds. A replica has the id and the time of its original.
+create or replace function marker_for(p_deletion deletion) returns object_version language plpgsql as $$
+declare
+    marker object_version := delete_marker_of(p_deletion.bucket_id, p_deletion.key, p_deletion.marker_id);
+begin
+    if p_deletion.original_modified is not null then
+        marker.commit_id := gen_random_uuid();
+        marker.version_id := p_deletion.marker_id;
+        marker.modified := p_deletion.original_modified;
+    end if;
+    return marker;
+end $$;
+
+-- Deletes an existing version unless it is held, and returns the outcome.
+create or replace function delete_version(
+    p_bucket bucket, p_deletion deletion, p_target object_version, p_reclaim_delay interval
+) returns text language plpgsql as $$
+begin
+    if p_bucket.base_id is not null then
+        -- The marker hides the object of the bucket from which the branch was created.
+        perform place_version(
+            p_bucket.versioning, p_target, delete_marker_of(p_bucket.bucket_id, p_target.key, gen_random_uuid()),
+            '{}', '{}', p_reclaim_delay);
+    elsif is_held(p_target, coalesce(p_deletion.bypass_governance, false)) then
+        return 'OBJECT_LOCKED';
+    else
+        perform remove_version(p_target, p_bucket.cut, is_by_client(p_deletion)), add_event(p_target, true);
+        -- Lifecycles delete millions of versions at a time, and would delete a version that returns again.
+        if p_bucket.versioning <> versioning_off() and is_by_client(p_deletion) then
+            perform note_deleted_version(p_target);
+        end if;
+    end if;
+    return 'OK';
+end $$;
+
+-- Moves a version to the history. If it was the latest one, the next older one takes its place.
+create or replace function remove_version(p_gone object_version, p_cut timestamptz, p_by_client boolean) returns void
+language plpgsql as $$
+declare
+    changed timestamptz := next_time(p_cut, p_gone.since);
+    heir object_version;
+begin
+    if p_gone.latest then
+        delete from object_version where bucket_id = p_gone.bucket_id and key = p_gone.key and latest;
+        if may_have_older(p_gone.ordinal) then
+            select * into heir from object_version
+            where bucket_id = p_gone.bucket_id and key = p_gone.key and not latest order by ordinal desc limit 1;
+        end if;
+        if heir.key is not null then
+            update object_version set latest = true
+            where bucket_id = p_gone.bucket_id and key = p_gone.key and ordinal = heir.ordinal and not latest;
+        end if;
+    else
+        delete from object_version
+        where bucket_id = p_gone.bucket_id and key = p_gone.key and ordinal = p_gone.ordinal and not latest;
+    end if;
+    perform add_to_history(p_gone, changed), note_usage(
+        p_gone.bucket_id,
+        p_objects => is_object(heir)::integer - (p_gone.latest and is_object(p_gone))::integer,
+        p_versions => -is_object(p_gone)::integer,
+        p_bytes => -p_gone.size,
+        p_metadata_bytes => -metadata_size(p_gone),
+        p_changed => changed,
+        p_removed => (p_by_client and is_object(p_gone))::integer);
 end $$;

@@ -5,7 +5,7 @@ begin
     insert into event (bucket_id, type, key, version_id, size, etag, written_by, occurred)
     select b.bucket_id,
         case
-            when p_deleted or p_version.delete_marker and b.versioning = 0 then 'ObjectRemoved:Delete'
+            when p_deleted or p_version.delete_marker and b.versioning = versioning_off() then 'ObjectRemoved:Delete'
             when p_version.delete_marker then 'ObjectRemoved:DeleteMarkerCreated'
             when p_version.copied then 'ObjectCreated:Copy'
             when p_version.part_count > 0 then 'ObjectCreated:CompleteMultipartUpload'

@@ -87,7 +87,7 @@ declare
     former object_version := clone_version(p_stored, p_stored.bucket_id);
 begin
     perform insert_history(former, changed), take_references(blobs_of(former)),
-        note_usage(p_stored.bucket_id, 0, 0, 0, 0, 0, changed);
+        note_usage(p_stored.bucket_id, p_changed => changed);
     return changed;
 end $$;
 
@@ -168,7 +168,8 @@ begin
 end $$;
 
 -- Deletes up to p_limit of the oldest rows that left until p_before (null: any). A row that is held but was not marked
--- yet is marked instead. `bytes` and `metadata_bytes` are those of all examined rows, `freed_bytes` those of dead blobs.
+-- yet is marked instead. `bytes` and `metadata_bytes` are those of all examined rows, `freed_bytes` those of dead
+-- blobs.
 create or replace function expire_history(
     p_bucket uuid, p_before timestamptz, p_limit integer, p_reclaim_delay interval,
     out examined integer, out freed_bytes bigint, out bytes bigint, out metadata_bytes bigint
@@ -249,7 +250,8 @@ begin
         select ctid from removal_count where minute < now() - interval '8 days' limit 100000));
     update bucket set mass_deletion = null where mass_deletion < now() - interval '7 days';
     for active in
-        select distinct bucket_id from removal_count where minute > now() - interval '5 minutes' and objects >= least_rate
+        select distinct bucket_id from removal_count where minute > now() - interval '5 minutes'
+            and objects >= least_rate
     loop
         select coalesce(max(published), '-infinity') into restored from bucket_change
         where bucket_id = active and kind in ('RESTORE', 'UNDELETE');

@@ -70,16 +70,73 @@ begin
     return greatest(start, p_prefix collate "C");
 end $$;
 
--- ListObjects. kind: 0 an object, 1 a common prefix, 2 the end of a page that another one follows, with the value of
--- p_after for it.
+-- The latest rows of the keys in [p_start, p_beyond), in order. `at` is the position of the delimiter after the first
+-- p_skipped characters, or 0, and p_behind is after_prefix(p_delimiter). The planner inlines this function, so it reads
+-- only as far as its caller does. It must therefore remain stable SQL without settings.
 --
--- Delete markers are not listed. A page ends after p_scan of them, even if it is empty then.
---
--- There are two ways to read on, and one statement has both. While common prefixes follow each other, each step of the
--- recursion reads some keys and the next one seeks past all keys below the last common prefix. One statement does all
--- steps, since most of the cost is in starting one. A seek costs as much as about ten keys. So a step looks far ahead
--- where few keys are below a prefix. Where there are many it reads one key, and looks ahead again after some steps,
--- which an `ahead` below zero counts. After a row of keys without a common prefix, keys are read as they come.
+-- With p_walking, each step of the recursion reads some keys and the next one seeks past all keys below the last common
+-- prefix. One statement does all steps, since most of the cost is in starting one. A seek costs as much as about ten
+-- keys. So a step looks 4 to 64 keys ahead where few keys are below a prefix. Where there are many it reads one key,
+-- and looks ahead again after 31 steps, which an `ahead` below zero counts.
+create or replace function objects_from(
+    p_bucket uuid, p_start text, p_beyond text, p_skipped integer, p_delimiter text, p_behind text, p_walking boolean
+) returns table (
+    key text, at integer, version_id uuid, size bigint, etag text, modified timestamptz, checksums jsonb,
+    storage_class text, marker boolean
+) language sql stable as $$
+    with recursive walk (
+        key, at, version_id, size, etag, modified, checksums, attributes, marker, position, ahead
+    ) as (
+        select null::text collate "C", 0, null::uuid, null::bigint, null::text, null::timestamptz, null::jsonb,
+            null::jsonb, null::boolean, p_start collate "C", 4
+        where p_walking
+        union all
+        -- The next step continues after the last key of this one.
+        select v.key, v.at, v.version_id, v.size, v.etag, v.modified, v.checksums, v.attributes, v.marker,
+            case
+                when v.follower is not null then null
+                when v.at > 0 and (not v.marker or starts_with(v.key, v.alive))
+                    then left(v.key, p_skipped + v.at - 1) || p_behind
+                else v.key || chr(1)
+            end,
+            case
+                when v.follower is not null then null
+                when walk.ahead = -1 then 4
+                when walk.ahead < 0 then walk.ahead + 1
+                when v.at = 0 or not starts_with(v.first, left(v.key, p_skipped + v.at - 1 + length(p_delimiter)))
+                    then least(walk.ahead * 4, 64)
+                when walk.ahead <= 4 then -31
+                else walk.ahead / 4
+            end
+        from walk
+        cross join lateral (
+            select n.key, d.at, n.version_id, n.size, n.etag, n.modified, n.checksums, n.attributes,
+                n.delete_marker as marker, first_value(n.key) over () as first, lead(n.key) over () as follower,
+                -- The last common prefix that has a key in this look.
+                max(case when d.at > 0 and not n.delete_marker
+                    then left(n.key, p_skipped + d.at - 1 + length(p_delimiter)) end) over () as alive
+            from (
+                select * from object_version n
+                where n.bucket_id = p_bucket and n.latest and n.key >= walk.position and n.key < p_beyond
+                order by n.key limit greatest(walk.ahead, 1)) n
+            cross join lateral (
+                select strpos(substr(n.key, p_skipped + 1), p_delimiter) as at offset 0) d) v
+        where walk.position is not null
+    )
+    select w.key, w.at, w.version_id, w.size, w.etag, w.modified, w.checksums,
+        w.attributes ->> 'storageClass' as class, w.marker
+    from walk w where w.key is not null
+    union all
+    (select n.key, case when p_delimiter <> '' then strpos(substr(n.key, p_skipped + 1), p_delimiter) else 0 end,
+        n.version_id, n.size, n.etag, n.modified, n.checksums, n.attributes ->> 'storageClass', n.delete_marker
+    from object_version n
+    where not p_walking and n.bucket_id = p_bucket and n.latest and n.key >= p_start and n.key < p_beyond
+    order by n.key)
+$$;
+
+-- ListObjects. The key of a continuation is the p_after of the next page. Delete markers are not listed. A page ends
+-- after p_scan of them, even if it is empty then. The listing walks while common prefixes follow each other. After a
+-- row of keys without one, it reads the keys as they come.
 create or replace function list_objects(
     p_bucket uuid, p_prefix text, p_delimiter text, p_after text, p_limit integer, p_scan integer
 ) returns table (
@@ -88,23 +145,17 @@ create or replace function list_objects(
 ) language plpgsql stable
 set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off set enable_sort = off
 set jit = off as $$
-#variable_conflict use_column
 declare
+    enough_without constant integer := 16;
     start text collate "C" := page_start(p_prefix, p_delimiter, p_after);
     beyond text collate "C" := after_prefix(p_prefix);
     behind text collate "C" := after_prefix(p_delimiter);
     skipped integer := length(p_prefix);
-    width integer := length(p_delimiter);
     walking boolean := p_delimiter <> '';
-    enough_without constant integer := 16;
-    without_prefix integer := 0;
-    first_look constant integer := 4;
-    blind_looks constant integer := 31;
-    longest_look constant integer := 64;
-    known text;
-    more boolean := p_limit > 0;
-    o record;
+    at integer;
+    marker boolean;
     last text;
+    without_prefix integer := 0;
     found_entries integer := 0;
     passed_over integer := 0;
 begin
@@ -112,102 +163,33 @@ begin
         return query select * from list_layers(p_bucket, null, p_prefix, p_delimiter, p_after, p_limit, p_scan);
         return;
     end if;
-    while more loop
-        more := false;
-        for o in
-            with recursive walk (
-                key, at, version_id, size, etag, modified, checksums, attributes, marker, position, ahead
-            ) as (
-                select null::text collate "C", 0, null::uuid, null::bigint, null::text, null::timestamptz, null::jsonb,
-                    null::jsonb, null::boolean, start, first_look
-                where walking
-                union all
-                -- The next step continues after the last key of this one.
-                select v.key, v.at, v.version_id, v.size, v.etag, v.modified, v.checksums, v.attributes, v.marker,
-                    case
-                        when v.follower is not null then null
-                        when v.at > 0 and (not v.marker or starts_with(v.key, v.alive))
-                            then left(v.key, skipped + v.at - 1) || behind
-                        else v.key || chr(1)
-                    end,
-                    case
-                        when v.follower is not null then null
-                        when walk.ahead = -1 then first_look
-                        when walk.ahead < 0 then walk.ahead + 1
-                        when v.at = 0 or not starts_with(v.first, left(v.key, skipped + v.at - 1 + width))
-                            then least(walk.ahead * 4, longest_look)
-                        when walk.ahead <= first_look then -blind_looks
-                        else walk.ahead / 4
-                    end
-                from walk
-                cross join lateral (
-                    select n.key, d.at, n.version_id, n.size, n.etag, n.modified, n.checksums, n.attributes,
-                        n.delete_marker as marker, first_value(n.key) over () as first, lead(n.key) over () as follower,
-                        -- The last common prefix that has a key in this look.
-                        max(case when d.at > 0 and not n.delete_marker
-                            then left(n.key, skipped + d.at - 1 + width) end) over () as alive
-                    from (
-                        select * from object_version n
-                        where n.bucket_id = p_bucket and n.latest and n.key >= walk.position and n.key < beyond
-                        order by n.key limit greatest(walk.ahead, 1)) n
-                    cross join lateral (
-                        select strpos(substr(n.key, skipped + 1), p_delimiter) as at offset 0) d) v
-                where walk.position is not null
-            )
-            select w.key, w.at, w.version_id, w.size, w.etag, w.modified, w.checksums,
-                w.attributes ->> 'storageClass' as class, w.marker
-            from walk w where w.key is not null
-            union all
-            (select n.key, case when width > 0 then strpos(substr(n.key, skipped + 1), p_delimiter) else 0 end,
-                n.version_id, n.size, n.etag, n.modified, n.checksums, n.attributes ->> 'storageClass', n.delete_marker
-            from object_version n
-            where not walking and n.bucket_id = p_bucket and n.latest and n.key >= start and n.key < beyond
-            order by n.key)
+    <<seek>>
+    while p_limit > 0 loop
+        for key, at, version_id, size, etag, modified, checksums, storage_class, marker in
+            select * from objects_from(p_bucket, start, beyond, skipped, p_delimiter, behind, walking)
         loop
-            if o.at > 0 and known is not null and starts_with(o.key, known) then
-                continue;
-            end if;
-            without_prefix := case when o.at = 0 or o.marker then without_prefix + 1 else 0 end;
-            if o.marker then
-                passed_over := passed_over + 1;
-                if passed_over >= p_scan then
-                    kind := 2;
-                    key := continuation_after(o.key, o.at > 0);
-                    return next;
-                    return;
-                end if;
-            elsif found_entries = p_limit then
-                kind := 2;
-                key := continuation_after(last, false);
+            continue when kind = listed_prefix() and starts_with(key, last);
+            without_prefix := case when at = 0 or marker then without_prefix + 1 else 0 end;
+            passed_over := passed_over + marker::integer;
+            if marker and passed_over >= p_scan or not marker and found_entries = p_limit then
+                kind := listed_continuation();
+                key := continuation_after(case when marker then key else last end, marker and at > 0);
                 return next;
                 return;
-            else
-                found_entries := found_entries + 1;
-                kind := (o.at > 0)::integer;
-                key := case when o.at > 0 then left(o.key, skipped + o.at - 1 + width) else o.key end;
-                version_id := o.version_id;
-                size := o.size;
-                etag := o.etag;
-                modified := o.modified;
-                checksums := o.checksums;
-                storage_class := o.class;
+            elsif not marker then
+                kind := case when at > 0 then listed_prefix() else listed_entry() end;
+                key := case when at > 0 then left(key, skipped + at - 1) || p_delimiter else key end;
                 return next;
                 last := key;
-                known := case when o.at > 0 then key end;
-                if o.at > 0 and not walking then
-                    start := left(o.key, skipped + o.at - 1) || behind;
-                    walking := true;
-                    more := true;
-                    exit;
-                end if;
+                found_entries := found_entries + 1;
             end if;
-            if walking and without_prefix > enough_without then
-                start := o.key || chr(1);
-                walking := false;
-                more := true;
-                exit;
+            if walking and without_prefix > enough_without or not walking and without_prefix = 0 then
+                start := case when walking then key || chr(1) else left(key, skipped + at - 1) || behind end;
+                walking := not walking;
+                continue seek;
             end if;
         end loop;
+        return;
     end loop;
 end $$;
 
@@ -244,77 +226,105 @@ declare
     prefix_head constant bytea := uuid_send('00000000-0000-0000-0000-000000000000') || int8send(-1::bigint);
     start text collate "C" := page_start(p_prefix, p_delimiter, p_after);
     beyond text collate "C" := after_prefix(p_prefix);
-    rest integer := length(p_prefix) + 1;
     parts bytea[] := '{}';
     entries integer := 0;
     prefixes integer := 0;
     markers integer := 0;
     wanted integer;
     common text;
-    -- The results of a step. If its last key has a common prefix, that key is not packed.
-    step_keys integer;
-    step_markers integer;
-    last_key text collate "C";
-    last_is_nested boolean := false;
-    packed bytea;
+    step record;
 begin
     if not exists (select from bucket where bucket_id = p_bucket and not (layered or closed)) then
         return null;
     end if;
     while entries < p_limit loop
         wanted := p_limit - entries + least(markers, 100);
-        if p_delimiter = '' then
-            select count(*), count(*) filter (where delete_marker), max(key),
-                string_agg(packed_object(key, version_id, size, modified, etag, attributes, checksums), ''::bytea)
-                    filter (where not delete_marker)
-            into step_keys, step_markers, last_key, packed
-            from (
-                select * from object_version
-                where bucket_id = p_bucket and latest and key >= start and key < beyond
-                order by key limit wanted) as page;
-        else
-            -- The counts only grow, so PostgreSQL ends the scan at the first row that exceeds one ("run condition").
-            select count(*), count(*) filter (where delete_marker), max(key), coalesce(bool_or(nested), false),
-                string_agg(packed_object(key, version_id, size, modified, etag, attributes, checksums), ''::bytea)
-                    filter (where not (delete_marker or nested))
-            into step_keys, step_markers, last_key, last_is_nested, packed
-            from (
-                select *, count(nullif(nested, false)) over earlier as nested_before,
-                    count(nullif(delete_marker, false)) over earlier as markers_before
-                from (
-                    select key, version_id, size, modified, etag, attributes, checksums, delete_marker,
-                        not delete_marker and strpos(substr(key, rest), p_delimiter) > 0 as nested
-                    from object_version
-                    where bucket_id = p_bucket and latest and key >= start and key < beyond
-                    order by key limit wanted) as keys
-                window earlier as (order by key rows between unbounded preceding and 1 preceding)) as page
-            where nested_before < 1 and markers_before < max_markers;
+        step := pack_step(p_bucket, start, beyond, length(p_prefix) + 1, p_delimiter, wanted, max_markers);
+        if entries = 0 and step.markers = 0 and not step.last_is_nested then
+            return coalesce(step.packed, ''::bytea);
         end if;
-        if entries = 0 and step_markers = 0 and not last_is_nested then
-            return coalesce(packed, ''::bytea);
-        end if;
-        parts := parts || packed;
-        entries := entries + step_keys - step_markers;
-        markers := markers + step_markers;
-        prefixes := prefixes + last_is_nested::integer;
+        parts := parts || step.packed;
+        entries := entries + step.keys - step.markers;
+        markers := markers + step.markers;
+        prefixes := prefixes + step.last_is_nested::integer;
         if markers >= max_markers or prefixes > max_leading_prefixes + entries / 3 then
             return null;
-        elsif last_is_nested then
-            common := common_prefix(last_key, p_prefix, p_delimiter);
+        elsif step.last_is_nested then
+            common := common_prefix(step.last_key, p_prefix, p_delimiter);
             parts := parts || (prefix_head || textsend(common) || '\x00'::bytea);
             start := after_prefix(common);
         else
-            exit when step_keys < wanted;
-            start := last_key || chr(1);
+            exit when step.keys < wanted;
+            start := step.last_key || chr(1);
         end if;
     end loop;
     return (select coalesce(string_agg(part, ''::bytea), ''::bytea) from unnest(parts) as part);
 end $$;
 
--- ListObjectVersions: versions and delete markers by key, the newest first. Every key has a latest version; older ones
--- are read only for keys whose latest ordinal is even. kind is that of list_objects; the row of the end has the
--- markers of the next page.
-drop function if exists list_versions(uuid, text, text, text, uuid, integer);
+-- Reads up to p_wanted keys and packs their objects. It ends with the first object that has the delimiter at or after
+-- the position p_rest, which is counted but not packed.
+create or replace function pack_step(
+    p_bucket uuid, p_start text, p_beyond text, p_rest integer, p_delimiter text, p_wanted integer,
+    p_max_markers integer,
+    out keys integer, out markers integer, out last_key text, out last_is_nested boolean, out packed bytea
+) language plpgsql stable as $$
+begin
+    last_is_nested := false;
+    if p_delimiter = '' then
+        select count(*), count(*) filter (where delete_marker), max(key),
+            string_agg(packed_object(key, version_id, size, modified, etag, attributes, checksums), ''::bytea)
+                filter (where not delete_marker)
+        into keys, markers, last_key, packed
+        from (
+            select * from object_version
+            where bucket_id = p_bucket and latest and key >= p_start and key < p_beyond
+            order by key limit p_wanted) as page;
+    else
+        -- The counts only grow, so PostgreSQL ends the scan at the first row that exceeds one ("run condition").
+        select count(*), count(*) filter (where delete_marker), max(key), coalesce(bool_or(nested), false),
+            string_agg(packed_object(key, version_id, size, modified, etag, attributes, checksums), ''::bytea)
+                filter (where not (delete_marker or nested))
+        into keys, markers, last_key, last_is_nested, packed
+        from (
+            select *, count(nullif(nested, false)) over earlier as nested_before,
+                count(nullif(delete_marker, false)) over earlier as markers_before
+            from (
+                select key, version_id, size, modified, etag, attributes, checksums, delete_marker,
+                    not delete_marker and strpos(substr(key, p_rest), p_delimiter) > 0 as nested
+                from object_version
+                where bucket_id = p_bucket and latest and key >= p_start and key < p_beyond
+                order by key limit p_wanted) as scanned
+            window earlier as (order by key rows between unbounded preceding and 1 preceding)) as page
+        where nested_before < 1 and markers_before < p_max_markers;
+    end if;
+end $$;
+
+-- The versions of the keys in [p_start, p_beyond), by key and then the newest first. It leaves out the older versions
+-- of keys with a common prefix, and those of p_start from the ordinal p_below on. It is inlined like objects_from.
+create or replace function versions_from(
+    p_bucket uuid, p_start text, p_beyond text, p_prefix text, p_delimiter text, p_below bigint
+) returns table (
+    key text, version_id uuid, latest boolean, delete_marker boolean, size bigint, etag text, modified timestamptz,
+    checksums jsonb, storage_class text
+) language sql stable as $$
+    select n.key, v.version_id, v.latest, v.delete_marker, v.size, v.etag, v.modified, v.checksums,
+        v.attributes ->> 'storageClass'
+    from (
+        select *, p_delimiter <> '' and strpos(substr(key, length(p_prefix) + 1), p_delimiter) > 0 as nested,
+            coalesce(case when key = p_start then p_below end, 9223372036854775807) as below
+        from object_version where bucket_id = p_bucket and latest and key >= p_start and key < p_beyond order by key) n
+    cross join lateral (
+        select n.version_id, n.latest, n.delete_marker, n.size, n.etag, n.modified, n.checksums, n.attributes
+        where n.nested or n.ordinal < n.below
+        union all
+        (select o.version_id, o.latest, o.delete_marker, o.size, o.etag, o.modified, o.checksums, o.attributes
+        from object_version o
+        where may_have_older(n.ordinal) and not n.nested
+            and o.bucket_id = p_bucket and o.key = n.key and not o.latest and o.ordinal < n.below
+        order by o.ordinal desc)) v
+$$;
+
+-- ListObjectVersions: versions and delete markers. A continuation has the markers of the next page.
 create or replace function list_versions(
     p_bucket uuid, p_prefix text, p_delimiter text, p_key_marker text, p_version_marker uuid, p_limit integer,
     p_at text default null
@@ -324,25 +334,21 @@ create or replace function list_versions(
 ) language plpgsql stable
 set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off set enable_sort = off
 as $$
-#variable_conflict use_column
 declare
-    position text collate "C" := page_start(p_prefix, p_delimiter, p_key_marker);
+    start text collate "C" := page_start(p_prefix, p_delimiter, p_key_marker);
     beyond text collate "C" := after_prefix(p_prefix);
-    below bigint := 9223372036854775807;
+    below bigint;
     common text;
     last_key text;
     last_version uuid;
-    o record;
-    v record;
     found_entries integer := 0;
-    jumped boolean := p_limit > 0;
     b bucket;
 begin
     select * into b from bucket where bucket_id = p_bucket;
-    if p_at is not null or b.closed or b.layered and b.versioning = 0 then
+    if p_at is not null or b.closed or b.layered and b.versioning = versioning_off() then
         return query
-            select l.kind, l.key, case when l.kind = 0 then l.version_id end, true, false, l.size, l.etag, l.modified,
-                l.checksums, l.storage_class
+            select l.kind, l.key, case when l.kind = listed_entry() then l.version_id end, true, false, l.size,
+                l.etag, l.modified, l.checksums, l.storage_class
             from list_layers(p_bucket, p_at, p_prefix, p_delimiter, p_key_marker, p_limit, 20000) l;
         return;
     elsif b.published is not null and exists (
@@ -354,106 +360,38 @@ begin
     if p_version_marker is not null and starts_with(p_key_marker, p_prefix) then
         -- The page begins within a key. If the marker's version was deleted meanwhile, all versions of the key are
         -- listed again.
-        position := p_key_marker;
-        select m.ordinal into below from object_version m
-        where m.bucket_id = p_bucket and m.key = p_key_marker and m.latest and m.version_id = p_version_marker;
-        if not found then
-            select m.ordinal into below from object_version m
-            where m.bucket_id = p_bucket and m.key = p_key_marker and not m.latest and m.version_id = p_version_marker;
-        end if;
-        below := coalesce(below, 9223372036854775807);
+        start := p_key_marker;
+        below := (find_version(p_bucket, p_key_marker, p_version_marker)).ordinal;
     end if;
-    while jumped loop
-        jumped := false;
-        for o in
-            select n.key, n.version_id, n.latest, n.delete_marker, n.size, n.etag, n.modified, n.checksums,
-                n.attributes ->> 'storageClass' as class, n.ordinal
-            from object_version n
-            where n.bucket_id = p_bucket and n.latest and n.key >= position and n.key < beyond
-            order by n.key
+    <<seek>>
+    while p_limit > 0 loop
+        for key, version_id, latest, delete_marker, size, etag, modified, checksums, storage_class in
+            select * from versions_from(p_bucket, start, beyond, p_prefix, p_delimiter, below)
         loop
-            common := common_prefix(o.key, p_prefix, p_delimiter);
+            if found_entries = p_limit then
+                select listed_continuation(), last_key, last_version into kind, key, version_id;
+                return next;
+                return;
+            end if;
+            common := common_prefix(key, p_prefix, p_delimiter);
+            kind := case when common is null then listed_entry() else listed_prefix() end;
+            key := coalesce(common, key);
+            return next;
+            found_entries := found_entries + 1;
+            last_key := key;
+            last_version := case when common is null then version_id end;
             if common is not null then
-                if found_entries = p_limit then
-                    kind := 2;
-                    key := last_key;
-                    version_id := last_version;
-                    return next;
-                    return;
-                end if;
-                kind := 1;
-                key := common;
-                return next;
-                found_entries := found_entries + 1;
-                last_key := common;
-                last_version := null;
-                position := after_prefix(common);
-                jumped := true;
-                exit;
+                start := after_prefix(common);
+                below := null;
+                continue seek;
             end if;
-            if o.key <> p_key_marker then
-                below := 9223372036854775807;
-            end if;
-            if o.ordinal < below then
-                if found_entries = p_limit then
-                    kind := 2;
-                    key := last_key;
-                    version_id := last_version;
-                    return next;
-                    return;
-                end if;
-                kind := 0;
-                key := o.key;
-                version_id := o.version_id;
-                latest := true;
-                delete_marker := o.delete_marker;
-                size := o.size;
-                etag := o.etag;
-                modified := o.modified;
-                checksums := o.checksums;
-                storage_class := o.class;
-                return next;
-                found_entries := found_entries + 1;
-                last_key := o.key;
-                last_version := o.version_id;
-            end if;
-            continue when o.ordinal % 2 = 1;
-            for v in
-                select n.version_id, n.delete_marker, n.size, n.etag, n.modified, n.checksums,
-                    n.attributes ->> 'storageClass' as class
-                from object_version n
-                where n.bucket_id = p_bucket and n.key = o.key and not n.latest and n.ordinal < below
-                order by n.ordinal desc
-            loop
-                if found_entries = p_limit then
-                    kind := 2;
-                    key := last_key;
-                    version_id := last_version;
-                    return next;
-                    return;
-                end if;
-                kind := 0;
-                key := o.key;
-                version_id := v.version_id;
-                latest := false;
-                delete_marker := v.delete_marker;
-                size := v.size;
-                etag := v.etag;
-                modified := v.modified;
-                checksums := v.checksums;
-                storage_class := v.class;
-                return next;
-                found_entries := found_entries + 1;
-                last_key := o.key;
-                last_version := v.version_id;
-            end loop;
         end loop;
+        return;
     end loop;
 end $$;
 
 -- ListMultipartUploads: pending uploads by key, then by age, which is the order of their ids. A page ends early when
 -- its attributes and tags have p_bytes.
-drop function if exists list_uploads(uuid, text, text, text, text, integer);
 create or replace function list_uploads(
     p_bucket uuid, p_prefix text, p_delimiter text, p_key_marker text, p_upload_marker text, p_limit integer,
     p_bytes integer default 524288
@@ -471,18 +409,16 @@ declare
     common text;
     last_key text;
     last_upload text;
-    u record;
     found_entries integer := 0;
     found_bytes integer := 0;
-    jumped boolean := p_limit > 0;
 begin
     if p_upload_marker <> '' and starts_with(p_key_marker, p_prefix) then
         position := p_key_marker;
         position_in_key := p_upload_marker || chr(1);
     end if;
-    while jumped loop
-        jumped := false;
-        for u in
+    <<seek>>
+    while p_limit > 0 loop
+        for key, upload_id, initiated, initiated_by, attributes, tags, checksum_algorithm, checksum_full_object in
             select n.key, n.upload_id, n.initiated, n.initiated_by, n.attributes, n.tags, n.checksum_algorithm,
                 n.checksum_full_object
             from upload n
@@ -491,38 +427,24 @@ begin
             order by n.key, n.upload_id
         loop
             if found_entries = p_limit or found_bytes >= p_bytes then
-                kind := 2;
-                key := last_key;
-                upload_id := last_upload;
+                select listed_continuation(), last_key, last_upload into kind, key, upload_id;
                 return next;
                 return;
             end if;
+            common := common_prefix(key, p_prefix, p_delimiter);
+            kind := case when common is null then listed_entry() else listed_prefix() end;
+            key := coalesce(common, key);
+            return next;
             found_entries := found_entries + 1;
-            common := common_prefix(u.key, p_prefix, p_delimiter);
+            last_key := key;
+            last_upload := case when common is null then upload_id else '' end;
             if common is not null then
-                kind := 1;
-                key := common;
-                return next;
-                last_key := common;
-                last_upload := '';
                 position := after_prefix(common);
                 position_in_key := '';
-                jumped := true;
-                exit;
+                continue seek;
             end if;
-            kind := 0;
-            key := u.key;
-            upload_id := u.upload_id;
-            initiated := u.initiated;
-            initiated_by := u.initiated_by;
-            attributes := u.attributes;
-            tags := u.tags;
-            checksum_algorithm := u.checksum_algorithm;
-            checksum_full_object := u.checksum_full_object;
-            return next;
             found_bytes := found_bytes + octet_length(concat(attributes, tags));
-            last_key := u.key;
-            last_upload := u.upload_id;
         end loop;
+        return;
     end loop;
 end $$;

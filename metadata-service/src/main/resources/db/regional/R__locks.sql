@@ -75,6 +75,17 @@ as $$
         and pg_try_advisory_xact_lock(name_hash(p_bucket, p_key))
 $$;
 
+-- Locks the keys of a batch, and returns for each whether it is locked. Only a single write waits. So a key that is
+-- locked for long delays no other key, and there are no deadlocks among keys.
+create or replace function lock_keys(p_buckets uuid[], p_keys text[]) returns boolean[] language plpgsql as $$
+begin
+    if cardinality(p_keys) = 1 then
+        perform lock_key(p_buckets[1], p_keys[1]);
+        return array[true];
+    end if;
+    return array(select try_lock_key(id, key) from unnest(p_buckets, p_keys) as one (id, key));
+end $$;
+
 -- The catalogue's clock, in the milliseconds that clients see.
 create or replace function catalogue_clock() returns timestamptz language sql volatile
 as $$ select date_trunc('milliseconds', clock_timestamp()) $$;

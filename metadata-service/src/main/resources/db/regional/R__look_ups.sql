@@ -65,7 +65,6 @@ begin
 end $$;
 
 -- The parts of a multipart object after a number; no rows for other objects.
-drop function if exists describe_parts(uuid, text, uuid, integer, integer);
 create or replace function describe_parts(
     p_bucket uuid, p_key text, p_version uuid, p_after integer, p_limit integer, p_at text default null
 ) returns table (part_number integer, size bigint, etag text, checksums jsonb) language plpgsql stable

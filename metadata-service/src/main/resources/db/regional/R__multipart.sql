@@ -1,12 +1,12 @@
 create or replace function create_upload(
-    p_bucket uuid, p_key text, p_upload text, p_initiated_by uuid, p_attributes jsonb, p_tags jsonb,
-    p_checksum_algorithm text, p_checksum_full_object boolean, p_extras jsonb,
+    p_put put, p_upload text, p_checksum_algorithm text, p_checksum_full_object boolean,
     out outcome text, out initiated timestamptz
 ) language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
-#variable_conflict use_column
+declare
+    conditions preconditions := p_put.conditions;
 begin
-    perform lock_bucket(p_bucket);
-    perform from bucket b where b.bucket_id = p_bucket and not b.closed;
+    perform lock_bucket(p_put.bucket_id);
+    perform from bucket where bucket_id = p_put.bucket_id and not closed;
     if not found then
         outcome := 'NO_SUCH_BUCKET';
         return;
@@ -14,81 +14,60 @@ begin
     outcome := 'OK';
     initiated := catalogue_clock();
     insert into upload (
-        bucket_id, upload_id, key, initiated, initiated_by, attributes, tags, checksum_algorithm, checksum_full_object,
-        extras)
+        bucket_id, upload_id, key, initiated, initiated_by, attributes, tags, extras,
+        checksum_algorithm, checksum_full_object, if_match, if_none_match, if_unmodified_since)
     values (
-        p_bucket, p_upload, p_key, initiated, p_initiated_by, p_attributes, p_tags, p_checksum_algorithm,
-        p_checksum_full_object, p_extras);
-    perform note_usage(p_bucket, 0, 0, 0, 0, metadata_size(p_key, p_attributes, p_tags));
+        p_put.bucket_id, p_upload, p_put.key, initiated, p_put.written_by, p_put.attributes, p_put.tags, p_put.extras,
+        p_checksum_algorithm, p_checksum_full_object,
+        -- No entity tag is that long, so the cut changes no comparison.
+        left(conditions.if_match, 100), left(conditions.if_none_match, 100), conditions.if_unmodified_since);
+    perform note_usage(p_put.bucket_id, p_metadata_bytes => metadata_size(p_put.key, p_put.attributes, p_put.tags));
 end $$;
 
-drop function if exists commit_part(
-    uuid, text, text, integer, bigint, text, jsonb, uuid, bigint, smallint, smallint, integer, bytea, bytea, boolean,
-    timestamptz, timestamptz, interval, interval);
 create or replace function commit_part(
-    p_bucket uuid, p_key text, p_upload text, p_part integer, p_size bigint, p_etag text, p_checksums jsonb,
-    p_blob uuid, p_length bigint, p_data smallint, p_parity smallint, p_unit_bytes integer, p_placement bytea,
-    p_strays bytea, p_repair boolean, p_oldest timestamptz, p_newest timestamptz, p_commit_age interval,
-    p_reclaim_delay interval, p_sha256 bytea default null,
+    p_put put, p_upload text, p_part integer, p_commit_age interval, p_reclaim_delay interval,
     out outcome text, out modified timestamptz
 ) language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
-#variable_conflict use_column
 declare
+    new_blob_id uuid := (p_put.blob).blob_id;
     replaced upload_part;
 begin
-    perform lock_bucket(p_bucket), lock_upload(p_bucket, p_upload, false),
+    perform lock_bucket(p_put.bucket_id), lock_upload(p_put.bucket_id, p_upload, false),
         pg_advisory_xact_lock(hashtextextended(p_upload collate "C", p_part));
-    perform from bucket b where b.bucket_id = p_bucket and not b.closed;
+    perform from bucket where bucket_id = p_put.bucket_id and not closed;
     if not found then
         outcome := 'NO_SUCH_BUCKET';
         return;
     end if;
     -- The same commit sent again. The part may have been replaced or completed since.
-    select b.born into modified from blob b where b.blob_id = p_blob;
+    select born into modified from blob where blob_id = new_blob_id;
     if found then
         perform wait_for_standbys();
         outcome := 'OK';
         return;
     end if;
-    perform from upload u
-    where u.bucket_id = p_bucket and u.upload_id = p_upload and u.key = p_key and u.completed is null;
-    if not found then
-        outcome := 'NO_SUCH_UPLOAD';
-        return;
-    end if;
-    outcome := check_id_ages(p_oldest, p_newest, p_commit_age);
+    perform from upload
+    where bucket_id = p_put.bucket_id and upload_id = p_upload and key = p_put.key and completed is null;
+    outcome := case when found then check_id_ages(p_put, p_commit_age) else 'NO_SUCH_UPLOAD' end;
     if outcome is not null then
         return;
     end if;
     modified := catalogue_clock();
-    if p_blob is not null then
-        if p_blob < late_blob_bound(now()) then
-            insert into changed_blob (blob_id) values (p_blob);
-        end if;
-        insert into blob (blob_id, length, born, refs, unit_bytes, data, parity, state, placement, sha256)
-        values (p_blob, p_length, modified, 1, p_unit_bytes, p_data, p_parity, 1, p_placement, p_sha256);
-        if p_strays is not null then
-            perform record_stray_shards(p_blob, p_strays);
+    if new_blob_id is not null then
+        if insert_blobs(array[p_put.blob], array[modified]) = '{}' then
+            raise unique_violation using message = format('blob %s belongs to another commit', new_blob_id);
         end if;
     end if;
-    select * into replaced from upload_part p
-    where p.bucket_id = p_bucket and p.upload_id = p_upload and p.part_number = p_part;
-    if found then
-        update upload_part p set
-            size = p_size, blob_id = p_blob, modified = commit_part.modified, etag = p_etag, checksums = p_checksums
-        where p.bucket_id = p_bucket and p.upload_id = p_upload and p.part_number = p_part;
-        if replaced.blob_id is not null then
-            perform change_references('{}', array[replaced.blob_id], p_reclaim_delay);
-        end if;
-    else
-        insert into upload_part (bucket_id, upload_id, part_number, size, blob_id, modified, etag, checksums)
-        values (p_bucket, p_upload, p_part, p_size, p_blob, modified, p_etag, p_checksums);
-    end if;
-    if p_repair then
-        insert into outbox (type, subject, due) values (task_type('REPAIR_BLOB'), p_blob::text, clock_timestamp());
+    delete from upload_part where bucket_id = p_put.bucket_id and upload_id = p_upload and part_number = p_part
+    returning * into replaced;
+    insert into upload_part (bucket_id, upload_id, part_number, size, blob_id, modified, etag, checksums)
+    values (p_put.bucket_id, p_upload, p_part, p_put.size, new_blob_id, modified, p_put.etag, p_put.checksums);
+    if replaced.blob_id is not null then
+        perform change_references('{}', array[replaced.blob_id], p_reclaim_delay);
     end if;
     perform note_usage(
-        p_bucket, 0, 0, 0, p_size - coalesce(replaced.size, 0), row_size() * (replaced.size is null)::integer);
+        p_put.bucket_id, p_pending_bytes => p_put.size - coalesce(replaced.size, 0),
+        p_metadata_bytes => row_size() * (replaced.size is null)::integer);
     outcome := 'OK';
 end $$;
 
@@ -103,7 +82,7 @@ create or replace function begin_completion(
 #variable_conflict use_column
 begin
     perform lock_bucket(p_bucket), lock_upload(p_bucket, p_upload, true), lock_key(p_bucket, p_key);
-    select b.versioning <> 0 into versioned from bucket b where b.bucket_id = p_bucket and not b.closed;
+    select b.versioning <> versioning_off() into versioned from bucket b where b.bucket_id = p_bucket and not b.closed;
     if not found then
         outcome := 'NO_SUCH_BUCKET';
         return;
@@ -121,72 +100,49 @@ end $$;
 
 -- Second half, in the same transaction, after the caller has checked the parts. p_original_modified is the time of the
 -- original, if the object is a replica.
-drop function if exists complete_upload(
-    uuid, text, text, uuid, integer[], bigint, text, jsonb, uuid, text, text, interval);
-drop function if exists complete_upload(
-    uuid, text, text, uuid, integer[], bigint, text, jsonb, uuid, text, text, interval, timestamptz);
 create or replace function complete_upload(
-    p_bucket uuid, p_key text, p_upload text, p_commit uuid, p_parts integer[], p_size bigint, p_etag text,
-    p_checksums jsonb, p_written_by uuid, p_if_match text, p_if_none_match text,
-    p_if_unmodified_since timestamptz, p_reclaim_delay interval, p_original_modified timestamptz,
+    p_put put, p_upload text, p_parts integer[], p_original_modified timestamptz, p_reclaim_delay interval,
     out outcome text, out version_id uuid, out modified timestamptz
 ) language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
-#variable_conflict use_column
 declare
-    versioning smallint;
+    b bucket;
     present object_version;
     fresh object_version;
     unused uuid[];
-    extras jsonb;
     pending bigint;
     metadata bigint;
 begin
-    select b.versioning into versioning from bucket b where b.bucket_id = p_bucket;
-    perform settle_key(p_bucket, p_key);
-    select * into present from object_version o where o.bucket_id = p_bucket and o.key = p_key and o.latest;
-    select u.key, u.attributes, u.tags, u.extras into fresh.key, fresh.attributes, fresh.tags, extras
-    from upload u where u.bucket_id = p_bucket and u.upload_id = p_upload;
+    select * into b from bucket where bucket_id = p_put.bucket_id;
+    perform settle_key(b.bucket_id, p_put.key);
+    present := find_version(b.bucket_id, p_put.key, null);
+    select attributes, tags, extras into p_put.attributes, p_put.tags, p_put.extras
+    from upload where bucket_id = b.bucket_id and upload_id = p_upload;
     if p_original_modified is not null then
         -- The time decides which object from before versioning a replica is, so the check has to see it.
-        extras := extras || jsonb_build_object('modified', p_original_modified);
+        p_put.extras := p_put.extras || jsonb_build_object('modified', p_original_modified);
     end if;
     outcome := coalesce(
-        check_preconditions(
-            present.key is not null and not present.delete_marker, present.etag, present.modified, present.size,
-            p_if_match, p_if_none_match, null, p_if_unmodified_since, null),
-        check_replica(p_bucket, p_key, extras),
-        'OK');
+        check_preconditions(present, p_put.conditions), check_replica(b.bucket_id, p_put.key, p_put.extras), 'OK');
     if outcome <> 'OK' then
         return;
     end if;
-    select coalesce(array_agg(p.blob_id) filter (where p.blob_id is not null and p.part_number <> all (p_parts)), '{}'),
-        coalesce(sum(p.size), 0), count(*) * row_size() + metadata_size(fresh.key, fresh.attributes, fresh.tags)
+    select coalesce(array_agg(blob_id) filter (where blob_id is not null and part_number <> all (p_parts)), '{}'),
+        coalesce(sum(size), 0), count(*) * row_size() + metadata_size(p_put.key, p_put.attributes, p_put.tags)
     into unused, pending, metadata
-    from upload_part p where p.bucket_id = p_bucket and p.upload_id = p_upload;
+    from upload_part where bucket_id = b.bucket_id and upload_id = p_upload;
     insert into version_part (bucket_id, commit_id, part_number, start, size, blob_id, etag, checksums)
-    select p_bucket, p_commit, p.part_number,
-        sum(p.size) over (order by p.part_number) - p.size, p.size, p.blob_id, p.etag, p.checksums
-    from upload_part p
-    where p.bucket_id = p_bucket and p.upload_id = p_upload and p.part_number = any (p_parts);
-    fresh.bucket_id := p_bucket;
-    fresh.commit_id := p_commit;
-    fresh.written_by := p_written_by;
-    fresh.size := p_size;
+    select bucket_id, p_put.commit_id, part_number, sum(size) over (order by part_number) - size, size, blob_id, etag,
+        checksums
+    from upload_part where bucket_id = b.bucket_id and upload_id = p_upload and part_number = any (p_parts);
+    fresh := new_version(p_put);
     fresh.part_count := cardinality(p_parts);
-    fresh.delete_marker := false;
-    fresh.copied := false;
-    fresh.etag := p_etag;
-    fresh.checksums := p_checksums;
-    if extras is not null then
-        fresh := jsonb_populate_record(fresh, extras);
-    end if;
-    fresh := place_version(versioning, present, fresh, '{}', unused, p_reclaim_delay);
-    delete from upload_part p where p.bucket_id = p_bucket and p.upload_id = p_upload;
-    update upload u set
-        completed = fresh.modified, completed_version_id = fresh.version_id, completed_size = p_size,
-        completed_etag = p_etag, completed_checksums = p_checksums
-    where u.bucket_id = p_bucket and u.upload_id = p_upload;
-    perform note_usage(p_bucket, 0, 0, 0, -pending, -metadata);
+    fresh := place_version(b.versioning, present, fresh, '{}', unused, p_reclaim_delay);
+    delete from upload_part where bucket_id = b.bucket_id and upload_id = p_upload;
+    update upload set
+        completed = fresh.modified, completed_version_id = fresh.version_id, completed_size = p_put.size,
+        completed_etag = p_put.etag, completed_checksums = p_put.checksums
+    where bucket_id = b.bucket_id and upload_id = p_upload;
+    perform note_usage(b.bucket_id, p_pending_bytes => -pending, p_metadata_bytes => -metadata);
     version_id := fresh.version_id;
     modified := fresh.modified;
 end $$;
@@ -222,5 +178,5 @@ begin
     delete from upload where bucket_id = p_bucket and upload_id = p_upload
     returning metadata + metadata_size(key, attributes, tags) into metadata;
     perform change_references('{}', blobs, p_reclaim_delay);
-    perform note_usage(p_bucket, 0, 0, 0, -pending, -metadata);
+    perform note_usage(p_bucket, p_pending_bytes => -pending, p_metadata_bytes => -metadata);
 end $$;

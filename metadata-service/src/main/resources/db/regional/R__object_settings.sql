@@ -22,7 +22,7 @@ $$;
 create or replace function time_of_retention(p_version object_version) returns timestamptz
 language sql immutable parallel safe
 as $$
-    select case when p_version.retention_mode = 2
+    select case when p_version.retention_mode = retention_compliance()
         then greatest(p_version.retention_changed, p_version.retain_until) else p_version.retention_changed end
 $$;
 
@@ -35,7 +35,7 @@ as $$
     select coalesce(
         p_version.retain_until > clock_timestamp()
             and not coalesce(p_mode = p_version.retention_mode and p_until >= p_version.retain_until, false)
-            and (p_version.retention_mode = 2 or not p_bypass_governance),
+            and (p_version.retention_mode = retention_compliance() or not p_bypass_governance),
         false)
 $$;
 
@@ -71,8 +71,6 @@ begin
     return merged;
 end $$;
 
-drop function if exists store_settings(object_version);
-
 -- Stores the tags, the attributes and the object lock of an existing version. The caller holds the lock of the key.
 create or replace function store_settings(p_stored object_version, p_changed object_version) returns void
 language plpgsql as $$
@@ -81,7 +79,8 @@ begin
     if not is_same_state(p_stored, p_changed) then
         perform require_room_for_metadata(p_stored.bucket_id);
         p_changed.since := keep_former_settings(p_stored);
-        perform note_usage(p_stored.bucket_id, 0, 0, 0, 0, metadata_size(p_changed) - metadata_size(p_stored));
+        perform note_usage(
+            p_stored.bucket_id, p_metadata_bytes => metadata_size(p_changed) - metadata_size(p_stored));
     end if;
     if p_changed.latest then
         update object_version set
@@ -100,8 +99,6 @@ begin
             and not latest;
     end if;
 end $$;
-
-drop function if exists merge_replica(uuid, text, uuid, jsonb, jsonb, text, timestamptz);
 
 -- Merges the tags and the object lock of a replica into the version, which is stored already. They are not replicated
 -- again. p_etag and p_modified are those of tag_object.
@@ -144,7 +141,33 @@ begin
     version_id := stored.version_id;
 end $$;
 
-drop function if exists tag_object(uuid, text, uuid, jsonb);
+-- Null if the row that was found for p_version is an object, otherwise the outcome.
+create or replace function check_object(p_found object_version, p_version uuid) returns text
+language sql immutable parallel safe as $$
+    select case
+        when not p_found.delete_marker then null
+        when p_version is null then 'NO_SUCH_KEY'
+        when p_found.delete_marker then 'METHOD_NOT_ALLOWED'
+        else 'NO_SUCH_VERSION' end
+$$;
+
+-- Locks a key, and returns the version whose settings a client wants to change, or the reason why it cannot.
+create or replace function lock_object(
+    p_bucket uuid, p_key text, p_version uuid, p_etag text, p_modified timestamptz,
+    out refusal text, out version object_version
+) language plpgsql as $$
+begin
+    perform lock_key(p_bucket, p_key);
+    perform from bucket where bucket_id = p_bucket and not closed;
+    if not found then
+        refusal := 'NO_SUCH_BUCKET';
+        return;
+    end if;
+    perform settle_key(p_bucket, p_key);
+    version := find_version(p_bucket, p_key, p_version);
+    refusal := coalesce(check_object(version, p_version), case
+        when version.etag <> p_etag or date_trunc('milliseconds', version.modified) <> p_modified then 'CONFLICT' end);
+end $$;
 
 -- Replaces the tags of a version; null removes them. Data, entity tag and time of modification stay. If p_etag and
 -- p_modified are given, a version that was overwritten since then is not changed.
@@ -155,38 +178,25 @@ create or replace function tag_object(
 ) language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 #variable_conflict use_column
 declare
-    found_version object_version;
+    stored object_version;
     changed object_version;
+    locked record;
 begin
-    perform lock_key(p_bucket, p_key);
-    perform from bucket b where b.bucket_id = p_bucket and not b.closed;
-    if not found then
-        outcome := 'NO_SUCH_BUCKET';
+    select * into locked from lock_object(p_bucket, p_key, p_version, p_etag, p_modified);
+    if locked.refusal is not null then
+        outcome := locked.refusal;
         return;
     end if;
-    perform settle_key(p_bucket, p_key);
-    found_version := find_version(p_bucket, p_key, p_version);
-    if found_version.key is null then
-        outcome := case when p_version is null then 'NO_SUCH_KEY' else 'NO_SUCH_VERSION' end;
-        return;
-    elsif found_version.delete_marker then
-        outcome := case when p_version is null then 'NO_SUCH_KEY' else 'METHOD_NOT_ALLOWED' end;
-        return;
-    elsif found_version.etag <> p_etag or date_trunc('milliseconds', found_version.modified) <> p_modified then
-        outcome := 'CONFLICT';
-        return;
-    end if;
-    changed := found_version;
+    stored := locked.version;
+    changed := stored;
     changed.tags := p_tags;
-    changed.tags_changed := time_of_change(found_version.tags_changed);
-    perform store_settings(found_version, changed);
+    changed.tags_changed := time_of_change(stored.tags_changed);
+    perform store_settings(stored, changed);
     -- Also if they are the same as before: other tags, set earlier at another site, may still arrive.
-    perform add_unreplicated_version(found_version, true, true);
+    perform add_unreplicated_version(stored, true, true);
     outcome := 'OK';
-    version_id := found_version.version_id;
+    version_id := stored.version_id;
 end $$;
-
-drop function if exists put_object_acl(uuid, text, uuid, text);
 
 -- Replaces the access control list of a version; an empty text removes it. It is stored among the attributes and is
 -- copied, completed and returned with them. Data, entity tag and time of modification stay. p_etag and p_modified are
@@ -198,35 +208,24 @@ create or replace function put_object_acl(
 ) language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 #variable_conflict use_column
 declare
-    found_version object_version;
+    stored object_version;
     changed object_version;
+    locked record;
 begin
-    perform lock_key(p_bucket, p_key);
-    perform from bucket b where b.bucket_id = p_bucket and not b.closed;
-    if not found then
-        outcome := 'NO_SUCH_BUCKET';
+    select * into locked from lock_object(p_bucket, p_key, p_version, p_etag, p_modified);
+    if locked.refusal is not null then
+        outcome := locked.refusal;
         return;
     end if;
-    perform settle_key(p_bucket, p_key);
-    found_version := find_version(p_bucket, p_key, p_version);
-    if found_version.key is null then
-        outcome := case when p_version is null then 'NO_SUCH_KEY' else 'NO_SUCH_VERSION' end;
-        return;
-    elsif found_version.delete_marker then
-        outcome := case when p_version is null then 'NO_SUCH_KEY' else 'METHOD_NOT_ALLOWED' end;
-        return;
-    elsif found_version.etag <> p_etag or date_trunc('milliseconds', found_version.modified) <> p_modified then
-        outcome := 'CONFLICT';
-        return;
-    end if;
-    changed := found_version;
+    stored := locked.version;
+    changed := stored;
     changed.attributes := nullif(
-        case when p_acl = '' then found_version.attributes - 'acl'
-            else coalesce(found_version.attributes, '{}') || jsonb_build_object('acl', p_acl) end,
+        case when p_acl = '' then stored.attributes - 'acl'
+            else coalesce(stored.attributes, '{}') || jsonb_build_object('acl', p_acl) end,
         '{}');
-    perform store_settings(found_version, changed);
+    perform store_settings(stored, changed);
     outcome := 'OK';
-    version_id := found_version.version_id;
+    version_id := stored.version_id;
 end $$;
 
 -- Changes retention and legal hold of a version. p_set_retention without a mode removes the retention; a null legal
@@ -239,22 +238,14 @@ create or replace function hold_object(
 #variable_conflict use_column
 declare
     v object_version;
+    locked record;
 begin
-    perform lock_key(p_bucket, p_key);
-    perform from bucket b where b.bucket_id = p_bucket and not b.closed;
-    if not found then
-        outcome := 'NO_SUCH_BUCKET';
+    select * into locked from lock_object(p_bucket, p_key, p_version, null, null);
+    if locked.refusal is not null then
+        outcome := locked.refusal;
         return;
     end if;
-    perform settle_key(p_bucket, p_key);
-    v := find_version(p_bucket, p_key, p_version);
-    if v.key is null then
-        outcome := case when p_version is null then 'NO_SUCH_KEY' else 'NO_SUCH_VERSION' end;
-        return;
-    elsif v.delete_marker then
-        outcome := case when p_version is null then 'NO_SUCH_KEY' else 'METHOD_NOT_ALLOWED' end;
-        return;
-    end if;
+    v := locked.version;
     if p_set_retention then
         if is_retained(v, p_mode, p_until, p_bypass_governance) then
             outcome := 'OBJECT_LOCKED';

@@ -289,7 +289,7 @@ begin
         gone := gone || v;
         if p_markers then
             insert into object_version select * from purge_marker_for(v);
-            perform note_usage(p_member, 0, 0, 0, 0, metadata_size(p_key, null, null));
+            perform note_usage(p_member, p_metadata_bytes => metadata_size(p_key, null, null));
         end if;
         if p_staged then
             perform uncount_staged_row(v);
@@ -304,8 +304,9 @@ create or replace function note_purged_version(p_gone object_version) returns vo
 language plpgsql as $$
 begin
     perform remember_commit(p_gone), add_event(p_gone, true), note_deleted_version(p_gone), note_usage(
-        p_gone.bucket_id, -(p_gone.latest and not p_gone.delete_marker)::integer, -(not p_gone.delete_marker)::integer,
-        -p_gone.size, 0, -metadata_size(p_gone));
+        p_gone.bucket_id, p_objects => -(p_gone.latest and not p_gone.delete_marker)::integer,
+        p_versions => -(not p_gone.delete_marker)::integer, p_bytes => -p_gone.size,
+        p_metadata_bytes => -metadata_size(p_gone));
 end $$;
 
 -- Up to p_limit branches of a bucket, at any depth and each before its own branches, that have a row of an object with

@@ -1,6 +1,6 @@
--- Starts a pass if the last one is finished, and it was for other drives or started more than p_repeat ago. The blobs are
--- divided into at most 256 ranges with about the same number of blobs, at least p_range_blobs. The bounds come from a
--- sample of about 2,000 pages, so the cost does not depend on the size of the table.
+-- Starts a pass if the last one is finished, and it was for other drives or started more than p_repeat ago. The blobs
+-- are divided into at most 256 ranges with about the same number of blobs, at least p_range_blobs. The bounds come from
+-- a sample of about 2,000 pages, so the cost does not depend on the size of the table.
 create or replace function start_rebalancing(p_drives_hash bigint, p_repeat interval, p_range_blobs bigint) returns void
 language plpgsql as $$
 declare
@@ -30,7 +30,7 @@ begin
         select unnest(percentile_disc(array(select n::float8 / ranges from generate_series(1, ranges - 1) as n))
             within group (order by blob_id)) as id
         from blob tablesample system (percent)
-        where ranges > 1 and state = 1
+        where ranges > 1 and state = blob_live()
         union
         select newest
     ) as bound

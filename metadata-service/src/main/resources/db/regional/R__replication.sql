@@ -1,6 +1,3 @@
-drop function if exists start_replication(uuid);
-drop function if exists start_replication(uuid, boolean);
-
 -- Starts a replication of a bucket, or starts it again with all versions. Waits for the running commits, so that each
 -- version is either added by its commit or older than `started`. With p_restores, existing versions also return to the
 -- other store if they were deleted there for good.
@@ -12,18 +9,16 @@ begin
     perform lock_bucket_exclusively(p_bucket);
     insert into replicated_bucket (bucket_id, replication_id, started, scanned_key, restores)
     select bucket_id, p_replication, clock_timestamp(), '', p_restores from bucket
-    where bucket_id = p_bucket and versioning = 1 and not closed
+    where bucket_id = p_bucket and versioning = versioning_enabled() and not closed
     on conflict (bucket_id, replication_id) do update set
         started = clock_timestamp(), scanned_key = '', scanned_ordinal = 0, retry_at = null, failures = 0,
         last_error = null, restores = p_restores;
     return found;
 end $$;
 
-drop function if exists stop_replication(uuid, integer);
-
 -- Makes the replications of a bucket equal to a list from the global database. New ones and those with other filters
--- start with all versions. The entries of stopped ones have no effect any more; delete_unreplicated_versions deletes them.
--- Returns false if the bucket has no versioning.
+-- start with all versions. The entries of stopped ones have no effect any more; delete_unreplicated_versions deletes
+-- them. Returns false if the bucket has no versioning.
 create or replace function set_replications(p_bucket uuid, p_replications jsonb) returns boolean
 language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 declare
@@ -46,8 +41,8 @@ begin
     end loop;
     delete from replicated_bucket where bucket_id = p_bucket and replication_id <> all (kept);
     if found then
-        -- The other store still has the versions and could send them back, so deletions are remembered for a while. An hour
-        -- ago, because versioning cannot be suspended in a bucket that has just received a replica.
+        -- The other store still has the versions and could send them back, so deletions are remembered for a while. An
+        -- hour ago, because versioning cannot be suspended in a bucket that has just received a replica.
         update bucket set replica_received = greatest(replica_received, now() - interval '1 hour')
         where bucket_id = p_bucket;
     end if;
@@ -63,9 +58,9 @@ begin
     end if;
 end $$;
 
--- Deletes up to p_limit entries of a stopped replication of a bucket. The first entry of each key
--- is deleted last, because the others would wait for it after a new start. Returns the number of entries that it has
--- found. One that a gateway updates meanwhile gets another ctid and remains, so the queue is empty only if this is zero.
+-- Deletes up to p_limit entries of a stopped replication of a bucket. The first entry of each key is deleted last,
+-- because the others would wait for it after a new start. Returns the number of entries that it has found. One that a
+-- gateway updates meanwhile gets another ctid and remains, so the queue is empty only if this is zero.
 create or replace function delete_unreplicated_versions(p_bucket uuid, p_limit integer) returns integer
 language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 declare
@@ -86,10 +81,6 @@ begin
     return cardinality(page);
 end $$;
 
-drop function if exists add_unreplicated_version(object_version, boolean);
-drop function if exists add_unreplicated_version(object_version, boolean, boolean);
-drop function if exists add_unreplicated_version(object_version, boolean, boolean, boolean);
-
 -- Whether a replication copies a version. The first filter whose prefix matches decides.
 create or replace function passes_filters(p_filters jsonb, p_key text, p_delete_marker boolean) returns boolean
 language plpgsql immutable as $$
@@ -102,15 +93,16 @@ begin
     return false;
 end $$;
 
--- Adds a version to be copied, by one replication or by all of its bucket. The caller holds the lock of the key, or that
--- of the bucket alone.
+-- Adds a version to be copied, by one replication or by all of its bucket. The caller holds the lock of the key, or
+-- that of the bucket alone.
 create or replace function add_unreplicated_version(
     p_version object_version, p_existing boolean, p_settings_only boolean default false,
     p_restores boolean default false, p_replication bigint default null
 ) returns void
 language plpgsql as $$
 begin
-    insert into unreplicated_version (bucket_id, replication_id, key, version_id, existing, settings_only, restores, due)
+    insert into unreplicated_version (
+        bucket_id, replication_id, key, version_id, existing, settings_only, restores, due)
     select r.bucket_id, r.replication_id, p_version.key, p_version.version_id, p_existing, p_settings_only, p_restores,
         case when exists (
                 select from unreplicated_version u
@@ -121,8 +113,6 @@ begin
     where r.bucket_id = p_version.bucket_id and (p_replication is null or r.replication_id = p_replication)
         and passes_filters(r.filters, p_version.key, p_version.delete_marker);
 end $$;
-
-drop function if exists add_existing_versions(uuid, integer);
 
 -- Adds up to p_limit versions that existed when the replication began, by key and age. Replicas are included, so that a
 -- lost store can be filled again from its replica. It never waits for a lock.
@@ -232,11 +222,6 @@ begin
             for update skip locked) as abandoned));
 end $$;
 
-drop function if exists lease_unreplicated_versions(integer, interval);
-drop function if exists fail_replication(uuid, text, bigint, interval, text, boolean);
-drop function if exists pause_replication(uuid, text, interval);
-drop function if exists complete_replication(uuid, text, bigint, interval);
-
 -- Returns versions to be copied, which are not available to others until the lease ends. Adds existing versions of some
 -- replications while fewer than p_limit of them are available. Leaves out the stores in p_busy_endpoints. Gateways of
 -- earlier releases know only the replication 0 of each bucket; for them, p_all is false.
@@ -289,7 +274,7 @@ begin
 end $$;
 
 -- For earlier releases.
-create function lease_unreplicated_versions(p_limit integer, p_lease interval)
+create or replace function lease_unreplicated_versions(p_limit integer, p_lease interval)
 returns table (
     bucket_id uuid, key text, "position" bigint, version_id uuid, existing boolean, attempts integer,
     replication_started timestamptz, settings_only boolean, restores boolean
@@ -326,7 +311,8 @@ begin
     where r.bucket_id = p_bucket and r.replication_id = p_replication and r.failures > 0;
     return query
         update unreplicated_version v set due = now() + p_lease, attempts = v.attempts + 1
-        where v.bucket_id = p_bucket and v.replication_id = p_replication and v.key = p_key and v.due = 'infinity' and v.position = (
+        where v.bucket_id = p_bucket and v.replication_id = p_replication and v.key = p_key
+            and v.due = 'infinity' and v.position = (
             select min(u.position) from unreplicated_version u
             where u.bucket_id = p_bucket and u.replication_id = p_replication and u.key = p_key and not u.failing)
         returning v.bucket_id, v.key, v.position, v.version_id, v.existing, v.attempts,
@@ -344,10 +330,12 @@ language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = o
 begin
     perform lock_key(p_bucket, p_key);
     update unreplicated_version v set
-        due = now() + p_pause, last_error = p_error, failing = v.failing or p_failing, existing = v.existing or p_failing
+        due = now() + p_pause, last_error = p_error, failing = v.failing or p_failing,
+        existing = v.existing or p_failing
     where v.bucket_id = p_bucket and v.replication_id = p_replication and v.key = p_key and v.position = p_position;
     update unreplicated_version v set due = now()
-    where v.bucket_id = p_bucket and v.replication_id = p_replication and v.key = p_key and v.due = 'infinity' and v.position = (
+    where v.bucket_id = p_bucket and v.replication_id = p_replication and v.key = p_key
+        and v.due = 'infinity' and v.position = (
         select min(u.position) from unreplicated_version u
         where u.bucket_id = p_bucket and u.replication_id = p_replication and u.key = p_key and not u.failing);
 end $$;

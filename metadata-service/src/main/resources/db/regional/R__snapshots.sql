@@ -10,7 +10,8 @@ declare
     at timestamptz := cut_bucket(p_bucket);
     created snapshot;
 begin
-    if (select count(*) from snapshot where bucket_id = p_bucket and (expires is null) = (p_expires is null)) >= most then
+    if (select count(*) from snapshot where bucket_id = p_bucket and (expires is null) = (p_expires is null))
+        >= most then
         perform refuse('LIMIT_EXCEEDED', format('a bucket can have %s snapshots: delete some first', most));
     end if;
     insert into snapshot values (p_bucket, p_name, at, p_locked_until, p_expires)

@@ -1,19 +1,3 @@
-drop function if exists note_usage(uuid, bigint, bigint, bigint, bigint);
-drop function if exists note_usage(uuid, bigint, bigint, bigint, bigint, bigint, timestamptz, integer);
-
--- Records a change of a bucket's usage. The parameters are columns of usage_delta; note_history writes the others.
-create or replace function note_usage(
-    p_bucket uuid, p_objects bigint, p_versions bigint, p_bytes bigint, p_pending_bytes bigint,
-    p_metadata_bytes bigint default 0, p_changed timestamptz default null, p_removed integer default 0
-) returns void language plpgsql as $$
-begin
-    if (p_objects, p_versions, p_bytes, p_pending_bytes, p_metadata_bytes) <> (0, 0, 0, 0, 0)
-            or p_changed is not null then
-        insert into usage_delta (bucket_id, objects, versions, bytes, pending_bytes, metadata_bytes, changed, removed)
-        values (p_bucket, p_objects, p_versions, p_bytes, p_pending_bytes, p_metadata_bytes, p_changed, p_removed);
-    end if;
-end $$;
-
 -- Adds up to p_limit rows of usage_delta to bucket_usage and returns their number. Several services may do so at the
 -- same time.
 create or replace function fold_usage(p_limit integer) returns integer
@@ -67,7 +51,8 @@ declare
     more integer;
 begin
     delete from blob where blob_id = any (array(
-        select blob_id from blob where state = 3 and born < before order by born limit p_limit for update skip locked));
+        select blob_id from blob where state = blob_forgotten() and born < before
+        order by born limit p_limit for update skip locked));
     get diagnostics forgotten = row_count;
     delete from spent_commit where commit_id = any (array(
         select commit_id from spent_commit where spent < before order by spent limit p_limit for update skip locked));

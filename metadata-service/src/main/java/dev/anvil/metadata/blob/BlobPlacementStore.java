@@ -60,9 +60,9 @@ public final class BlobPlacementStore {
         requireAtMost(MAX_BLOBS, blobs.size(), "blobs");
         Map<BlobId, BlobStatus> found = new HashMap<>();
         database.statement(jdbc -> jdbc.sql("""
-                        select blob_id, state, placement_version, case when state <> 3 then pack_blob(blob) end as packed,
-                            damaged_shards,
-                            case when state = 2 then ceil(1000 * greatest(
+                        select blob_id, state = blob_live() as live, placement_version, damaged_shards,
+                            case when state <> blob_forgotten() then pack_blob(blob) end as packed,
+                            case when state = blob_dead() then ceil(1000 * greatest(
                                 extract(epoch from dead_at + :delay::interval - clock_timestamp()),
                                 -- A task for a kept blob can come from a restored queue, or from the earlier release.
                                 (select 86400 from kept_blob where kept_blob.blob_id = blob.blob_id),
@@ -78,15 +78,13 @@ public final class BlobPlacementStore {
     }
 
     private static BlobStatus status(ResultSet row) throws SQLException {
-        int state = row.getInt("state");
-        return switch (state) {
-            case 1 -> live(row);
-            case 2 ->
-                new BlobStatus.Dead(
-                        BlobLayoutParser.parseBlob(row.getBytes("packed")), Duration.ofMillis(row.getLong("wait")));
-            case 3 -> new BlobStatus.Unknown();
-            default -> throw new IllegalStateException("unknown state of a blob: " + state);
-        };
+        if (row.getBoolean("live")) {
+            return live(row);
+        }
+        byte[] packed = row.getBytes("packed");
+        return packed == null
+                ? new BlobStatus.Unknown()
+                : new BlobStatus.Dead(BlobLayoutParser.parseBlob(packed), Duration.ofMillis(row.getLong("wait")));
     }
 
     private static BlobStatus.Live live(ResultSet row) throws SQLException {
@@ -109,7 +107,8 @@ public final class BlobPlacementStore {
         }
         return database.statement(jdbc -> jdbc.sql("""
                         with held as (
-                            select blob_id from blob where blob_id = any (?) and state = 2 order by blob_id for no key update)
+                            select blob_id from blob where blob_id = any (?) and state = blob_dead()
+                            order by blob_id for no key update)
                         update blob set dead_at = clock_timestamp() from held where blob.blob_id = held.blob_id
                         returning blob.blob_id""")
                 .param(blobs.stream().map(BlobId::value).toArray(UUID[]::new))
@@ -203,24 +202,25 @@ public final class BlobPlacementStore {
                 .map(shard -> shard.shard().createdAt())
                 .findAny()
                 .orElseThrow(() -> ServiceFailure.invalid("no new shards are given for blob " + replacements.blob()));
-        Map<String, @Nullable Object> parameters = new HashMap<>();
-        new BlobSqlParameters(settings).put(parameters, replacements, null);
-        parameters.put("version", placementVersion);
-        parameters.put("retired", BlobId.create(created).value());
-        parameters.put("needsSpace", needsSpace);
-        String outcome = database.statement(
-                jdbc -> jdbc.sql("""
-                        select replace_shards(:blob, :version, :data::smallint, :parity::smallint, :unitBytes,
-                            :placement, :strays, :oldest, :newest, :commitAge::interval,
-                            :retired, :needsSpace::boolean, :reclaimDelay::interval)""").params(parameters).query(String.class).single());
+        String outcome = database.statement(jdbc -> jdbc.sql("""
+                        select replace_shards(
+                            :blob::new_blob, :version, :retired, :needsSpace,
+                            :commitAge::interval, :reclaimDelay::interval)""")
+                .param("blob", BlobSqlParameters.newBlob(replacements).literal())
+                .param("version", placementVersion)
+                .param("retired", BlobId.create(created).value())
+                .param("needsSpace", needsSpace)
+                .params(new BlobSqlParameters(settings).ageLimits())
+                .query(String.class)
+                .single());
         return isReplaced(outcome);
     }
 
     /** The live blobs after {@code after} and up to {@code last}, ordered by id. */
     public List<BlobStatus> liveBlobs(BlobId after, BlobId last, int limit) {
-        return database.list((row, _) -> status(row), """
-                        select state, placement_version, damaged_shards, pack_blob(blob) as packed from blob
-                        where state = 1 and blob_id > ? and blob_id <= ? order by blob_id limit ?""", after.value(), last.value(), limit);
+        return database.list((row, _) -> live(row), """
+                        select placement_version, damaged_shards, pack_blob(blob) as packed from blob
+                        where state = blob_live() and blob_id > ? and blob_id <= ? order by blob_id limit ?""", after.value(), last.value(), limit);
     }
 
     /** Records that a shard of the blob is missing or corrupt, which schedules a repair. */
@@ -263,7 +263,7 @@ public final class BlobPlacementStore {
     public List<BlobPlacement> placements(@Nullable BlobId after, int limit) {
         return database.statement(jdbc -> jdbc.sql("""
                         select blob_id, placement from blob
-                        where state = 1 and blob_id > ? order by blob_id limit ?""")
+                        where state = blob_live() and blob_id > ? order by blob_id limit ?""")
                 .params(after == null ? new UUID(0, 0) : after.value(), limit)
                 .query((row, _) -> {
                     byte[] packed = row.getBytes("placement");
@@ -296,7 +296,7 @@ public final class BlobPlacementStore {
         List<ShardCount> page = database.statement(jdbc -> jdbc.sql("""
                         with page as materialized (
                             select blob_id, placement from blob
-                            where state = 1 and blob_id > :after order by blob_id limit :limit
+                            where state = blob_live() and blob_id > :after order by blob_id limit :limit
                         ), counted as (
                             select slot.drive, count(*) as blobs
                             from page cross join lateral (
@@ -357,7 +357,7 @@ public final class BlobPlacementStore {
                             select count(*) from generate_series(0, length(placement) - 32, 32) as at
                             where substr(placement, at + 1, 16)
                                 = any (array(select uuid_send(id) from unnest(?::uuid[]) as id))) as shards
-                        from blob where state = 1 and blob_id > ? order by blob_id limit ?)
+                        from blob where state = blob_live() and blob_id > ? order by blob_id limit ?)
                     select data, parity, length <= ? as small, count(*) filter (where shards > 0) as blobs,
                         sum(length) filter (where shards > 0) as bytes, sum(length / data * shards) as on_drives,
                         (select blob_id from page order by blob_id offset ? - 1) as last

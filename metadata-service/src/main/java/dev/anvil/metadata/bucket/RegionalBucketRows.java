@@ -59,7 +59,7 @@ public final class RegionalBucketRows implements RegionalBucketStore {
                     database.list((row, _) -> row.getString(1), """
                     select page.key from bucket b, lateral (
                         select kind, key from list_layers(b.bucket_id, null, '', '', ?, 1, ?) limit 1) as page
-                    where b.bucket_id = ? and b.base_id is not null and page.kind = 2""", after, KEYS_PER_STATEMENT, bucket.value());
+                    where b.bucket_id = ? and b.base_id is not null and page.kind = listed_continuation()""", after, KEYS_PER_STATEMENT, bucket.value());
             if (next.isEmpty()) {
                 return after;
             }

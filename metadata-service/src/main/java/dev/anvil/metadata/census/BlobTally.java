@@ -25,8 +25,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** Reads blobs and adds up what they survive with the given drives. */
 final class BlobTally {
-    private static final String COLUMNS =
-            "blob_id, state, placement, data, length, damaged_shards, placement_version, repair_noted";
+    private static final String COLUMNS = "blob_id, state = blob_live() as live, placement, data, length,"
+            + " damaged_shards, placement_version, repair_noted";
     private static final int PAGE = 2_000;
     private static final int SLOT_BYTES = 32;
     private static final List<Condition> CONDITIONS = List.of(Condition.values());
@@ -87,7 +87,7 @@ final class BlobTally {
 
     private UUID add(ResultSet row) throws SQLException {
         UUID id = row.getObject("blob_id", UUID.class);
-        if (row.getShort("state") != 1) {
+        if (!row.getBoolean("live")) {
             return id;
         }
         Array damaged = row.getArray("damaged_shards");

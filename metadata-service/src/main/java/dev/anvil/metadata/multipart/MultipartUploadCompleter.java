@@ -13,9 +13,11 @@ import dev.anvil.metadata.blob.BlobSqlParameters;
 import dev.anvil.metadata.database.ChangedKey;
 import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
+import dev.anvil.metadata.database.SqlRecord;
 import dev.anvil.metadata.database.VersionUuidConverter;
 import dev.anvil.metadata.object.CommitId;
 import dev.anvil.metadata.object.ObjectMetadataJsonCodec;
+import dev.anvil.metadata.object.PutRecords;
 import dev.anvil.model.Checksum;
 import dev.anvil.model.ETag;
 import dev.anvil.runtime.failure.RefusalReason;
@@ -69,23 +71,21 @@ public final class MultipartUploadCompleter {
             throw RefusalReason.WRONG_SIZE.failure("the parts have " + size + " bytes, not "
                     + completion.size().getAsLong());
         }
-        Map<String, @Nullable Object> parameters = UploadRowMapper.parameters(completion.upload());
-        parameters.put("id", id.value());
-        parameters.put("parts", parts.stream().map(Part::number).toArray(Integer[]::new));
-        parameters.put("size", size);
-        parameters.put("etag", etag.value());
-        parameters.put("checksums", ObjectMetadataJsonCodec.ofChecksums(checksums));
-        WritePreconditions conditions = completion.preconditions().or(conditionsOf(jdbc, completion.upload()));
-        BlobSqlParameters.putWrite(parameters, conditions, completion.writtenBy());
-        parameters.put("originalModified", BlobSqlParameters.timestampOrNull(completion.originalModified()));
-        blobs.putAgeLimits(parameters);
+        UploadRef ref = completion.upload();
+        WritePreconditions conditions = completion.preconditions().or(conditionsOf(jdbc, ref));
+        SqlRecord put = PutRecords.ofVersion(ref.bucket(), ref.key(), id, conditions, completion.writtenBy())
+                .with("size", size)
+                .with("etag", etag.value())
+                .with("checksums", ObjectMetadataJsonCodec.ofChecksums(checksums));
         return jdbc.sql("""
-            select * from complete_upload(
-                :bucket, :key, :upload, :id, :parts, :size, :etag, :checksums::jsonb, :writtenBy, :ifMatch,
-                :ifNoneMatch, :ifUnmodifiedSince::timestamptz, :reclaimDelay::interval,
-                :originalModified::timestamptz)\
-            """)
-                .params(parameters)
+                        select * from complete_upload(
+                            :put::put, :upload, :parts,
+                            :originalModified::timestamptz, :reclaimDelay::interval)""")
+                .param("put", put.literal())
+                .param("upload", ref.id().value())
+                .param("parts", parts.stream().map(Part::number).toArray(Integer[]::new))
+                .param("originalModified", BlobSqlParameters.timestampOrNull(completion.originalModified()))
+                .params(blobs.ageLimits())
                 .query((row, _) -> {
                     RefusalReason.throwUnlessOk(row.getString("outcome"));
                     return new CommittedVersion(

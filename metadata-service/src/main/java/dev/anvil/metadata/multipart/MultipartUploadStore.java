@@ -1,7 +1,6 @@
 package dev.anvil.metadata.multipart;
 
 import dev.anvil.catalogue.UncommittedContent;
-import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.listing.CommonPrefix;
 import dev.anvil.catalogue.listing.PageLimit;
 import dev.anvil.catalogue.listing.Upload;
@@ -19,9 +18,11 @@ import dev.anvil.metadata.blob.BlobSqlParameters;
 import dev.anvil.metadata.database.ChangedKey;
 import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
+import dev.anvil.metadata.database.SqlRecord;
 import dev.anvil.metadata.listing.ListingRowKind;
 import dev.anvil.metadata.object.LockAndEncryptionJsonCodec;
 import dev.anvil.metadata.object.ObjectMetadataJsonCodec;
+import dev.anvil.metadata.object.PutRecords;
 import dev.anvil.model.Checksum;
 import dev.anvil.runtime.failure.RefusalReason;
 import java.time.Instant;
@@ -29,16 +30,13 @@ import java.time.InstantSource;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** Creates and aborts multipart uploads and records their parts. Completion is in {@link MultipartUploadCompleter}. */
 @RegionalComponent
 public final class MultipartUploadStore {
     private static final String COMMIT_PART =
-            "select * from commit_part(:bucket, :key, :upload, :part, :size, :etag," + " :checksums::jsonb, "
-                    + BlobSqlParameters.SQL + ", :commitAge::interval, :reclaimDelay::interval, :sha256::bytea)";
+            "select * from commit_part(:put::put, :upload, :part, :commitAge::interval, :reclaimDelay::interval)";
 
     private final RegionalDatabase database;
     private final BlobSqlParameters blobs;
@@ -52,9 +50,7 @@ public final class MultipartUploadStore {
 
     public Upload create(NewUpload newUpload) {
         UploadId id = UploadIdGenerator.create(clock.instant(), newUpload.bucket(), newUpload.key());
-        Instant initiated = newUpload.preconditions().equals(WritePreconditions.NONE)
-                ? database.statement(jdbc -> insert(jdbc, id, newUpload))
-                : database.transaction(jdbc -> insertWithConditions(jdbc, id, newUpload));
+        Instant initiated = database.statement(jdbc -> insert(jdbc, id, newUpload));
         return new Upload(
                 id,
                 newUpload.key(),
@@ -67,43 +63,28 @@ public final class MultipartUploadStore {
 
     private static Instant insert(JdbcClient jdbc, UploadId id, NewUpload newUpload) {
         Checksum.Algorithm algorithm = newUpload.checksumAlgorithm();
-        return jdbc.sql("""
-                                select * from create_upload(
-                                    :bucket, :key, :upload, :by, :attributes::jsonb, :tags::jsonb, :algorithm, :whole,
-                                    :extras::jsonb)""")
-                .param("bucket", newUpload.bucket().value())
-                .param("key", newUpload.key().value())
-                .param("upload", id.value())
-                .param(
-                        "by",
+        SqlRecord upload = PutRecords.ofKey(newUpload.bucket(), newUpload.key())
+                .with("conditions", PutRecords.conditions(newUpload.preconditions()))
+                .with(
+                        "written_by",
                         newUpload.initiatedBy() == null
                                 ? null
                                 : newUpload.initiatedBy().value())
-                .param("attributes", ObjectMetadataJsonCodec.of(newUpload.attributes()))
-                .param(
+                .with("attributes", ObjectMetadataJsonCodec.of(newUpload.attributes()))
+                .with(
                         "tags",
                         ObjectMetadataJsonCodec.ofTags(newUpload.attributes().tags()))
-                .param("algorithm", algorithm == null ? null : algorithm.name())
-                .param("whole", newUpload.fullObjectChecksum())
-                .param("extras", LockAndEncryptionJsonCodec.toJson(newUpload.attributes(), newUpload.original()))
+                .with("extras", LockAndEncryptionJsonCodec.toJson(newUpload.attributes(), newUpload.original()));
+        return jdbc.sql("select * from create_upload(?::put, ?, ?, ?)")
+                .param(upload.literal())
+                .param(id.value())
+                .param(algorithm == null ? null : algorithm.name())
+                .param(newUpload.fullObjectChecksum())
                 .query((row, _) -> {
                     RefusalReason.throwUnlessOk(row.getString("outcome"));
                     return row.getObject("initiated", OffsetDateTime.class).toInstant();
                 })
                 .single();
-    }
-
-    private static Instant insertWithConditions(JdbcClient jdbc, UploadId id, NewUpload newUpload) {
-        Instant initiated = insert(jdbc, id, newUpload);
-        Map<String, @Nullable Object> parameters =
-                UploadRowMapper.parameters(new UploadRef(newUpload.bucket(), newUpload.key(), id));
-        BlobSqlParameters.putWrite(parameters, newUpload.preconditions(), null);
-        // No entity tag is that long, so the cut changes no comparison.
-        jdbc.sql("""
-                        update upload set if_match = left(:ifMatch, 100), if_none_match = left(:ifNoneMatch, 100),
-                            if_unmodified_since = :ifUnmodifiedSince::timestamptz
-                        where bucket_id = :bucket and upload_id = :upload""").params(parameters).update();
-        return initiated;
     }
 
     public Upload lookUp(UploadRef upload) {
@@ -123,19 +104,15 @@ public final class MultipartUploadStore {
     public Instant commitPart(PartCommit commit) {
         UncommittedContent content = commit.content();
         BlobSqlParameters.requireDurable(content.blob());
-        Map<String, @Nullable Object> parameters = UploadRowMapper.parameters(commit.upload());
-        parameters.put("part", commit.number());
-        parameters.put("size", content.size());
-        parameters.put("etag", content.etag().value());
-        parameters.put("checksums", ObjectMetadataJsonCodec.ofChecksums(content.checksums()));
-        Checksum sha256 = content.sha256();
-        parameters.put("sha256", sha256 == null ? null : sha256.bytes());
-        blobs.put(parameters, content.blob(), null);
         UploadRef upload = commit.upload();
+        SqlRecord put = PutRecords.withContent(PutRecords.ofKey(upload.bucket(), upload.key()), content);
         return database.changePartOfKey(
                 new ChangedKey(upload.bucket(), upload.key()),
                 () -> database.statement(jdbc -> jdbc.sql(COMMIT_PART)
-                        .params(parameters)
+                        .param("put", put.literal())
+                        .param("upload", upload.id().value())
+                        .param("part", commit.number())
+                        .params(blobs.ageLimits())
                         .query((row, _) -> {
                             RefusalReason.throwUnlessOk(row.getString("outcome"));
                             return row.getObject("modified", OffsetDateTime.class)
@@ -184,13 +161,14 @@ public final class MultipartUploadStore {
 
     /** Idempotent. */
     public void abort(UploadRef upload) {
-        Map<String, @Nullable Object> parameters = UploadRowMapper.parameters(upload);
-        blobs.putAgeLimits(parameters);
         String outcome = database.changeKey(
                 new ChangedKey(upload.bucket(), upload.key()),
                 () -> database.statement(
                         jdbc -> jdbc.sql("select abort_upload(:bucket, :key, :upload, :reclaimDelay::interval)")
-                                .params(parameters)
+                                .param("bucket", upload.bucket().value())
+                                .param("key", upload.key().value())
+                                .param("upload", upload.id().value())
+                                .params(blobs.ageLimits())
                                 .query(String.class)
                                 .single()));
         if (!outcome.equals(RefusalReason.NO_SUCH_UPLOAD.name()) || !wasAborted(upload)) {

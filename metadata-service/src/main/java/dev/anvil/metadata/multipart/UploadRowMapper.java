@@ -3,7 +3,6 @@ package dev.anvil.metadata.multipart;
 import dev.anvil.catalogue.listing.Upload;
 import dev.anvil.catalogue.listing.UploadId;
 import dev.anvil.catalogue.multipart.Part;
-import dev.anvil.catalogue.multipart.UploadRef;
 import dev.anvil.metadata.object.ObjectMetadataJsonCodec;
 import dev.anvil.model.AppId;
 import dev.anvil.model.Checksum;
@@ -12,8 +11,6 @@ import dev.anvil.model.ObjectKey;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.OffsetDateTime;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -50,16 +47,5 @@ final class UploadRowMapper {
                 new ETag(row.getString("etag")),
                 row.getObject("modified", OffsetDateTime.class).toInstant(),
                 ObjectMetadataJsonCodec.checksums(row.getString("checksums")));
-    }
-
-    /** Returns the parameters bucket, key and upload. */
-    static Map<String, @Nullable Object> parameters(UploadRef upload) {
-        return new HashMap<>(Map.of(
-                "bucket",
-                upload.bucket().value(),
-                "key",
-                upload.key().value(),
-                "upload",
-                upload.id().value()));
     }
 }

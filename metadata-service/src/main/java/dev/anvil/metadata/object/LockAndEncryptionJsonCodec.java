@@ -1,6 +1,5 @@
 package dev.anvil.metadata.object;
 
-import dev.anvil.catalogue.ObjectCommit;
 import dev.anvil.catalogue.ReplicaSourceVersion;
 import dev.anvil.catalogue.attribute.AttributeChangeTimes;
 import dev.anvil.catalogue.attribute.Encryption;
@@ -12,11 +11,9 @@ import dev.anvil.catalogue.attribute.Retention;
 import dev.anvil.catalogue.attribute.RetentionMode;
 import dev.anvil.metadata.database.VersionUuidConverter;
 import dev.anvil.model.BlobId;
-import dev.anvil.model.Checksum;
 import dev.anvil.model.TenantId;
 import java.time.Instant;
 import java.time.OffsetDateTime;
-import java.util.HexFormat;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -60,21 +57,7 @@ public final class LockAndEncryptionJsonCodec {
      * are not parsed.
      */
     public static @Nullable String toJson(ObjectAttributes attributes, @Nullable ReplicaSourceVersion original) {
-        return toJson(JSON.createObjectNode(), attributes, original);
-    }
-
-    /** Also contains the SHA-256 of the content, which is a column of its blob. */
-    static @Nullable String toJson(ObjectCommit commit) {
         ObjectNode node = JSON.createObjectNode();
-        Checksum sha256 = commit.content().sha256();
-        if (sha256 != null) {
-            node.put("sha256", HexFormat.of().formatHex(sha256.bytes()));
-        }
-        return toJson(node, commit.attributes(), commit.original());
-    }
-
-    private static @Nullable String toJson(
-            ObjectNode node, ObjectAttributes attributes, @Nullable ReplicaSourceVersion original) {
         if (original != null) {
             node.put(VERSION_ID, VersionUuidConverter.toUuid(original.id()).toString());
             put(node, MODIFIED, original.modified());

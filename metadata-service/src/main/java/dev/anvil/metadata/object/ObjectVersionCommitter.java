@@ -12,6 +12,7 @@ import dev.anvil.metadata.blob.BlobSqlParameters;
 import dev.anvil.metadata.database.ChangedKey;
 import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
+import dev.anvil.metadata.database.SqlRecord;
 import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.metadata.database.VersionUuidConverter;
 import dev.anvil.model.ETag;
@@ -19,56 +20,19 @@ import dev.anvil.runtime.failure.RefusalReason;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.OffsetDateTime;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 
 /** Makes versions visible, with newly written bytes or with those of another version. */
 @RegionalComponent
 public final class ObjectVersionCommitter {
-    private static final String COMMIT = """
-        select * from commit_objects(
-            :bucket, :key, :id, :size, :etag, :checksums, :attributes, :tags, :extras, :writtenBy, :blob, :length,
-            :data::smallint[], :parity::smallint[], :unitBytes, :placement, :strays, :repair,
-            :oldest::timestamptz[], :newest::timestamptz[], :ifMatch, :ifNoneMatch,
-            :ifUnmodifiedSince::timestamptz[], :commitAge::interval, :reclaimDelay::interval)
-        order by place\
-        """;
-
-    private static final Map<Class<?>, List<String>> COMMIT_ARRAYS = Map.of(
-            UUID.class,
-            List.of("bucket", "id", "writtenBy", "blob"),
-            String.class,
-            List.of(
-                    "key",
-                    "etag",
-                    "checksums",
-                    "attributes",
-                    "tags",
-                    "extras",
-                    "ifMatch",
-                    "ifNoneMatch",
-                    "ifUnmodifiedSince",
-                    "oldest",
-                    "newest"),
-            Long.class,
-            List.of("size", "length"),
-            Integer.class,
-            List.of("data", "parity", "unitBytes"),
-            byte[].class,
-            List.of("placement", "strays"),
-            Boolean.class,
-            List.of("repair"));
+    private static final String COMMIT =
+            "select * from commit_objects(:writes::put[], :commitAge::interval, :reclaimDelay::interval)";
 
     private static final String COPY = """
-        select * from copy_object(
-            :sourceBucket, :sourceKey, :sourceVersion, :sourceIfMatch, :sourceIfNoneMatch, :sourceIfModifiedSince,
-            :sourceIfUnmodifiedSince, :bucket, :key, :id, :newAttributes, :attributes::jsonb, :newTags, :tags::jsonb,
-            :writtenBy, :birth, :ifMatch, :ifNoneMatch, :ifUnmodifiedSince::timestamptz, :commitAge::interval,
-            :reclaimDelay::interval, :extras::jsonb, :sourceAt)\
-        """;
+            select outcome, versioned, (stored).version_id, (stored).modified, (stored).etag, (stored).size,
+                (stored).checksums
+            from copy_object(:source::copy_source, :put::put, :commitAge::interval, :reclaimDelay::interval)""";
 
     private final RegionalDatabase database;
     private final BlobSqlParameters blobs;
@@ -81,8 +45,8 @@ public final class ObjectVersionCommitter {
                 database,
                 COMMIT,
                 commit -> new ChangedKey(commit.bucket(), commit.key()),
-                this::parameters,
-                COMMIT_ARRAYS,
+                ObjectVersionCommitter::put,
+                blobs.ageLimits(),
                 (row, commit) -> {
                     UncommittedContent content = commit.content();
                     return committed(row, content.etag(), content.size(), content.checksums());
@@ -101,23 +65,14 @@ public final class ObjectVersionCommitter {
         return commits;
     }
 
-    private Map<String, @Nullable Object> parameters(ObjectCommit commit) {
+    private static SqlRecord put(ObjectCommit commit) {
         CommitId id = CommitId.of(commit.version());
-        UncommittedContent content = commit.content();
-        Map<String, @Nullable Object> parameters = new HashMap<>();
-        parameters.put("bucket", commit.bucket().value());
-        parameters.put("key", commit.key().value());
-        parameters.put("id", id.value());
-        parameters.put("size", content.size());
-        parameters.put("etag", content.etag().value());
-        parameters.put("checksums", ObjectMetadataJsonCodec.ofChecksums(content.checksums()));
-        parameters.put("attributes", ObjectMetadataJsonCodec.of(commit.attributes()));
-        parameters.put(
-                "tags", ObjectMetadataJsonCodec.ofTags(commit.attributes().tags()));
-        parameters.put("extras", LockAndEncryptionJsonCodec.toJson(commit));
-        blobs.put(parameters, content.blob(), id.createdAt());
-        BlobSqlParameters.putWrite(parameters, commit.preconditions(), commit.writtenBy());
-        return parameters;
+        SqlRecord put =
+                PutRecords.ofVersion(commit.bucket(), commit.key(), id, commit.preconditions(), commit.writtenBy());
+        return PutRecords.withContent(put, commit.content())
+                .with("attributes", ObjectMetadataJsonCodec.of(commit.attributes()))
+                .with("tags", ObjectMetadataJsonCodec.ofTags(commit.attributes().tags()))
+                .with("extras", LockAndEncryptionJsonCodec.toJson(commit.attributes(), commit.original()));
     }
 
     /**
@@ -126,37 +81,20 @@ public final class ObjectVersionCommitter {
      */
     public CommittedVersion copy(ObjectCopyCommit copy) {
         CommitId id = read(copy.version(), CommitId::of);
-        Map<String, @Nullable Object> parameters = new HashMap<>();
-        parameters.put("sourceBucket", copy.sourceBucket().value());
-        parameters.put("sourceAt", SqlValues.pointInTime(copy.sourceBucket().at()));
-        parameters.put("sourceKey", copy.sourceKey().value());
-        parameters.put(
-                "sourceVersion",
-                copy.sourceVersion() == null ? null : VersionUuidConverter.toUuid(copy.sourceVersion()));
-        WritePreconditions source = copy.sourcePreconditions();
-        parameters.put("sourceIfMatch", source.ifMatch());
-        parameters.put("sourceIfNoneMatch", source.ifNoneMatch());
-        parameters.put("sourceIfModifiedSince", BlobSqlParameters.timestampOrNull(source.ifModifiedSince()));
-        parameters.put("sourceIfUnmodifiedSince", BlobSqlParameters.timestampOrNull(source.ifUnmodifiedSince()));
-        parameters.put("bucket", copy.bucket().value());
-        parameters.put("key", copy.key().value());
-        parameters.put("id", id.value());
-        parameters.put("newAttributes", copy.attributes() != null);
-        parameters.put("attributes", copy.attributes() == null ? null : ObjectMetadataJsonCodec.of(copy.attributes()));
-        parameters.put(
-                "extras",
-                copy.attributes() == null
-                        ? null
-                        : LockAndEncryptionJsonCodec.toJson(copy.attributes().protection()));
-        parameters.put("newTags", copy.tags() != null);
-        parameters.put("tags", copy.tags() == null ? null : ObjectMetadataJsonCodec.ofTags(copy.tags()));
-        parameters.put("birth", BlobSqlParameters.timestamp(id.createdAt()));
-        BlobSqlParameters.putWrite(parameters, copy.preconditions(), copy.writtenBy());
-        blobs.putAgeLimits(parameters);
+        SqlRecord put = PutRecords.ofVersion(copy.bucket(), copy.key(), id, copy.preconditions(), copy.writtenBy())
+                .with("tags", copy.tags() == null ? null : ObjectMetadataJsonCodec.ofTags(copy.tags()));
+        if (copy.attributes() != null) {
+            put.with("attributes", ObjectMetadataJsonCodec.of(copy.attributes()))
+                    .with(
+                            "extras",
+                            LockAndEncryptionJsonCodec.toJson(copy.attributes().protection()));
+        }
         return database.changeKey(
                 new ChangedKey(copy.bucket(), copy.key()),
                 () -> database.statement(jdbc -> jdbc.sql(COPY)
-                        .params(parameters)
+                        .param("source", source(copy).literal())
+                        .param("put", put.literal())
+                        .params(blobs.ageLimits())
                         .query((row, _) -> {
                             RefusalReason.throwUnlessOk(row.getString("outcome"));
                             return committed(
@@ -166,6 +104,22 @@ public final class ObjectVersionCommitter {
                                     ObjectMetadataJsonCodec.checksums(row.getString("checksums")));
                         })
                         .single()));
+    }
+
+    private static SqlRecord source(ObjectCopyCommit copy) {
+        WritePreconditions conditions = copy.sourcePreconditions();
+        return new SqlRecord(SqlRecord.Type.COPY_SOURCE)
+                .with("bucket_id", copy.sourceBucket().value())
+                .with("key", copy.sourceKey().value())
+                .with("at", SqlValues.pointInTime(copy.sourceBucket().at()))
+                .with(
+                        "version_id",
+                        copy.sourceVersion() == null ? null : VersionUuidConverter.toUuid(copy.sourceVersion()))
+                .with(
+                        "conditions",
+                        PutRecords.conditions(conditions).with("if_modified_since", conditions.ifModifiedSince()))
+                .with("keeps_attributes", copy.attributes() == null)
+                .with("keeps_tags", copy.tags() == null);
     }
 
     private static CommittedVersion committed(ResultSet row, ETag etag, long size, List<StoredChecksum> checksums)

@@ -9,6 +9,7 @@ import dev.anvil.metadata.blob.BlobSqlParameters;
 import dev.anvil.metadata.database.ChangedKey;
 import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
+import dev.anvil.metadata.database.SqlRecord;
 import dev.anvil.metadata.database.VersionUuidConverter;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.VersionId;
@@ -18,9 +19,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
@@ -30,7 +29,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 import org.springframework.dao.ConcurrencyFailureException;
 
 /**
@@ -39,40 +37,24 @@ import org.springframework.dao.ConcurrencyFailureException;
  */
 @RegionalComponent
 public final class ObjectVersionDeleter {
-    private static final String DELETE = """
-            select * from delete_objects(
-                :bucket, :key, :version, :marker, :ifMatch, :ifUnmodifiedSince::timestamptz[], :ifSize, :bypass,
-                :reclaimDelay::interval, :original::timestamptz[], :restores)
-            order by place""";
-
-    private static final Map<Class<?>, List<String>> DELETE_ARRAYS = Map.of(
-            UUID.class,
-            List.of("bucket", "version", "marker"),
-            String.class,
-            List.of("key", "ifMatch", "ifUnmodifiedSince", "original"),
-            Long.class,
-            List.of("ifSize"),
-            Boolean.class,
-            List.of("bypass", "restores"));
+    private static final String DELETE = "select * from delete_objects(:writes::deletion[], :reclaimDelay::interval)";
 
     /** The number of concurrent transactions of one request, so that a large one does not occupy all connections. */
     private static final int MAX_CONCURRENT = 4;
 
     private record Deletion(BucketId bucket, DeletionRequest request) {}
 
-    private final BlobSqlParameters blobs;
     private final InstantSource clock;
     private final WriteBatcher<Deletion, DeletionSucceeded> deletions;
 
     public ObjectVersionDeleter(RegionalDatabase database, BlobSqlParameters blobs, InstantSource clock) {
-        this.blobs = blobs;
         this.clock = clock;
         this.deletions = new WriteBatcher<>(
                 database,
                 DELETE,
                 deletion -> new ChangedKey(deletion.bucket(), deletion.request().key()),
-                this::parameters,
-                DELETE_ARRAYS,
+                this::toRecord,
+                blobs.ageLimits(),
                 (row, _) -> succeeded(row));
     }
 
@@ -80,26 +62,21 @@ public final class ObjectVersionDeleter {
         return deletions.execute(new Deletion(bucket, deletion));
     }
 
-    private Map<String, @Nullable Object> parameters(Deletion deletion) {
+    private SqlRecord toRecord(Deletion deletion) {
         DeletionRequest request = deletion.request();
-        Map<String, @Nullable Object> parameters = new HashMap<>();
-        parameters.put("bucket", deletion.bucket().value());
-        parameters.put("key", request.key().value());
-        parameters.put("version", request.version() == null ? null : VersionUuidConverter.toUuid(request.version()));
         ReplicaSourceVersion original = request.original();
-        parameters.put(
-                "marker",
-                VersionUuidConverter.toUuid(original == null ? VersionId.create(clock.instant()) : original.id()));
-        parameters.put("original", BlobSqlParameters.timestampOrNull(original == null ? null : original.modified()));
-        parameters.put("restores", original != null && original.restores());
-        parameters.put("ifMatch", request.preconditions().ifMatch());
-        parameters.put(
-                "ifUnmodifiedSince",
-                BlobSqlParameters.timestampOrNull(request.preconditions().ifUnmodifiedSince()));
-        parameters.put("ifSize", request.preconditions().ifSize());
-        parameters.put("bypass", request.bypassGovernance());
-        blobs.putAgeLimits(parameters);
-        return parameters;
+        VersionId marker = original == null ? VersionId.create(clock.instant()) : original.id();
+        return new SqlRecord(SqlRecord.Type.DELETION)
+                .with("bucket_id", deletion.bucket().value())
+                .with("key", request.key().value())
+                .with("version_id", request.version() == null ? null : VersionUuidConverter.toUuid(request.version()))
+                .with("bypass_governance", request.bypassGovernance())
+                .with("if_match", request.preconditions().ifMatch())
+                .with("if_unmodified_since", request.preconditions().ifUnmodifiedSince())
+                .with("if_size", request.preconditions().ifSize())
+                .with("marker_id", VersionUuidConverter.toUuid(marker))
+                .with("original_modified", original == null ? null : original.modified())
+                .with("restores", original == null ? null : original.restores());
     }
 
     private static DeletionSucceeded succeeded(ResultSet row) throws SQLException {

@@ -4,14 +4,12 @@ import dev.anvil.metadata.database.ChangedKey;
 import dev.anvil.metadata.database.DatabaseOutageClassifier;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.RequestBatcher;
+import dev.anvil.metadata.database.SqlRecord;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
-import java.lang.reflect.Array;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.OffsetDateTime;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,30 +41,28 @@ final class WriteBatcher<Q, R> {
     private final RegionalDatabase database;
     private final String sql;
     private final Function<Q, ChangedKey> key;
-    private final Function<Q, Map<String, @Nullable Object>> parameters;
-    private final Map<Class<?>, List<String>> arrays;
+    private final Function<Q, SqlRecord> toRecord;
+    private final Map<String, String> parameters;
     private final RowReader<Q, R> reader;
     private final RequestBatcher<Q, Outcome<R>> batcher =
             new RequestBatcher<>(MAX_BATCH_SIZE, this::executeUnlessQueued);
 
     /**
-     * @param sql a query that executes all writes, and returns a row with the outcome of each, in order
-     * @param parameters the parameters of a write by name
-     * @param arrays the names of the parameters that the query expects as arrays with an element for each write, by
-     * type. The others are the same for all writes
+     * @param sql executes the records in {@code :writes}, and returns a row with the outcome of each write, in order
+     * @param parameters its other parameters
      */
     WriteBatcher(
             RegionalDatabase database,
             String sql,
             Function<Q, ChangedKey> key,
-            Function<Q, Map<String, @Nullable Object>> parameters,
-            Map<Class<?>, List<String>> arrays,
+            Function<Q, SqlRecord> toRecord,
+            Map<String, String> parameters,
             RowReader<Q, R> reader) {
         this.database = database;
         this.sql = sql;
         this.key = key;
         this.parameters = parameters;
-        this.arrays = arrays;
+        this.toRecord = toRecord;
         this.reader = reader;
     }
 
@@ -113,28 +109,12 @@ final class WriteBatcher<Q, R> {
     }
 
     private List<Outcome<R>> executeStatement(List<Q> writes) {
+        String[] records = writes.stream().map(toRecord).map(SqlRecord::literal).toArray(String[]::new);
         return database.statement(jdbc -> jdbc.sql(sql)
-                .params(columns(writes))
+                .param("writes", records)
+                .params(parameters)
                 .query((row, index) -> outcome(row, writes.get(index)))
                 .list());
-    }
-
-    private Map<String, @Nullable Object> columns(List<Q> writes) {
-        List<Map<String, @Nullable Object>> rows =
-                writes.stream().map(parameters).toList();
-        Map<String, @Nullable Object> columns = new HashMap<>(rows.getFirst());
-        arrays.forEach((type, names) -> names.forEach(name -> columns.put(name, column(rows, type, name))));
-        return columns;
-    }
-
-    private static Object column(List<Map<String, @Nullable Object>> rows, Class<?> type, String name) {
-        Object column = Array.newInstance(type, rows.size());
-        for (int row = 0; row < rows.size(); row++) {
-            @Nullable Object value = rows.get(row).get(name);
-            // The JDBC driver does not support arrays of timestamps.
-            Array.set(column, row, value instanceof OffsetDateTime time ? time.toString() : value);
-        }
-        return column;
     }
 
     private Outcome<R> outcome(ResultSet row, Q write) throws SQLException {

@@ -201,9 +201,10 @@ final class TaskRows {
     void insert(RegionName region, List<OutboxEntry> entries) {
         jdbc.sql("""
                         with entry as materialized (
-                            select entry.*, case when type = 2 then (
+                            select entry.*, case when type = {REPAIR_BLOB} then (
                                 select task_id from task
-                                where task.type = 2 and region = ? and task.subject = entry.subject limit 1) end as known
+                                where task.type = {REPAIR_BLOB} and region = ?
+                                    and task.subject = entry.subject limit 1) end as known
                             from unnest(?::smallint[], ?::smallint[], ?::text[], ?::bigint[], ?::timestamptz[])
                                 as entry (type, priority, subject, outbox_id, due)
                         ), repeated as (
@@ -220,11 +221,11 @@ final class TaskRows {
                                 where known is not null))
                         )
                         insert into task (type, priority, region, subject, outbox_id, due, created)
-                        select distinct on (type, subject, case when type <> 2 then outbox_id end)
+                        select distinct on (type, subject, case when type <> {REPAIR_BLOB} then outbox_id end)
                             type, priority, ?, subject, outbox_id, due, now()
                         from entry where known is null
-                        order by type, subject, case when type <> 2 then outbox_id end, due
-                        on conflict do nothing""")
+                        order by type, subject, case when type <> {REPAIR_BLOB} then outbox_id end, due
+                        on conflict do nothing""".replace("{REPAIR_BLOB}", String.valueOf(TaskType.REPAIR_BLOB.number())))
                 .params(
                         region.value(),
                         entries.stream().map(OutboxEntry::type).toArray(Short[]::new),
@@ -245,8 +246,9 @@ final class TaskRows {
         return jdbc.sql("""
                         insert into task (type, priority, region, subject, due, created)
                         values (?, ?, ?, ?, now(), now())
-                        on conflict (region, type, subject) where type in (6, 7, 8) and outbox_id is null
-                        do update set state = 'PENDING', attempts = 0, due = now() where task.state = 'DEAD_LETTER'""")
+                        on conflict (region, type, subject) where type in (%s, %s, %s) and outbox_id is null
+                        do update set state = 'PENDING', attempts = 0, due = now() where task.state = 'DEAD_LETTER'""".formatted(
+                                TaskType.DRAIN.number(), TaskType.SWEEP_DRIVE.number(), TaskType.REBALANCE.number()))
                         .params(type.number(), type.priority().number(), region.value(), subject)
                         .update()
                 == 1;

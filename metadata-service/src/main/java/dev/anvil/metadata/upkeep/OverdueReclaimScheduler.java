@@ -29,8 +29,8 @@ final class OverdueReclaimScheduler {
                 select blob_id, state, dead_at from blob where blob_id > :after order by blob_id limit :limit
             ), late as (
                 update blob set dead_at = clock_timestamp()
-                where blob_id = any (array(select blob_id from looked where state = 2))
-                    and state = 2 and dead_at < clock_timestamp() - :overdue::interval
+                where blob_id = any (array(select blob_id from looked where state = blob_dead()))
+                    and state = blob_dead() and dead_at < clock_timestamp() - :overdue::interval
                     and not exists (select from kept_blob where kept_blob.blob_id = blob.blob_id)
                 returning blob_id
             ), told as (

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anvil.metadata.Invariants;
 import dev.anvil.model.AppPolicy;
 import dev.anvil.model.task.TaskType;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -51,13 +52,12 @@ class SchemaIT {
                 .isZero();
     }
 
-    /** During a rolling upgrade, version 0.1.0 calls these functions with these numbers of arguments. */
+    /** During a rolling upgrade, the earlier release calls these functions with these numbers of arguments. */
     @Test
     void callsOfTheOlderReleaseStillFindTheirFunctions() {
         String calls = """
-                abort_upload/4 abort_uploads/3 advance_epoch/0 begin_completion/3 close_bucket/1 commit_objects/25
-                commit_part/19 complete_replication/4 complete_upload/14 copy_object/22 create_upload/9
-                delete_objects/11 describe_parts/5 fail_replication/6 find_version/3 fold_usage/1 forget_shards/3
+                abort_upload/4 abort_uploads/3 advance_epoch/0 begin_completion/3 close_bucket/1
+                complete_replication/4 describe_parts/5 fail_replication/6 find_version/3 fold_usage/1 forget_shards/3
                 garbage_shards/4 hold_object/8 lease_events/2 lease_unreplicated_versions/2 list_objects/6
                 list_uploads/6 list_versions/6 lock_bucket_exclusively/1 merge_replica/8 note_broken_shards/3
                 note_damage/2 pack_blob/1 pack_parts/6 pause_replication/3 protection_of/1 put_object_acl/6
@@ -73,6 +73,66 @@ class SchemaIT {
         assertThat(calls.strip().split("\\s+", -1))
                 .filteredOn(call -> !possible.contains(call))
                 .isEmpty();
+    }
+
+    /** The earlier release calls overloads with lists of parameters, which only its own migrations define. */
+    @Test
+    void functionsOfTheOlderReleaseAreNotDropped() {
+        TestPostgres database = TestPostgres.empty();
+        assertThat(Schema.REGIONAL.createTables(database.dataSource(), "25")).isTrue();
+        JdbcClient jdbc = JdbcClient.create(database.dataSource());
+        List<String> names = List.of(
+                "commit_objects",
+                "commit_part",
+                "complete_upload",
+                "copy_object",
+                "create_upload",
+                "delete_object",
+                "delete_objects",
+                "lease_versions",
+                "replace_shards");
+        names.forEach(name -> jdbc.sql("create function " + name + "() returns text return 'kept'")
+                .update());
+
+        Schema.REGIONAL.migrate(database.dataSource());
+
+        names.forEach(name -> assertThat(texts(jdbc, "select " + name + "()")).containsExactly("kept"));
+    }
+
+    @Test
+    void recordsArriveUnchanged() {
+        JdbcClient jdbc =
+                JdbcClient.create(TestPostgres.migrated(Schema.REGIONAL).dataSource());
+        for (SqlRecord.Type type : SqlRecord.Type.values()) {
+            assertThat(texts(
+                            jdbc,
+                            "select attname from pg_attribute where attrelid = ?::regclass order by attnum",
+                            type.name()))
+                    .isEqualTo(type.attributes);
+        }
+        for (String text : List.of("", "NULL", " a,\"\"(b)\\\",{ü}'\n\\")) {
+            SqlRecord conditions = new SqlRecord(SqlRecord.Type.PRECONDITIONS)
+                    .with("if_match", text)
+                    .with("if_modified_since", Instant.MIN)
+                    .with("if_unmodified_since", Instant.MAX);
+            String put = new SqlRecord(SqlRecord.Type.PUT)
+                    .with("key", text)
+                    .with("conditions", conditions)
+                    .literal();
+            assertThat(texts(jdbc, "select unnest(array[key, (conditions).if_match]) from cast(? as put)", put))
+                    .containsExactly(text, text);
+        }
+    }
+
+    /** A forgotten column would keep the value of the overwritten object. */
+    @Test
+    void overwritingSetsEveryColumn() {
+        JdbcClient jdbc =
+                JdbcClient.create(TestPostgres.migrated(Schema.REGIONAL).dataSource());
+        assertThat(texts(jdbc, """
+                select attname from pg_attribute
+                where attrelid = 'object_version'::regclass and attnum > 0 and not attisdropped
+                    and pg_get_functiondef('store_latest'::regproc) !~ format(' %1$s = excluded.%1$s[,;]', attname)""")).containsExactlyInAnyOrder("bucket_id", "key", "latest");
     }
 
     /** During a rolling upgrade a replica of the older release may restart after the newer one has migrated. */

@@ -209,7 +209,7 @@ class HistoryModelIT {
     private void deleteOldestVersion(ModelBucket bucket, String key) {
         if (bucket.change == null && bucket.versionsOf(key).size() > 1) {
             catalogue.database.call("""
-                    select delete_object(bucket_id, key, version_id, null, null, null, null, '30s', false)
+                    select delete_objects(array[jsonb_populate_record(null::deletion, to_jsonb(o))], '30s')
                     from (select * from object_version where bucket_id = ? and key = ? order by ordinal limit 1) as o""", bucket.id.value(), key);
             bucket.versionsOf(key).removeLast();
         }

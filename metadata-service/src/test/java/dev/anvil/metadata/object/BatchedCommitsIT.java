@@ -1,6 +1,6 @@
 package dev.anvil.metadata.object;
 
-/** {@code commit_objects} has other statements for batches than for single commits. */
+/** A commit in a batch behaves like a single one, although it waits for no lock. */
 class BatchedCommitsIT extends CatalogueContract {
     BatchedCommitsIT() {
         super(CatalogueUnderTest.sqlInBatches());

@@ -22,7 +22,6 @@ import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.UUID;
 import java.util.stream.IntStream;
 import org.flywaydb.core.Flyway;
 import org.jspecify.annotations.Nullable;
@@ -33,8 +32,8 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Compares the CPU time that PostgreSQL needs for the commonest requests with that of the schema from before the
- * history, which is in another checkout: {@code -Danvil.previous=FOLDER}. Needs Linux.
+ * Compares the CPU time that PostgreSQL needs for the commonest requests with that of the schema in another
+ * checkout, whose functions have the same parameters: {@code -Danvil.previous=FOLDER}. Needs Linux.
  */
 @RunsIn(Level.BY_HAND)
 class StatementSpeedIT {
@@ -42,26 +41,6 @@ class StatementSpeedIT {
     private static final int KEYS = 100;
     private static final int PAGES = 5;
     private static final int PAGE = 1_000;
-
-    /** The statement of {@link ObjectVersionFinder} for the previous schema. */
-    private static final String FORMER_LOOK_UP = """
-            select asked.place, o.version_id, o.latest, o.delete_marker, o.size, o.etag, o.modified, o.checksums,
-                o.attributes, o.tags, o.part_count, o.extras,
-                case
-                    when asked.from_byte is null then null
-                    when o.blob_id is not null then (
-                        select int4send(1) || int4send(0) || int8send(0) || pack_blob(b)
-                        from blob b where b.blob_id = o.blob_id)
-                    when o.part_count > 0
-                        then pack_parts(asked.bucket_id, o.commit_id, o.size, asked.from_byte, asked.length, asked.part)
-                end as layout
-            from unnest(?::uuid[], ?::text[], ?::bigint[], ?::bigint[], ?::integer[]) with ordinality
-                as asked (bucket_id, key, from_byte, length, part, place)
-            cross join lateral (
-                select v.*,
-                    case when v.legal_hold is not null or v.retention_mode is not null or v.encryption is not null
-                        then protection_of(v) end as extras
-                from object_version v where v.bucket_id = ? and v.key = asked.key and v.latest offset 0) o""";
 
     private interface Request {
         void send(Backend backend, int round, int number);
@@ -71,9 +50,9 @@ class StatementSpeedIT {
     void commonRequests() throws SQLException {
         String checkout = Objects.requireNonNull(System.getProperty("anvil.previous"), "set -Danvil.previous=FOLDER");
         String previous = checkout + "/metadata-service/src/main/resources/db/regional";
-        try (Backend present = new Backend("classpath:db/regional", false);
-                Backend former = new Backend("filesystem:" + previous, true)) {
-            Request put = (backend, round, i) -> backend.put(key(round, i));
+        try (Backend present = new Backend("classpath:db/regional");
+                Backend former = new Backend("filesystem:" + previous)) {
+            Request put = (backend, round, i) -> backend.put(round, i, 1);
             compare("put of a new key", present, former, KEYS, put);
             compare("overwrite", present, former, KEYS, put);
             compare("head", present, former, KEYS, (backend, round, i) -> backend.lookUp(round, i, 1, null));
@@ -99,6 +78,9 @@ class StatementSpeedIT {
                     former,
                     KEYS / 20,
                     (backend, round, i) -> backend.delete(round, KEYS / 2 + 10 * i, 10));
+            Request batch = (backend, round, i) -> backend.put(round, 16 * i, 16);
+            compare("batch of 16 new keys", present, former, KEYS / 16, batch);
+            compare("batch of 16 overwrites", present, former, KEYS / 16, batch);
         }
     }
 
@@ -125,15 +107,13 @@ class StatementSpeedIT {
     private static final class Backend implements AutoCloseable {
         private final SingleConnectionDataSource connection;
         private final JdbcClient jdbc;
-        private final boolean former;
         private final ObjectVersionCommitter commits;
         private final ObjectVersionFinder lookups;
         private final ObjectLister listings;
         private final ObjectVersionDeleter deletions;
         private final BucketId bucket = BucketId.create();
 
-        Backend(String migrations, boolean former) throws SQLException {
-            this.former = former;
+        Backend(String migrations) throws SQLException {
             TestPostgres database = TestPostgres.empty();
             Flyway.configure()
                     .dataSource(database.dataSource())
@@ -158,37 +138,28 @@ class StatementSpeedIT {
             deletions = new ObjectVersionDeleter(regional, blobs, InstantSource.system());
         }
 
-        void put(String key) {
-            commits.commit(RegionalCatalogue.commit(bucket, key, 100));
+        void put(int round, int first, int count) {
+            assertThat(commits.batchedCommits()
+                            .executeBatch(IntStream.range(first, first + count)
+                                    .mapToObj(i -> RegionalCatalogue.commit(bucket, key(round, i), 100))
+                                    .toList()))
+                    .allMatch(outcome -> outcome.result().isPresent());
         }
 
         void lookUp(int round, int first, int count, @Nullable ByteSelection bytes) {
             List<String> keys = IntStream.range(first, first + count)
                     .mapToObj(i -> key(round, i))
                     .toList();
-            if (!former) {
-                assertThat(lookups.findCurrent(keys.stream()
-                                .map(key -> new ObjectVersionFinder.LookupRequest(bucket, new ObjectKey(key), bytes))
-                                .toList()))
-                        .allMatch(answer -> answer.valid() && answer.version() != null);
-                return;
-            }
-            UUID[] buckets = new UUID[count];
-            Long[] zeros = new Long[count];
-            Integer[] parts = new Integer[count];
-            Arrays.fill(buckets, bucket.value());
-            Arrays.fill(zeros, bytes == null ? null : 0L);
-            Arrays.fill(parts, bytes == null ? null : 0);
-            assertThat(rows(FORMER_LOOK_UP, buckets, keys.toArray(String[]::new), zeros, zeros, parts, bucket.value()))
-                    .isEqualTo(count);
+            assertThat(lookups.findCurrent(keys.stream()
+                            .map(key -> new ObjectVersionFinder.LookupRequest(bucket, new ObjectKey(key), bytes))
+                            .toList()))
+                    .allMatch(answer -> answer.valid() && answer.version() != null);
         }
 
         void list(String delimiter, int entries) {
-            int listed = former
-                    ? rows("select * from list_objects(?, '', ?, '', ?, 20000)", bucket.value(), delimiter, PAGE)
-                    : listings.objects(new ListQuery(bucket, "", delimiter, "", PAGE))
-                            .entries()
-                            .size();
+            int listed = listings.objects(new ListQuery(bucket, "", delimiter, "", PAGE))
+                    .entries()
+                    .size();
             assertThat(listed).isGreaterThanOrEqualTo(entries);
         }
 
@@ -198,14 +169,6 @@ class StatementSpeedIT {
                     .toList();
             assertThat(deletions.deleteAll(bucket, requests))
                     .allMatch(result -> result instanceof DeletionSucceeded deleted && deleted.existed());
-        }
-
-        private int rows(String sql, Object... parameters) {
-            return jdbc.sql(sql)
-                    .params(parameters)
-                    .query((_, number) -> number)
-                    .list()
-                    .size();
         }
 
         double microsPerRequest(Request request, int round, int count) {

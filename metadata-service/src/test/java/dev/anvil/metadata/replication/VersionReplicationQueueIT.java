@@ -24,6 +24,7 @@ import dev.anvil.catalogue.queue.UnreplicatedVersion;
 import dev.anvil.metadata.Invariants;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.metadata.database.LongPoll;
+import dev.anvil.metadata.database.SqlRecord;
 import dev.anvil.metadata.database.VersionUuidConverter;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BucketId;
@@ -471,11 +472,13 @@ final class VersionReplicationQueueIT {
     private String deleteWithFullDisk(String key, @Nullable VersionId version) {
         return CATALOGUE.database.transaction(jdbc -> {
             jdbc.sql("set local anvil.disk_full = 'on'").update();
-            return jdbc.sql("select outcome from delete_object(?, ?, ?::uuid, ?, null, null, null, '1 hour', false)")
-                    .param(bucket.value())
-                    .param(key)
-                    .param(version == null ? null : VersionUuidConverter.toUuid(version))
-                    .param(VersionUuidConverter.toUuid(RegionalCatalogue.versionId()))
+            SqlRecord deletion = new SqlRecord(SqlRecord.Type.DELETION)
+                    .with("bucket_id", bucket.value())
+                    .with("key", key)
+                    .with("version_id", version == null ? null : VersionUuidConverter.toUuid(version))
+                    .with("marker_id", VersionUuidConverter.toUuid(RegionalCatalogue.versionId()));
+            return jdbc.sql("select outcome from delete_objects(array[?::deletion], '1 hour')")
+                    .param(deletion.literal())
                     .query(String.class)
                     .single();
         });

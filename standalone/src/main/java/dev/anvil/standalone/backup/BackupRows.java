@@ -149,12 +149,15 @@ final class BackupRows implements AutoCloseable {
         }
     }
 
-    /** Records which blobs and drives the snapshot of the other session refers to. */
+    /**
+     * Records which blobs and drives the snapshot of the other session refers to. Live blobs are recognized by their
+     * references, because a catalogue that is not migrated yet has no names for the states.
+     */
     void describe(BackupName name, PostgresSession snapshot) throws SQLException {
         session.update(
                 "update backup set newest_blob = ?::uuid, has_objects = ? where name = ?",
                 snapshot.text("""
-                        select coalesce((select blob_id from blob where state = 1 order by blob_id desc limit 1),
+                        select coalesce((select blob_id from blob where refs > 0 order by blob_id desc limit 1),
                             '00000000-0000-0000-0000-000000000000')"""),
                 snapshot.isTrue("exists (select from object_version where not delete_marker)"),
                 name.value());
@@ -162,14 +165,14 @@ final class BackupRows implements AutoCloseable {
                 select coalesce(array_agg(drive), '{}')::text, coalesce(min(spare), 0)
                 from (
                     select drive, min(cardinality(drives) - data) as spare
-                    from blob, drives_in(placement) as drives, unnest(drives) as drive where state = 1 group by drive
+                    from blob, drives_in(placement) as drives, unnest(drives) as drive where refs > 0 group by drive
                 ) as used""", (row, _) -> new Object[] {row.getString(1), row.getInt(2), name.value()})
                 .getFirst();
         session.update("update backup set drives = ?::uuid[], spare_shards = ? where name = ?", values);
         String damagedDrives = snapshot.text("""
                 select coalesce(array_agg(distinct encode(substr(placement, at + 1, 16), 'hex')::uuid), '{}')
                 from blob, generate_series(0, length(placement) - 32, 32) as at
-                where state = 1 and damaged_shards is not null
+                where refs > 0 and damaged_shards is not null
                     and encode(substr(placement, at + 17, 16), 'hex')::uuid = any (damaged_shards)""");
         session.update(
                 "update backup set repaired_drives = repaired_drives || ?::uuid[] where name = ?",

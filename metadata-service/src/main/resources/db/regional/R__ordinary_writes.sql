@@ -1,0 +1,167 @@
+-- A shortcut for the commonest puts and deletions: one statement for each table serves a whole batch. It refuses
+-- nothing, and leaves every write to which a rule applies to commit_object and delete_object. is_ordinary must exclude
+-- the writes that a new rule concerns. CommitPathsIT compares the results, and StatementSpeedIT measures the cost.
+--
+-- Only the first write of a key in a batch takes the shortcut, so that the writes of a key stay in order.
+
+-- A write is ordinary if its bucket, the request and the row that it replaces all are.
+create or replace function is_ordinary(p_bucket bucket) returns boolean language sql immutable parallel safe as $$
+    select p_bucket.versioning = versioning_off() and p_bucket.notifications is null and not p_bucket.layered
+        and not p_bucket.closed
+$$;
+
+create or replace function is_ordinary(p_put put) returns boolean language sql immutable parallel safe as $$
+    select (p_put.blob).blob_id is not null and p_put.conditions is null and p_put.extras is null
+$$;
+
+create or replace function is_ordinary(p_deletion deletion) returns boolean language sql immutable parallel safe as $$
+    select num_nonnulls(
+        p_deletion.version_id, p_deletion.if_match, p_deletion.if_unmodified_since, p_deletion.if_size,
+        p_deletion.original_modified) = 0
+$$;
+
+create or replace function is_ordinary(p_row object_version) returns boolean language sql immutable parallel safe as $$
+    select not p_row.copied and p_row.size > 0 and p_row.legal_hold is null and p_row.retention_mode is null
+$$;
+
+-- The row that place_version would store, if the put is ordinary; otherwise null.
+create or replace function ordinary_version(p_bucket bucket, p_put put, p_present object_version)
+returns object_version language plpgsql as $$
+declare
+    fresh object_version;
+begin
+    if is_ordinary(p_bucket) and is_ordinary(p_put) and is_ordinary(p_present) is not false then
+        fresh := new_version(p_put);
+        fresh.version_id := null_version();
+        fresh.latest := true;
+        fresh.ordinal := coalesce(p_present.ordinal, 1);
+        fresh.modified := greatest(catalogue_clock(), p_present.modified);
+        fresh.since := next_time(p_bucket.cut, p_present.since);
+    end if;
+    return fresh;
+end $$;
+
+-- Commits the ordinary puts of a bucket, and enters the time of each into p_committed, at its place in the batch.
+create or replace function commit_ordinary_objects(
+    p_bucket bucket, p_puts put[], p_keys text[], p_locked boolean[], p_commit_age interval,
+    inout p_committed timestamptz[]
+) language plpgsql as $$
+declare
+    presents object_version[] := array(
+        select (
+            select o::object_version from object_version o
+            where bucket_id = p_bucket.bucket_id and key = wanted and latest)
+        from unnest(p_keys) as wanted);
+    one put;
+    fresh object_version;
+    candidates object_version[];
+    blobs new_blob[];
+    births timestamptz[];
+    inserted uuid[];
+    added object_version[];
+    replaced object_version[];
+begin
+    for i in 1 .. cardinality(p_puts) loop
+        one := p_puts[i];
+        continue when not p_locked[i] or array_position(p_keys, one.key) < i or one.bucket_id <> p_bucket.bucket_id;
+        fresh := ordinary_version(p_bucket, one, presents[i]);
+        continue when fresh.key is null or check_id_ages(one, p_commit_age) is not null;
+        candidates[i] := fresh;
+        blobs := blobs || one.blob;
+        births := births || fresh.modified;
+    end loop;
+    if blobs is not null then
+        inserted := insert_blobs(blobs, births);
+    end if;
+    for i in 1 .. cardinality(p_puts) loop
+        if candidates[i].blob_id = any (inserted) then
+            added := added || candidates[i];
+            replaced := replaced || presents[i];
+            p_committed[i] := candidates[i].modified;
+        end if;
+    end loop;
+    if added is not null then
+        perform store_ordinary_writes(p_bucket, added, replaced);
+    end if;
+end $$;
+
+-- Executes the ordinary deletions of a bucket, and returns their places in the batch.
+create or replace function delete_ordinary_objects(
+    p_bucket bucket, p_deletions deletion[], p_keys text[], p_locked boolean[]
+) returns integer[] language plpgsql as $$
+declare
+    one deletion;
+    keys text[];
+    deleted object_version[];
+    places integer[];
+begin
+    for i in 1 .. cardinality(p_deletions) loop
+        one := p_deletions[i];
+        if p_locked[i] and array_position(p_keys, one.key) = i and one.bucket_id = p_bucket.bucket_id
+                and is_ordinary(one) then
+            keys := keys || one.key;
+        end if;
+    end loop;
+    with gone as (
+        delete from object_version o
+        where o.bucket_id = p_bucket.bucket_id and o.key = any (keys) and o.latest and is_ordinary(o)
+        returning o::object_version as version, key)
+    select array_agg(version), array_agg(array_position(p_keys, key)) into deleted, places from gone;
+    if deleted is not null then
+        perform store_ordinary_writes(p_bucket, null, deleted);
+    end if;
+    return places;
+end $$;
+
+-- Stores p_added[i] in place of p_removed[i], which goes to the history, and records the usage of all in one row. A new
+-- key has no removed row, and deletions, whose rows are gone already, have no added ones.
+create or replace function store_ordinary_writes(p_bucket bucket, p_added object_version[], p_removed object_version[])
+returns void language plpgsql as $$
+declare
+    fresh object_version;
+    gone object_version;
+    until timestamptz;
+    changed timestamptz;
+    last_held timestamptz;
+    held boolean;
+    history object_history[] := '{}';
+    added_bytes bigint := 0;
+    added_metadata bigint := 0;
+    removed_bytes bigint := 0;
+    held_bytes bigint := 0;
+    released_metadata bigint := 0;
+    objects integer;
+begin
+    for i in 1 .. cardinality(p_removed) loop
+        fresh := p_added[i];
+        gone := p_removed[i];
+        until := coalesce(fresh.since, next_time(p_bucket.cut, gone.since));
+        changed := greatest(changed, until);
+        added_bytes := added_bytes + coalesce(fresh.size, 0);
+        added_metadata := added_metadata + metadata_size(fresh);
+        continue when gone.key is null;
+        if last_held is null and since_of(gone) <= p_bucket.cut then
+            last_held := last_held_time(p_bucket.bucket_id, 'infinity');
+        end if;
+        held := since_of(gone) <= last_held;
+        history := history || (
+            gone.bucket_id, since_of(gone), until, case when held then last_held else '-infinity' end, gone.key, gone
+        )::object_history;
+        removed_bytes := removed_bytes + gone.size;
+        held_bytes := held_bytes + case when held then gone.size else 0 end;
+        released_metadata := released_metadata + case when held then 0 else metadata_size(gone) end;
+    end loop;
+    if cardinality(history) = 0 then
+        insert into object_version select * from unnest(p_added);
+    else
+        insert into object_history select * from unnest(history);
+        perform store_latest(p_added) where p_added is not null;
+    end if;
+    objects := coalesce(cardinality(p_added), 0) - cardinality(history);
+    insert into usage_delta (
+        bucket_id, objects, versions, bytes, pending_bytes, history_bytes, snapshot_bytes,
+        metadata_bytes, history_metadata_bytes, changed, removed)
+    values (
+        p_bucket.bucket_id, objects, objects, added_bytes - removed_bytes, 0, removed_bytes, held_bytes,
+        added_metadata - released_metadata, released_metadata, changed, cardinality(history));
+end $$;
