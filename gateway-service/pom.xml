@@ -25,11 +25,6 @@
       <artifactId>catalogue</artifactId>
     </dependency>
     <dependency>
-      <!-- The findings describe nodes and space with the records that the console and the commands show. -->
-      <groupId>dev.anvil</groupId>
-      <artifactId>client</artifactId>
-    </dependency>
-    <dependency>
       <groupId>dev.anvil</groupId>
       <artifactId>service-runtime</artifactId>
     </dependency>

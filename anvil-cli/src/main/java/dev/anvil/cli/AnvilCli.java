@@ -1,10 +1,12 @@
 package dev.anvil.cli;
 
+import dev.anvil.admin.v1.AdminRole;
 import dev.anvil.cli.connection.ConnectionOptions;
 import dev.anvil.cli.output.CommandOutputMixin;
 import dev.anvil.cli.output.ErrorMessageFormatter;
-import dev.anvil.client.AppAdminRole;
+import dev.anvil.status.EnumWords;
 import java.util.List;
+import java.util.Locale;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import picocli.CommandLine;
@@ -37,7 +39,7 @@ public final class AnvilCli {
     /** Returns the client commands that these arguments need; without arguments all of them. */
     public static CommandLine commandLine(String... arguments) {
         CommandLine commands = LazyCommandTree.of(AnvilCommand.class, List.of(arguments));
-        commands.registerConverter(AppAdminRole.class, AnvilCli::parseRole);
+        commands.registerConverter(AdminRole.class, AnvilCli::parseRole);
         commands.registerConverter(Long.TYPE, AnvilCli::parseWholeNumber);
         commands.registerConverter(Integer.TYPE, text -> Math.toIntExact(parseWholeNumber(text)));
         commands.setExecutionExceptionHandler((failure, command, _) -> {
@@ -64,12 +66,9 @@ public final class AnvilCli {
         }
     }
 
-    private static AppAdminRole parseRole(String text) {
-        for (AppAdminRole role : AppAdminRole.values()) {
-            if (role.toString().equalsIgnoreCase(text)) {
-                return role;
-            }
-        }
-        throw new TypeConversionException("expected none, read-only-viewer or super-admin, not '" + text + "'");
+    private static AdminRole parseRole(String text) {
+        return EnumWords.parse(AdminRole.class, text.toLowerCase(Locale.ROOT))
+                .orElseThrow(() -> new TypeConversionException(
+                        "expected none, read-only-viewer or super-admin, not '" + text + "'"));
     }
 }

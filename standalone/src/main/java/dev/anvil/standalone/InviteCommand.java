@@ -10,7 +10,7 @@ import dev.anvil.cli.instance.ServiceAddresses;
 import dev.anvil.cli.instance.SupervisorPidFile;
 import dev.anvil.cli.output.CommandOutputMixin;
 import dev.anvil.client.ClientFailure;
-import dev.anvil.client.history.HumanDurationFormat;
+import dev.anvil.model.HumanDurationFormat;
 import dev.anvil.runtime.membership.NodeName;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.standalone.join.Invitations;

@@ -10,7 +10,8 @@ import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.cli.output.RedundancyFormatter;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.GatewayConnection;
-import dev.anvil.client.NodeInfo;
+import dev.anvil.client.Listings;
+import dev.anvil.client.StoreHealth;
 import dev.anvil.model.redundancy.CatalogueServer;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.standalone.join.ClusterJoinProcedure;
@@ -20,6 +21,7 @@ import dev.anvil.standalone.setting.PersistedStartOptions;
 import dev.anvil.standalone.setting.SettingsFile;
 import dev.anvil.standalone.setting.UpOptions;
 import dev.anvil.standalone.setting.UpSettings;
+import dev.anvil.status.NodeInfo;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -139,19 +141,19 @@ final class JoinCommand implements Callable<Integer> {
         }
         try (GatewayConnection server = ConnectionOptions.to(folder.root()).open()) {
             long end = System.nanoTime() + VISIBLE_WITHIN.toNanos();
-            List<NodeInfo> nodes = server.administration().clusterView().nodes();
-            while (NodeInfo.counts(nodes).getOrDefault("up", 0L) < 2) {
+            List<NodeInfo> nodes = Listings.nodes(server.administration());
+            while (NodeInfo.counts(nodes).getOrDefault(NodeInfo.State.UP, 0L) < 2) {
                 if (System.nanoTime() > end) {
                     throw new ClientFailure("the node runs, but found no other node of the cluster within "
                             + VISIBLE_WITHIN.toSeconds() + " s: see " + folder.log());
                 }
                 Thread.sleep(POLL_INTERVAL_MILLIS);
-                nodes = server.administration().clusterView().nodes();
+                nodes = Listings.nodes(server.administration());
             }
             System.out.println("This machine has joined the cluster, which now has " + nodes.size()
                     + " nodes. Rebalancing of existing objects begins in a minute.");
             for (CatalogueServer catalogue :
-                    server.administration().redundancy().catalogue()) {
+                    StoreHealth.redundancy(server.administration()).catalogue()) {
                 if (!catalogue.isExternal()) {
                     System.out.println(
                             HumanReadableText.escapedLines(RedundancyFormatter.afterJoin(catalogue, nodes.size())));

@@ -1,14 +1,14 @@
 package dev.anvil.standalone;
 
+import dev.anvil.admin.v1.ClusterView;
 import dev.anvil.client.ClientFailure;
-import dev.anvil.client.ClusterInfo;
-import dev.anvil.client.NodeInfo;
 import dev.anvil.model.DriveId;
 import dev.anvil.standalone.output.StartupProgress;
 import dev.anvil.standalone.peer.MembershipClient;
 import dev.anvil.standalone.service.ServiceLauncher;
 import dev.anvil.standalone.setting.ServiceRole;
 import dev.anvil.standalone.setting.UpSettings;
+import dev.anvil.status.NodeInfo;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +22,8 @@ final class ReadinessWaiter {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     /** A drained node starts like any other. */
-    private static final Set<String> SERVING = Set.of("up", "draining", "decommissioned");
+    private static final Set<NodeInfo.State> SERVING =
+            Set.of(NodeInfo.State.UP, NodeInfo.State.DRAINING, NodeInfo.State.DECOMMISSIONED);
 
     private ReadinessWaiter() {}
 
@@ -51,7 +52,7 @@ final class ReadinessWaiter {
         }
     }
 
-    private static void await(UpSettings settings, String host, Supplier<ClusterInfo> view, StartupProgress progress)
+    private static void await(UpSettings settings, String host, Supplier<ClusterView> view, StartupProgress progress)
             throws InterruptedException {
         int expected = settings.roles().runs(ServiceRole.STORAGE)
                 ? settings.drives().folders().size()
@@ -73,8 +74,9 @@ final class ReadinessWaiter {
 
     /** Full and broken drives do not prevent the start, since the other drives can serve all objects. */
     static Optional<String> warning(List<NodeInfo.Drive> drives, int expected) {
-        long writable =
-                drives.stream().filter(drive -> drive.state().equals("up")).count();
+        long writable = drives.stream()
+                .filter(drive -> drive.state() == NodeInfo.State.UP)
+                .count();
         return writable >= expected
                 ? Optional.empty()
                 : Optional.of("WARNING: only " + writable + " of " + expected
@@ -89,11 +91,11 @@ final class ReadinessWaiter {
     }
 
     /** Returns this node's drives in any state, or all drives if the host is unknown. */
-    static List<NodeInfo.Drive> drives(ClusterInfo view, String host) {
-        return view.services().stream()
-                .filter(service -> SERVING.contains(service.state())
-                        && (host.isEmpty() || service.host().equals(host)))
-                .flatMap(service -> service.drives().stream())
+    static List<NodeInfo.Drive> drives(ClusterView view, String host) {
+        return view.getNodesList().stream()
+                .filter(service -> SERVING.contains(NodeInfo.State.of(service))
+                        && (host.isEmpty() || service.getProcessNodeId().equals(host)))
+                .flatMap(service -> NodeInfo.drivesOf(service, view).stream())
                 .toList();
     }
 }

@@ -3,12 +3,22 @@ package dev.anvil.standalone;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
+import dev.anvil.admin.v1.App;
+import dev.anvil.admin.v1.DeleteAppRequest;
+import dev.anvil.admin.v1.IamBatchRequest;
+import dev.anvil.admin.v1.IamBatchRequest.Action;
+import dev.anvil.admin.v1.LookUpBucketRequest;
+import dev.anvil.admin.v1.PutSettingRequest;
+import dev.anvil.admin.v1.ResetSecretRequest;
+import dev.anvil.admin.v1.Setting;
+import dev.anvil.admin.v1.Tenant;
+import dev.anvil.api.v1.GetIdentityRequest;
+import dev.anvil.api.v1.ListAllowedActionsRequest;
 import dev.anvil.cli.manifest.ManifestFile;
-import dev.anvil.client.AdminServiceClient;
-import dev.anvil.client.AppInfo;
 import dev.anvil.client.GatewayConnection;
-import dev.anvil.client.ManifestClient.Action;
-import dev.anvil.client.TenantInfo;
+import dev.anvil.client.IamCalls;
+import dev.anvil.client.Listings;
 import dev.anvil.testkit.Checkout;
 import dev.anvil.testkit.Document;
 import dev.anvil.testkit.Instance;
@@ -41,7 +51,7 @@ class ApplyIT {
 
     private final Instance up;
     private final GatewayConnection gateway;
-    private final AdminServiceClient server;
+    private final AdminServiceBlockingStub server;
     private final Map<String, String> variables = new HashMap<>(Map.of("SECRET", SECRET, "BACKUP_SECRET", SECRET));
 
     @TempDir
@@ -67,12 +77,20 @@ class ApplyIT {
                 .containsSubsequence("+ bucket invoices", "Dry run: 4 to create", "4 created", "bytes: 500GiB")
                 .doesNotContain(secret);
         assertThat(gateway.withCredentials("shop-key", secret, "")
-                        .allowed(List.of("s3:PutObject"), "arn:aws:s3:::invoices/1"))
+                        .auth()
+                        .listAllowedActions(ListAllowedActionsRequest.newBuilder()
+                                .addAllActions(List.of("s3:PutObject"))
+                                .setResource("arn:aws:s3:::invoices/1")
+                                .build())
+                        .getAllowedList())
                 .isNotEmpty();
         variables.put("SHOP_SECRET", secret);
         assertThat(apply(block("# Buckets, users", "yaml"), false)).endsWith(UNCHANGED);
         // The example that UserCommandsIT follows has a user of the same name.
-        server.deleteApp("default", "shop");
+        var _ = server.deleteApp(DeleteAppRequest.newBuilder()
+                .setTenant("default")
+                .setName("shop")
+                .build());
     }
 
     @Test
@@ -88,12 +106,16 @@ class ApplyIT {
                 "tenants: {acme: {buckets: {acme-archive: {}, acme-site: {}}, users: {carla: {}}, groups: {}, roles: {}, policies: {}}}";
         assertThat(apply(bare, false)).contains("Not in the file").endsWith(UNCHANGED);
         assertThat(apply(bare, true)).contains("- role acme/publisher", "- group acme/auditors", "- policy acme/no-");
-        assertThat(server.bucket("acme-archive").settings())
+        assertThat(server.getBucket(LookUpBucketRequest.newBuilder()
+                                .setName("acme-archive")
+                                .build())
+                        .getSettingsMap())
                 .containsOnlyKeys("versioning", "object-lock", "encryption");
-        assertThat(server.buckets("acme", "")).hasSize(3);
+        assertThat(Listings.buckets(server, "acme", "")).hasSize(3);
         assertThat(apply(exported, true)).endsWith("3 created, 3 changed, 0 deleted.");
         assertThat(apply(exported, true)).isEqualTo(UNCHANGED);
-        server.deleteApp("acme", "carla");
+        var _ = server.deleteApp(
+                DeleteAppRequest.newBuilder().setTenant("acme").setName("carla").build());
     }
 
     private void applyAllFields(String tenant) throws IOException {
@@ -142,7 +164,7 @@ class ApplyIT {
         assertThatThrownBy(() -> apply(file, false))
                 .hasMessageContainingAll("anvil.yml:6: ", message, "Nothing was changed")
                 .hasMessageNotContaining(SECRET);
-        assertThat(server.tenants()).map(TenantInfo::name).doesNotContain("refused");
+        assertThat(Listings.tenants(server)).map(Tenant::getName).doesNotContain("refused");
     }
 
     @Test
@@ -155,14 +177,19 @@ class ApplyIT {
                       chief: {role: super-admin, groups: staff, keys: {id: chief-key, secret: {env: SECRET}}}
                       app: {write: "*", shortPolicies: "object:*|*", keys: {id: app-key, secret: {env: SECRET}}}
                 """, false);
-        AdminServiceClient chief =
+        AdminServiceBlockingStub chief =
                 gateway.withCredentials("chief-key", SECRET, "").administration();
         variables.put("SECRET", "the-second-secret");
         String app = "{read: '*', keys: {id: app-key, secret: {env: SECRET}}}";
         assertThat(file("users: {app: " + app + "}").apply(chief, false, false).text())
                 .contains("secret: (replaced)");
         assertThat(gateway.withCredentials("app-key", "the-second-secret", "")
-                        .allowed(List.of("s3:GetObject", "s3:PutObject"), "arn:aws:s3:::any/key"))
+                        .auth()
+                        .listAllowedActions(ListAllowedActionsRequest.newBuilder()
+                                .addAllActions(List.of("s3:GetObject", "s3:PutObject"))
+                                .setResource("arn:aws:s3:::any/key")
+                                .build())
+                        .getAllowedList())
                 .containsExactly("s3:GetObject");
 
         for (String change : List.of("role: none", "groups: []", "keys: {id: chief-key, enabled: false}")) {
@@ -176,8 +203,11 @@ class ApplyIT {
         assertThat(file("groups: {staff: {}}").apply(chief, true, false).changes())
                 .isEmpty();
         apply("tenants: {pruned: {users: {}}}", true);
-        assertThat(server.apps("pruned")).map(AppInfo::name).containsExactly("chief");
-        server.deleteApp("pruned", "chief");
+        assertThat(Listings.users(server, "pruned")).map(App::getName).containsExactly("chief");
+        var _ = server.deleteApp(DeleteAppRequest.newBuilder()
+                .setTenant("pruned")
+                .setName("chief")
+                .build());
     }
 
     @Test
@@ -195,21 +225,37 @@ class ApplyIT {
     @Test
     void refusedActionUndoesItsBatch() {
         List<Action> actions = List.of(
-                new Action("CreateGroup", Map.of("GroupName", "undone")),
-                new Action("CreateGroup", Map.of("GroupName", "UNDONE")));
-        assertThatThrownBy(() -> server.manifests().execute("default", actions, ""))
-                .hasMessageContaining("exists");
-        assertThatThrownBy(() -> server.callIam("default", "GetGroup", Map.of("GroupName", "undone")))
+                Action.newBuilder()
+                        .setName("CreateGroup")
+                        .putAllParameters(Map.of("GroupName", "undone"))
+                        .build(),
+                Action.newBuilder()
+                        .setName("CreateGroup")
+                        .putAllParameters(Map.of("GroupName", "UNDONE"))
+                        .build());
+        assertThat(server.callIamBatch(IamBatchRequest.newBuilder()
+                                .setTenant("default")
+                                .addAllActions(actions)
+                                .build())
+                        .getErrorMessage())
+                .contains("exists");
+        assertThatThrownBy(() -> IamCalls.call(server, "default", "GetGroup", Map.of("GroupName", "undone")))
                 .hasMessageContaining("cannot be found");
     }
 
     @Test
     void accessKeyAloneExportsNoSecret() {
-        Action export =
-                new Action("ExportAccessKey", Map.of("AccessKeyId", up.keys().id()));
-        assertThatThrownBy(() -> server.manifests().execute("default", List.of(export), "guess"))
+        Action export = Action.newBuilder()
+                .setName("ExportAccessKey")
+                .putAllParameters(Map.of("AccessKeyId", up.keys().id()))
+                .build();
+        assertThatThrownBy(() -> server.callIamBatch(IamBatchRequest.newBuilder()
+                        .setTenant("default")
+                        .addAllActions(List.of(export))
+                        .setConfirmation("guess")
+                        .build()))
                 .hasMessageContaining("ANVIL_CLUSTER_SECRET");
-        assertThatThrownBy(() -> server.callIam("default", export.name(), export.parameters()))
+        assertThatThrownBy(() -> IamCalls.call(server, "default", export.getName(), export.getParametersMap()))
                 .hasMessageContaining("has no action");
     }
 
@@ -229,10 +275,12 @@ class ApplyIT {
                     Files.createDirectories(folder.resolve("anvil/profiles")).resolve("site-b.env"));
             shell(block("## A second site", "bash"));
             assertThat(other.withCredentials("twin-key-laptop", SECRET, "")
-                            .callerName()
-                            .name())
+                            .auth()
+                            .getIdentity(GetIdentityRequest.getDefaultInstance())
+                            .getName())
                     .isEqualTo("carla");
-            assertThat(server.audit(20).map(Object::toString)).anyMatch(entry -> entry.contains("ExportAccessKey"));
+            assertThat(Listings.audit(server, 20).map(Object::toString))
+                    .anyMatch(entry -> entry.contains("ExportAccessKey"));
             addWebhook(other.administration());
             shell("anvil export --tenant twin | anvil apply - --profile site-b");
             assertThat(second.anvil("export", "--tenant", "twin").output())
@@ -251,7 +299,12 @@ class ApplyIT {
             assertThat(apply(up.anvil("export", "replications").output(), true)).endsWith(UNCHANGED);
             variables.put(
                     "SITE_B_SECRET",
-                    other.administration().resetSecret("default", "copier").clientSecret());
+                    other.administration()
+                            .resetSecret(ResetSecretRequest.newBuilder()
+                                    .setTenant("default")
+                                    .setName("copier")
+                                    .build())
+                            .getClientSecret());
             assertThat(apply(replications, false)).contains("2 changed");
             String mistyped = replications.replace(second.s3Endpoint().toString(), "http://127.0.0.1:1");
             assertThatThrownBy(() -> apply(mistyped, true)).hasMessageContaining("Applying the file again");
@@ -260,8 +313,12 @@ class ApplyIT {
         }
     }
 
-    private static void addWebhook(AdminServiceClient site) {
-        var _ = site.putSetting("webhook/uploads", Map.of("url", "http://127.0.0.1:1/"));
+    private static void addWebhook(AdminServiceBlockingStub site) {
+        var _ = site.putSetting(PutSettingRequest.newBuilder()
+                .setSetting(Setting.newBuilder()
+                        .setName("webhook/uploads")
+                        .putAllFields(Map.of("url", "http://127.0.0.1:1/")))
+                .build());
     }
 
     private static GatewayConnection connect(Instance instance) {

@@ -1,11 +1,20 @@
 package dev.anvil.cli.admin;
 
+import dev.anvil.admin.v1.Bucket;
+import dev.anvil.admin.v1.CreateTenantBucketRequest;
+import dev.anvil.admin.v1.GetBucketUsageRequest;
+import dev.anvil.admin.v1.LookUpBucketRequest;
+import dev.anvil.admin.v1.SetBucketPublicAccessRequest;
+import dev.anvil.admin.v1.UpdateBucketRequest;
+import dev.anvil.admin.v1.Usage;
 import dev.anvil.cli.output.HumanReadableBytes;
 import dev.anvil.cli.output.Table;
-import dev.anvil.client.BucketDetail;
 import dev.anvil.client.ClientFailure;
-import dev.anvil.client.UsageInfo;
+import dev.anvil.client.Listings;
+import dev.anvil.status.QuotaProtoConverter;
+import java.time.Instant;
 import java.util.Map;
+import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -30,8 +39,12 @@ final class AdminBucketCommands {
                     String region) {
         String bucketName = name.value();
         return admin.run(
-                server -> server.createBucket(bucketName, tenant.name(server), region),
-                bucket -> "bucket " + bucket.name() + " of tenant " + bucket.tenant() + " created");
+                server -> server.createBucket(CreateTenantBucketRequest.newBuilder()
+                        .setName(bucketName)
+                        .setTenant(tenant.name(server))
+                        .setRegion(region)
+                        .build()),
+                bucket -> "bucket " + bucket.getName() + " of tenant " + bucket.getTenantName() + " created");
     }
 
     @Command(
@@ -53,15 +66,19 @@ final class AdminBucketCommands {
                             defaultValue = "",
                             description = "List only names with this prefix.")
                     String prefix) {
-        return admin.run(server -> server.buckets(tenant, prefix), buckets -> {
+        return admin.run(server -> Listings.buckets(server, tenant, prefix), buckets -> {
             Table table = new Table("NAME", "TENANT", "REGION", "QUOTA", "CREATED");
-            buckets.forEach(bucket ->
-                    table.row(bucket.name(), bucket.tenant(), bucket.region(), bucket.quota(), bucket.created()));
+            buckets.forEach(bucket -> table.row(
+                    bucket.getName(),
+                    bucket.getTenantName(),
+                    bucket.getRegion(),
+                    QuotaProtoConverter.quota(bucket.getQuota()),
+                    Instant.ofEpochMilli(bucket.getCreatedMillis())));
             return buckets.isEmpty() ? "no buckets" : table.render();
         });
     }
 
-    private record BucketWithUsage(BucketDetail bucket, UsageInfo usage) {}
+    private record BucketWithUsage(Bucket bucket, Usage usage) {}
 
     @Command(
             name = "show",
@@ -70,27 +87,34 @@ final class AdminBucketCommands {
     int show(@Mixin AdminCommandMixin admin, @Mixin NameOption name) {
         String bucketName = name.value();
         return admin.run(
-                server -> new BucketWithUsage(server.bucket(bucketName), server.bucketUsage(bucketName)),
+                server -> new BucketWithUsage(
+                        server.getBucket(LookUpBucketRequest.newBuilder()
+                                .setName(bucketName)
+                                .build()),
+                        server.getBucketUsage(GetBucketUsageRequest.newBuilder()
+                                .setBucket(bucketName)
+                                .build())),
                 AdminBucketCommands::text);
     }
 
     private static String text(BucketWithUsage details) {
-        BucketDetail bucket = details.bucket();
-        UsageInfo usage = details.usage();
-        return "bucket    " + bucket.name()
-                + "\ntenant    " + bucket.tenant()
-                + "\nregion    " + bucket.region()
-                + "\nquota     " + bucket.quota() + "\nused      " + ShowUsageCommand.explain(usage)
-                + "\nholds     " + usage.objects() + " objects, " + usage.versions() + " versions, "
-                + new HumanReadableBytes(usage.bytes()) + ", incomplete uploads of "
-                + new HumanReadableBytes(usage.pendingBytes())
-                + "\nhistory   " + new HumanReadableBytes(usage.historyBytes())
-                + ", of which snapshots and branches keep " + new HumanReadableBytes(usage.snapshotBytes())
-                + "\ncreated   " + bucket.created()
+        Bucket bucket = details.bucket();
+        Usage usage = details.usage();
+        return "bucket    " + bucket.getName()
+                + "\ntenant    " + bucket.getTenantName()
+                + "\nregion    " + bucket.getRegion()
+                + "\nquota     " + QuotaProtoConverter.quota(bucket.getQuota()) + "\nused      "
+                + ShowUsageCommand.explain(usage)
+                + "\nholds     " + usage.getObjects() + " objects, " + usage.getVersions() + " versions, "
+                + new HumanReadableBytes(usage.getBytes()) + ", incomplete uploads of "
+                + new HumanReadableBytes(usage.getPendingBytes())
+                + "\nhistory   " + new HumanReadableBytes(usage.getHistoryBytes())
+                + ", of which snapshots and branches keep " + new HumanReadableBytes(usage.getSnapshotBytes())
+                + "\ncreated   " + Instant.ofEpochMilli(bucket.getCreatedMillis())
                 + "\nsettings  "
-                + (bucket.settings().isEmpty()
+                + (bucket.getSettingsMap().isEmpty()
                         ? "none"
-                        : String.join(", ", bucket.settings().keySet()));
+                        : String.join(", ", new TreeMap<>(bucket.getSettingsMap()).keySet()));
     }
 
     @Command(name = "update", description = "Change the quota of a bucket.", mixinStandardHelpOptions = true)
@@ -100,8 +124,11 @@ final class AdminBucketCommands {
             throw new ClientFailure("nothing to change: give --quota-bytes or --quota-objects");
         }
         return admin.run(
-                server -> server.updateBucket(bucketName, quota.toUpdate()),
-                bucket -> "bucket " + bucket.name() + ": quota " + bucket.quota());
+                server -> server.updateBucket(UpdateBucketRequest.newBuilder()
+                        .setName(bucketName)
+                        .setQuota(quota.toUpdate())
+                        .build()),
+                bucket -> "bucket " + bucket.getName() + ": quota " + QuotaProtoConverter.quota(bucket.getQuota()));
     }
 
     @Command(
@@ -116,7 +143,10 @@ final class AdminBucketCommands {
         String bucket = name.value();
         return admin.run(
                 server -> {
-                    server.setPublicAccess(bucket, !off);
+                    var _ = server.setBucketPublicAccess(SetBucketPublicAccessRequest.newBuilder()
+                            .setName(bucket)
+                            .setPublic(!off)
+                            .build());
                     return Map.of("bucket", bucket, "public", !off);
                 },
                 _ -> "anonymous read access " + (off ? "removed from" : "allowed for") + " bucket " + bucket);
@@ -130,7 +160,8 @@ final class AdminBucketCommands {
         String bucket = name.value();
         return admin.run(
                 server -> {
-                    server.deleteBucketPolicy(bucket);
+                    var _ = server.deleteBucketPolicy(
+                            LookUpBucketRequest.newBuilder().setName(bucket).build());
                     return Map.of("bucket", bucket);
                 },
                 _ -> "deleted the policy of bucket " + bucket);
@@ -142,6 +173,10 @@ final class AdminBucketCommands {
             mixinStandardHelpOptions = true)
     int delete(@Mixin AdminCommandMixin admin, @Mixin NameOption name) {
         String bucket = name.value();
-        return admin.delete(bucket, server -> server.deleteBucket(bucket), "bucket " + bucket + " deleted");
+        return admin.delete(
+                bucket,
+                server -> server.deleteBucket(
+                        LookUpBucketRequest.newBuilder().setName(bucket).build()),
+                "bucket " + bucket + " deleted");
     }
 }

@@ -1,8 +1,13 @@
 package dev.anvil.cli.admin;
 
+import dev.anvil.admin.v1.DeleteSettingRequest;
+import dev.anvil.admin.v1.ListSettingsRequest;
+import dev.anvil.admin.v1.PutSettingRequest;
+import dev.anvil.admin.v1.Setting;
+import dev.anvil.admin.v1.TestAlertsRequest;
 import dev.anvil.cli.argument.DurationConverter;
 import dev.anvil.cli.output.Table;
-import dev.anvil.client.AdminServiceClient;
+import dev.anvil.client.StoreHealth;
 import dev.anvil.model.finding.Finding;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -80,7 +85,7 @@ public final class AlertCommands {
             description = "Show the present problems and notices. Exit with 3 if there is a problem.",
             mixinStandardHelpOptions = true)
     int show(@Mixin AdminCommandMixin admin) {
-        List<Finding> findings = admin.send(AdminServiceClient::findings);
+        List<Finding> findings = admin.send(StoreHealth::findings);
         int _ = admin.show(findings, AlertCommands::findingsText);
         return findings.stream().anyMatch(Finding::isProblem) ? NEEDS_ATTENTION : 0;
     }
@@ -124,9 +129,17 @@ public final class AlertCommands {
         return admin.run(
                 server -> {
                     if (!noTest) {
-                        var _ = server.testAlerts(name, fields);
+                        var _ = server.testAlerts(TestAlertsRequest.newBuilder()
+                                        .setName(name)
+                                        .putAllFields(fields)
+                                        .build())
+                                .getReceiversList();
                     }
-                    return server.putSetting(RECEIVER + name, fields);
+                    return server.putSetting(PutSettingRequest.newBuilder()
+                            .setSetting(Setting.newBuilder()
+                                    .setName(RECEIVER + name)
+                                    .putAllFields(fields))
+                            .build());
                 },
                 _ -> "added the receiver " + name + (noTest ? "" : ", which has accepted a test"));
     }
@@ -137,9 +150,9 @@ public final class AlertCommands {
             mixinStandardHelpOptions = true)
     int list(@Mixin AdminCommandMixin admin) {
         return admin.run(
-                server -> server.settings().stream()
-                        .filter(setting -> setting.name().startsWith(RECEIVER)
-                                || setting.name().startsWith(MUTE))
+                server -> server.listSettings(ListSettingsRequest.getDefaultInstance()).getSettingsList().stream()
+                        .filter(setting -> setting.getName().startsWith(RECEIVER)
+                                || setting.getName().startsWith(MUTE))
                         .toList(),
                 GatewaySettingCommands::text);
     }
@@ -150,7 +163,10 @@ public final class AlertCommands {
             @Parameters(arity = "0..1", paramLabel = "NAME", description = "The receiver. Default: all.") @Nullable
                     String name) {
         return admin.run(
-                server -> server.testAlerts(name == null ? "" : name, Map.of()),
+                server -> server.testAlerts(TestAlertsRequest.newBuilder()
+                                .setName(name == null ? "" : name)
+                                .build())
+                        .getReceiversList(),
                 receivers -> "the test was accepted by " + String.join(", ", receivers));
     }
 
@@ -158,7 +174,12 @@ public final class AlertCommands {
     int remove(
             @Mixin AdminCommandMixin admin,
             @Parameters(paramLabel = "NAME", description = "The receiver.") String name) {
-        return admin.delete(name, server -> server.deleteSetting(RECEIVER + name), "removed the receiver " + name);
+        return admin.delete(
+                name,
+                server -> server.deleteSetting(DeleteSettingRequest.newBuilder()
+                        .setName(RECEIVER + name)
+                        .build()),
+                "removed the receiver " + name);
     }
 
     @Command(
@@ -178,7 +199,9 @@ public final class AlertCommands {
         String until =
                 Instant.now().plus(duration).truncatedTo(ChronoUnit.SECONDS).toString();
         return admin.run(
-                server -> server.putSetting(MUTE + kind, Map.of("until", until)),
+                server -> server.putSetting(PutSettingRequest.newBuilder()
+                        .setSetting(Setting.newBuilder().setName(MUTE + kind).putAllFields(Map.of("until", until)))
+                        .build()),
                 _ -> "muted " + kind + " until " + until);
     }
 
@@ -186,6 +209,10 @@ public final class AlertCommands {
     int unmute(
             @Mixin AdminCommandMixin admin,
             @Parameters(paramLabel = "KIND", description = "The muted kind.") String kind) {
-        return admin.delete(kind, server -> server.deleteSetting(MUTE + kind), kind + " is no longer muted");
+        return admin.delete(
+                kind,
+                server -> server.deleteSetting(
+                        DeleteSettingRequest.newBuilder().setName(MUTE + kind).build()),
+                kind + " is no longer muted");
     }
 }

@@ -1,8 +1,11 @@
 package dev.anvil.cli.admin;
 
+import dev.anvil.admin.v1.App;
+import dev.anvil.admin.v1.GetAppRequest;
+import dev.anvil.admin.v1.PolicyRequest;
 import dev.anvil.cli.output.Table;
-import dev.anvil.client.AppInfo;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.client.ShortPolicies;
 import dev.anvil.model.AppPolicy;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -20,28 +23,39 @@ final class AppPolicyCommands {
     @Command(name = "grant", description = "Add a policy to an app.", mixinStandardHelpOptions = true)
     int grant(@Mixin AdminCommandMixin admin, @Mixin AppPolicyOptions options) {
         return admin.run(
-                server -> server.grant(options.tenant().name(server), options.app(), options.policy()),
-                app -> "policies of " + app.name() + ": " + policies(app));
+                server -> server.grantPolicy(PolicyRequest.newBuilder()
+                        .setTenant(options.tenant().name(server))
+                        .setApp(options.app())
+                        .setPolicy(ShortPolicies.message(options.policy()))
+                        .build()),
+                app -> "policies of " + app.getName() + ": " + policies(app));
     }
 
     @Command(name = "revoke", description = "Remove a policy from an app.", mixinStandardHelpOptions = true)
     int revoke(@Mixin AdminCommandMixin admin, @Mixin AppPolicyOptions options) {
         return admin.run(
                 server -> {
-                    AppInfo app = server.app(options.tenant().name(server), options.app());
-                    if (!app.policies().contains(options.policy())) {
-                        throw new ClientFailure("app '" + app.name() + "' has no policy " + options.policy()
+                    App app = server.getApp(GetAppRequest.newBuilder()
+                            .setTenant(options.tenant().name(server))
+                            .setName(options.app())
+                            .build());
+                    if (!ShortPolicies.of(app).contains(options.policy())) {
+                        throw new ClientFailure("app '" + app.getName() + "' has no policy " + options.policy()
                                 + "; its policies: " + policies(app));
                     }
-                    return server.revoke(options.tenant().name(server), options.app(), options.policy());
+                    return server.revokePolicy(PolicyRequest.newBuilder()
+                            .setTenant(options.tenant().name(server))
+                            .setApp(options.app())
+                            .setPolicy(ShortPolicies.message(options.policy()))
+                            .build());
                 },
-                app -> "policies of " + app.name() + ": " + policies(app));
+                app -> "policies of " + app.getName() + ": " + policies(app));
     }
 
-    private static String policies(AppInfo app) {
-        return app.policies().isEmpty()
+    private static String policies(App app) {
+        return ShortPolicies.of(app).isEmpty()
                 ? "none"
-                : app.policies().stream().map(AppPolicy::toString).collect(Collectors.joining(" "));
+                : ShortPolicies.of(app).stream().map(AppPolicy::toString).collect(Collectors.joining(" "));
     }
 
     @Command(name = "list", description = "List the policies of an app.", mixinStandardHelpOptions = true)
@@ -50,11 +64,16 @@ final class AppPolicyCommands {
             @Mixin TenantOption tenant,
             @Option(names = "--app", paramLabel = "APP", required = true, description = "The name of the app.")
                     String app) {
-        return admin.run(server -> server.app(tenant.name(server), app).policies(), policies -> {
-            Table table = new Table("ACTION", "RESOURCE");
-            policies.forEach(policy -> table.row(policy.action(), policy.resource()));
-            return policies.isEmpty() ? "none here (policies of IAM are listed by `aws iam`)" : table.render();
-        });
+        return admin.run(
+                server -> ShortPolicies.of(server.getApp(GetAppRequest.newBuilder()
+                        .setTenant(tenant.name(server))
+                        .setName(app)
+                        .build())),
+                policies -> {
+                    Table table = new Table("ACTION", "RESOURCE");
+                    policies.forEach(policy -> table.row(policy.action(), policy.resource()));
+                    return policies.isEmpty() ? "none here (policies of IAM are listed by `aws iam`)" : table.render();
+                });
     }
 
     @Command(

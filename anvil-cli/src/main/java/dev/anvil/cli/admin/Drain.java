@@ -1,15 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.cli.admin;
 
+import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
+import dev.anvil.admin.v1.CountNodeShardsRequest;
+import dev.anvil.admin.v1.DriveShards;
+import dev.anvil.admin.v1.GetDrainPreviewRequest;
+import dev.anvil.admin.v1.GetDrainPreviewResponse;
+import dev.anvil.admin.v1.NodeState;
+import dev.anvil.admin.v1.SetNodeStateRequest;
 import dev.anvil.cli.output.HumanReadableBytes;
 import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.cli.output.StatusLine;
 import dev.anvil.cli.output.Terminal;
-import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.ClientFailure;
-import dev.anvil.client.ClusterInfo;
-import dev.anvil.client.DrainPreview;
-import dev.anvil.client.DriveShardCount;
+import dev.anvil.client.DrainCosts;
+import dev.anvil.client.Listings;
+import dev.anvil.status.DrainDelays;
+import dev.anvil.status.NodeInfo;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
@@ -23,7 +30,7 @@ final class Drain {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
     private static final int MAX_FAILED_POLLS = 90;
 
-    private final AdminServiceClient server;
+    private final AdminServiceBlockingStub server;
     private final String id;
     private final String label;
 
@@ -33,7 +40,7 @@ final class Drain {
     }
 
     /** @param label names the node or drive in messages, as in {@code node second} */
-    Drain(AdminServiceClient server, String id, String label) {
+    Drain(AdminServiceBlockingStub server, String id, String label) {
         this.server = server;
         this.id = id;
         this.label = label;
@@ -41,20 +48,25 @@ final class Drain {
 
     /** Prints what the drain costs, and fails if it would be refused. Returns whether it needs consent. */
     boolean preview() {
-        DrainPreview preview = server.previewDrain(id);
-        preview.sentences(bytes -> new HumanReadableBytes(bytes).toString())
+        GetDrainPreviewResponse preview = server.getDrainPreview(
+                GetDrainPreviewRequest.newBuilder().setNodeId(id).build());
+        DrainCosts.sentences(preview, bytes -> new HumanReadableBytes(bytes).toString())
                 .forEach(sentence -> System.err.println(HumanReadableText.escaped(sentence)));
-        if (!preview.obstacle().isEmpty()) {
-            throw new ClientFailure(label + " cannot be drained. " + preview.obstacle());
+        if (!preview.getObstacle().isEmpty()) {
+            throw new ClientFailure(label + " cannot be drained. " + preview.getObstacle());
         }
-        return preview.needsConsent();
+        return preview.getNeedsConsent();
     }
 
     void start(AdminCommandMixin admin, boolean confirmed) {
         if (preview() && !confirmed) {
             ask();
         }
-        ClusterInfo _ = server.setNodeState(id, "draining", false, admin.confirmLoss(id));
+        var _ = server.setNodeState(SetNodeStateRequest.newBuilder()
+                .setNodeId(id)
+                .setState(NodeState.NODE_STATE_DRAINING)
+                .setLossConfirmation(admin.confirmLoss(id))
+                .build());
     }
 
     private void ask() {
@@ -71,18 +83,23 @@ final class Drain {
         String reported = "";
         try (StatusLine status = new StatusLine()) {
             while (true) {
-                List<DriveShardCount> counts = despiteHandover(() -> server.nodeShards(id));
-                long left = counts.stream().mapToLong(DriveShardCount::shards).sum();
+                List<DriveShards> counts =
+                        despiteHandover(() -> server.countNodeShards(CountNodeShardsRequest.newBuilder()
+                                        .setNodeId(id)
+                                        .build())
+                                .getDrivesList());
+                long left = counts.stream().mapToLong(DriveShards::getShards).sum();
                 if (left == 0) {
                     return;
                 }
                 Set<String> drives =
-                        counts.stream().map(DriveShardCount::driveId).collect(Collectors.toSet());
+                        counts.stream().map(DriveShards::getDriveId).collect(Collectors.toSet());
                 if (most > 0 && despiteHandover(() -> isCancelled(drives))) {
                     throw new ClientFailure("the drain of " + label + " was cancelled");
                 }
-                String delay =
-                        despiteHandover(server::drainDelays).ofAny(drives).orElse(reported);
+                String delay = despiteHandover(() -> DrainDelays.read(server::listTasks))
+                        .ofAny(drives)
+                        .orElse(reported);
                 if (!delay.equals(reported)) {
                     reported = delay;
                     status.show("");
@@ -102,10 +119,9 @@ final class Drain {
     }
 
     private boolean isCancelled(Set<String> drives) {
-        return server.clusterView().nodes().stream()
+        return Listings.nodes(server).stream()
                 .flatMap(node -> node.drives().stream())
-                .anyMatch(drive ->
-                        drives.contains(drive.driveId()) && drive.state().equals("up"));
+                .anyMatch(drive -> drives.contains(drive.driveId()) && drive.state() == NodeInfo.State.UP);
     }
 
     /** Calls can fail while the primary of the catalogue hands over, which the drain itself may cause. */

@@ -1,13 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.cli.admin;
 
+import dev.anvil.admin.v1.AddDriveRequest;
+import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
+import dev.anvil.admin.v1.NodeState;
+import dev.anvil.admin.v1.ReleaseDriveRequest;
+import dev.anvil.admin.v1.SetNodeStateRequest;
 import dev.anvil.cli.output.HumanReadableBytes;
 import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.cli.output.Table;
-import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.ClientFailure;
-import dev.anvil.client.NodeInfo;
+import dev.anvil.client.Listings;
 import dev.anvil.model.DriveList;
+import dev.anvil.status.NodeInfo;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,8 +55,8 @@ final class DriveCommands {
                 description = "The name or id of the node, if there are several.")
         private String name = "";
 
-        List<NodeInfo> nodes(AdminServiceClient server) {
-            List<NodeInfo> nodes = server.clusterView().activeNodes().stream()
+        List<NodeInfo> nodes(AdminServiceBlockingStub server) {
+            List<NodeInfo> nodes = Listings.activeNodes(server).stream()
                     .filter(node -> !node.drives().isEmpty())
                     .filter(node -> name.isEmpty()
                             || node.nodeId().equals(name)
@@ -63,7 +68,7 @@ final class DriveCommands {
             return nodes;
         }
 
-        ListedDrive find(AdminServiceClient server, String drive) {
+        ListedDrive find(AdminServiceBlockingStub server, String drive) {
             String path = Path.of(drive).normalize().toString();
             List<ListedDrive> found = drivesOf(nodes(server)).stream()
                     .filter(listed -> listed.drive().driveId().equals(drive)
@@ -146,14 +151,23 @@ final class DriveCommands {
     }
 
     /** Returns when the cluster knows the drive, so that a following drain can count on it. */
-    private static ListedDrive takeUp(AdminCommandMixin admin, AdminServiceClient server, String node, String path)
+    private static ListedDrive takeUp(
+            AdminCommandMixin admin, AdminServiceBlockingStub server, String node, String path)
             throws InterruptedException {
-        String id = server.addDrive(node, path, admin.confirmLoss(path));
+        String id = server.addDrive(AddDriveRequest.newBuilder()
+                        .setNodeId(node)
+                        .setPath(path)
+                        .setConfirmation(admin.confirmLoss(path))
+                        .build())
+                .getDriveId();
         for (int poll = 0; poll < MAX_POLLS; poll++) {
-            for (ListedDrive listed : drivesOf(server.clusterView().activeNodes())) {
+            for (ListedDrive listed : drivesOf(Listings.activeNodes(server))) {
                 if (listed.drive().driveId().equals(id) && listed.drive().isReadable()) {
-                    if (listed.drive().state().equals("draining")) {
-                        var _ = server.setNodeState(id, "up", false, "");
+                    if (listed.drive().state() == NodeInfo.State.DRAINING) {
+                        var _ = server.setNodeState(SetNodeStateRequest.newBuilder()
+                                .setNodeId(id)
+                                .setState(NodeState.NODE_STATE_UP)
+                                .build());
                     }
                     System.err.println(listed.label() + " is in service");
                     return listed;
@@ -187,7 +201,9 @@ final class DriveCommands {
                 server -> {
                     ListedDrive old = filter.find(server, drive);
                     if (newPath == null) {
-                        server.releaseDrive(old.drive().driveId());
+                        var _ = server.releaseDrive(ReleaseDriveRequest.newBuilder()
+                                .setDriveId(old.drive().driveId())
+                                .build());
                     } else if (Path.of(newPath)
                             .normalize()
                             .toString()
@@ -236,7 +252,12 @@ final class DriveCommands {
                     if (dryRun) {
                         boolean _ = new Drain(server, id, old.label()).preview();
                     } else if (acceptLoss) {
-                        var _ = server.setNodeState(id, "decommissioned", true, admin.confirmLoss(id));
+                        var _ = server.setNodeState(SetNodeStateRequest.newBuilder()
+                                .setNodeId(id)
+                                .setState(NodeState.NODE_STATE_DECOMMISSIONED)
+                                .setAcceptLoss(true)
+                                .setLossConfirmation(admin.confirmLoss(id))
+                                .build());
                     } else {
                         drainAndRemove(admin, server, old, yes);
                     }
@@ -245,12 +266,16 @@ final class DriveCommands {
                 old -> dryRun ? "nothing was changed" : removed(old));
     }
 
-    private static void drainAndRemove(AdminCommandMixin admin, AdminServiceClient server, ListedDrive old, boolean yes)
+    private static void drainAndRemove(
+            AdminCommandMixin admin, AdminServiceBlockingStub server, ListedDrive old, boolean yes)
             throws InterruptedException {
         Drain drain = new Drain(server, old.drive().driveId(), old.label());
         drain.start(admin, yes);
         drain.awaitEmpty();
-        var _ = server.setNodeState(old.drive().driveId(), "decommissioned", false, "");
+        var _ = server.setNodeState(SetNodeStateRequest.newBuilder()
+                .setNodeId(old.drive().driveId())
+                .setState(NodeState.NODE_STATE_DECOMMISSIONED)
+                .build());
     }
 
     private static String removed(ListedDrive old) {

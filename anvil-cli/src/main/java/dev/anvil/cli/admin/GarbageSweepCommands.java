@@ -1,8 +1,10 @@
 package dev.anvil.cli.admin;
 
-import dev.anvil.client.AdminServiceClient;
-import dev.anvil.client.SweepState;
+import dev.anvil.admin.v1.GetSweepStateRequest;
+import dev.anvil.admin.v1.ResumeSweepRequest;
+import dev.anvil.admin.v1.SweepState;
 import dev.anvil.model.crypto.LossConfirmation;
+import java.time.Instant;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -14,7 +16,8 @@ final class GarbageSweepCommands {
             description = "Show whether the sweep is halted, and why.",
             mixinStandardHelpOptions = true)
     int status(@Mixin AdminCommandMixin admin) {
-        return admin.run(AdminServiceClient::sweepState, GarbageSweepCommands::text);
+        return admin.run(
+                server -> server.getSweepState(GetSweepStateRequest.getDefaultInstance()), GarbageSweepCommands::text);
     }
 
     @Command(
@@ -28,15 +31,17 @@ final class GarbageSweepCommands {
             })
     int resume(@Mixin AdminCommandMixin admin) {
         return admin.run(
-                server -> server.resumeSweep(admin.confirmLoss(LossConfirmation.SWEEP)),
+                server -> server.resumeSweep(ResumeSweepRequest.newBuilder()
+                        .setLossConfirmation(admin.confirmLoss(LossConfirmation.SWEEP))
+                        .build()),
                 state -> "The sweep is now " + text(state));
     }
 
     private static String text(SweepState state) {
-        return state.halted()
-                ? "halted since " + state.since()
+        return state.getHalted()
+                ? "halted since " + Instant.ofEpochMilli(state.getHaltedMillis())
                         + ", because the catalogue was restored from a backup or may lack the latest writes."
                         + " No shards are deleted until `anvil admin sweep resume`"
-                : "not halted; the catalogue is at epoch " + state.epoch();
+                : "not halted; the catalogue is at epoch " + state.getEpoch();
     }
 }

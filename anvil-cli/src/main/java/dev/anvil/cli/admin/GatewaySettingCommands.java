@@ -1,14 +1,17 @@
 package dev.anvil.cli.admin;
 
+import dev.anvil.admin.v1.DeleteSettingRequest;
+import dev.anvil.admin.v1.ListSettingsRequest;
+import dev.anvil.admin.v1.PutSettingRequest;
+import dev.anvil.admin.v1.Setting;
 import dev.anvil.cli.output.Table;
-import dev.anvil.client.AdminServiceClient;
-import dev.anvil.client.Setting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -59,7 +62,11 @@ final class GatewaySettingCommands {
                 all.put(file.getKey(), Files.readString(file.getValue()).replaceFirst("\\R\\z", ""));
             }
         }
-        return admin.run(server -> server.putSetting(name, all), setting -> text(List.of(setting)));
+        return admin.run(
+                server -> server.putSetting(PutSettingRequest.newBuilder()
+                        .setSetting(Setting.newBuilder().setName(name).putAllFields(all))
+                        .build()),
+                setting -> text(List.of(setting)));
     }
 
     @Command(
@@ -67,7 +74,10 @@ final class GatewaySettingCommands {
             description = "List the settings without their secrets. Variables of gateways are not included.",
             mixinStandardHelpOptions = true)
     int list(@Mixin AdminCommandMixin admin) {
-        return admin.run(AdminServiceClient::settings, GatewaySettingCommands::text);
+        return admin.run(
+                server -> server.listSettings(ListSettingsRequest.getDefaultInstance())
+                        .getSettingsList(),
+                GatewaySettingCommands::text);
     }
 
     static String text(List<Setting> settings) {
@@ -75,8 +85,8 @@ final class GatewaySettingCommands {
             return "none";
         }
         Table table = new Table("SETTING", "FIELD", "VALUE");
-        settings.forEach(
-                setting -> setting.fields().forEach((field, value) -> table.row(setting.name(), field, value)));
+        settings.forEach(setting -> new TreeMap<>(setting.getFieldsMap())
+                .forEach((field, value) -> table.row(setting.getName(), field, value)));
         return table.render();
     }
 
@@ -87,6 +97,10 @@ final class GatewaySettingCommands {
     int delete(
             @Mixin AdminCommandMixin admin,
             @Parameters(paramLabel = "SETTING", description = "The name of the setting.") String name) {
-        return admin.delete(name, server -> server.deleteSetting(name), "deleted the setting " + name);
+        return admin.delete(
+                name,
+                server -> server.deleteSetting(
+                        DeleteSettingRequest.newBuilder().setName(name).build()),
+                "deleted the setting " + name);
     }
 }

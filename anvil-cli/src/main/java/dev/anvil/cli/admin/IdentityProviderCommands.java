@@ -1,7 +1,10 @@
 package dev.anvil.cli.admin;
 
+import dev.anvil.admin.v1.CreateIdentityProviderRequest;
+import dev.anvil.admin.v1.DeleteIdentityProviderRequest;
+import dev.anvil.admin.v1.IdentityProvider;
+import dev.anvil.admin.v1.ListIdentityProvidersRequest;
 import dev.anvil.cli.output.Table;
-import dev.anvil.client.IdentityProviderInfo;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -39,7 +42,12 @@ final class IdentityProviderCommands {
         return admin.run(
                 server -> Map.of(
                         "arn",
-                        server.createIdentityProvider(provider.tenant().name(server), provider.issuer(), clientIds)),
+                        server.createIdentityProvider(CreateIdentityProviderRequest.newBuilder()
+                                        .setTenant(provider.tenant().name(server))
+                                        .setIssuer(provider.issuer())
+                                        .addAllClientIds(clientIds)
+                                        .build())
+                                .getArn()),
                 created -> "created " + created.get("arn"));
     }
 
@@ -55,20 +63,25 @@ final class IdentityProviderCommands {
                             defaultValue = "",
                             description = "List the OpenID Connect providers of this tenant.")
                     String tenant) {
-        return admin.run(server -> server.identityProviders(tenant), IdentityProviderCommands::text);
+        return admin.run(
+                server -> server.listIdentityProviders(ListIdentityProvidersRequest.newBuilder()
+                                .setTenant(tenant)
+                                .build())
+                        .getProvidersList(),
+                IdentityProviderCommands::text);
     }
 
-    private static String text(List<IdentityProviderInfo> providers) {
+    private static String text(List<IdentityProvider> providers) {
         if (providers.isEmpty()) {
             return "none";
         }
         Table table = new Table("NAME", "URL", "CLIENT IDS", "ROLES", "STATE");
         providers.forEach(provider -> table.row(
-                provider.name(),
-                provider.url(),
-                String.join(" ", provider.clientIds()),
-                String.join(" ", provider.roles()),
-                provider.problems().isEmpty() ? "works" : String.join("; ", provider.problems())));
+                provider.getName(),
+                provider.getUrl(),
+                String.join(" ", provider.getClientIdsList()),
+                String.join(" ", provider.getRolesList()),
+                provider.getProblemsList().isEmpty() ? "works" : String.join("; ", provider.getProblemsList())));
         return table.render();
     }
 
@@ -79,7 +92,10 @@ final class IdentityProviderCommands {
     int delete(@Mixin AdminCommandMixin admin, @Mixin TenantOidcProviderOptions provider) {
         return admin.delete(
                 provider.issuer(),
-                server -> server.deleteIdentityProvider(provider.tenant().name(server), provider.issuer()),
+                server -> server.deleteIdentityProvider(DeleteIdentityProviderRequest.newBuilder()
+                        .setTenant(provider.tenant().name(server))
+                        .setIssuer(provider.issuer())
+                        .build()),
                 "deleted the provider " + provider.issuer());
     }
 }

@@ -1,8 +1,10 @@
 package dev.anvil.cli.admin;
 
+import dev.anvil.admin.v1.AuditEntry;
 import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.cli.output.Table;
-import dev.anvil.client.AuditEntryInfo;
+import dev.anvil.client.Listings;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,10 +38,11 @@ final class ListAuditLogCommand implements Callable<Integer> {
         Map<String, String> tenants = new HashMap<>();
         return admin.run(
                 server -> {
-                    List<AuditEntryInfo> entries = server.audit(limit).toList();
+                    List<AuditEntry> entries = Listings.audit(server, limit).toList();
                     if (entries.stream()
-                            .anyMatch(entry -> USER.matcher(entry.actor()).find())) {
-                        server.tenants().forEach(tenant -> tenants.put(tenant.accountId(), tenant.name()));
+                            .anyMatch(entry -> USER.matcher(entry.getActor()).find())) {
+                        Listings.tenants(server)
+                                .forEach(tenant -> tenants.put(tenant.getAccountId(), tenant.getName()));
                     }
                     return entries;
                 },
@@ -47,15 +50,15 @@ final class ListAuditLogCommand implements Callable<Integer> {
     }
 
     /** @param tenants their names by account id */
-    static String text(List<AuditEntryInfo> entries, Map<String, String> tenants) {
+    static String text(List<AuditEntry> entries, Map<String, String> tenants) {
         Table table = new Table("WHEN", "WHO", "WHAT", "TO", "DETAIL");
-        for (AuditEntryInfo entry : entries) {
-            String detail = entry.detail().strip().replaceAll("\\s+", " ");
+        for (AuditEntry entry : entries) {
+            String detail = entry.getDetail().strip().replaceAll("\\s+", " ");
             table.row(
-                    HumanReadableText.localTime(entry.at()),
-                    actor(entry.actor(), tenants),
-                    entry.action(),
-                    entry.subject(),
+                    HumanReadableText.localTime(Instant.ofEpochMilli(entry.getAtMillis())),
+                    actor(entry.getActor(), tenants),
+                    entry.getAction(),
+                    entry.getSubject(),
                     detail.length() > MAX_DETAIL ? detail.substring(0, MAX_DETAIL) + "..." : detail);
         }
         return entries.isEmpty() ? "no changes" : table.render();

@@ -1,16 +1,23 @@
 package dev.anvil.cli.admin;
 
+import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
+import dev.anvil.admin.v1.ClusterView;
+import dev.anvil.admin.v1.CountNodeShardsRequest;
+import dev.anvil.admin.v1.GetViewRequest;
+import dev.anvil.admin.v1.Node;
+import dev.anvil.admin.v1.NodeState;
+import dev.anvil.admin.v1.SetNodeStateRequest;
 import dev.anvil.cli.output.HumanReadableBytes;
 import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.cli.output.Table;
-import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.ClientFailure;
-import dev.anvil.client.ClusterInfo;
-import dev.anvil.client.DriveSpace;
-import dev.anvil.client.NodeInfo;
-import dev.anvil.client.RegisteredService;
+import dev.anvil.client.Listings;
+import dev.anvil.client.StoreHealth;
 import dev.anvil.model.redundancy.CatalogueMembers;
 import dev.anvil.model.redundancy.RedundancyReport;
+import dev.anvil.status.DriveSpace;
+import dev.anvil.status.EnumWords;
+import dev.anvil.status.NodeInfo;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -50,7 +57,7 @@ final class NodeCommands {
             description = "List the nodes, as reported by the membership service.",
             mixinStandardHelpOptions = true)
     int list(@Mixin AdminCommandMixin admin) {
-        return admin.run(server -> server.clusterView().nodes(), nodes -> {
+        return admin.run(server -> Listings.nodes(server), nodes -> {
             Table table =
                     new Table("NODE", "NAME", "STATE", "ROLES", "ADDRESS", "ZONE", "DRIVES", "USED", "FREE", "SINCE");
             nodes.forEach(node -> table.row(
@@ -76,13 +83,13 @@ final class NodeCommands {
         return admin.run(server -> find(server, node), NodeCommands::text);
     }
 
-    private static List<NodeInfo> matching(AdminServiceClient server, String id) {
-        return server.clusterView().nodes().stream()
+    private static List<NodeInfo> matching(AdminServiceBlockingStub server, String id) {
+        return Listings.nodes(server).stream()
                 .filter(node -> node.nodeId().equals(id) || node.name().equals(id))
                 .toList();
     }
 
-    private static NodeInfo find(AdminServiceClient server, String id) {
+    private static NodeInfo find(AdminServiceBlockingStub server, String id) {
         List<NodeInfo> found = matching(server, id);
         return switch (found.size()) {
             case 0 ->
@@ -119,11 +126,16 @@ final class NodeCommands {
             description = "Count the shards of objects on the drives of a node. Reads the metadata of every object.",
             mixinStandardHelpOptions = true)
     int shards(@Mixin AdminCommandMixin admin, @Parameters(paramLabel = "NODE", description = NODE_ID) String node) {
-        return admin.run(server -> server.nodeShards(node), drives -> {
-            Table table = new Table("DRIVE", "SHARDS");
-            drives.forEach(drive -> table.row(drive.driveId(), drive.shards()));
-            return table.render();
-        });
+        return admin.run(
+                server -> server.countNodeShards(CountNodeShardsRequest.newBuilder()
+                                .setNodeId(node)
+                                .build())
+                        .getDrivesList(),
+                drives -> {
+                    Table table = new Table("DRIVE", "SHARDS");
+                    drives.forEach(drive -> table.row(drive.getDriveId(), drive.getShards()));
+                    return table.render();
+                });
     }
 
     @Command(
@@ -149,7 +161,7 @@ final class NodeCommands {
                     warnOfCatalogue(server, node);
                     if (dryRun) {
                         boolean _ = drain.preview();
-                        return server.clusterView().nodes();
+                        return Listings.nodes(server);
                     }
                     drain.start(admin, yes);
                     if (wait) {
@@ -158,10 +170,10 @@ final class NodeCommands {
                             throw new ClientFailure("node " + node + " has no shards left, but " + NO_SUCCESSOR);
                         }
                         System.err.println("Redundancy now: "
-                                + HumanReadableText.escaped(Drain.despiteHandover(server::redundancy)
+                                + HumanReadableText.escaped(Drain.despiteHandover(() -> StoreHealth.redundancy(server))
                                         .text()));
                     }
-                    return Drain.despiteHandover(server::clusterView).nodes();
+                    return Drain.despiteHandover(() -> Listings.nodes(server));
                 },
                 _ -> dryRun
                         ? "nothing was changed"
@@ -172,12 +184,12 @@ final class NodeCommands {
     }
 
     /** Returns when the node is not a member of the catalogue, or with false if no replacement begins. */
-    private static boolean awaitSuccessor(AdminServiceClient server, String nodeId) throws InterruptedException {
+    private static boolean awaitSuccessor(AdminServiceBlockingStub server, String nodeId) throws InterruptedException {
         Optional<String> reported = Optional.empty();
         int idlePolls = 0;
         int silentPolls = 0;
         while (true) {
-            RedundancyReport report = server.redundancy();
+            RedundancyReport report = StoreHealth.redundancy(server);
             // The catalogue does not answer while its primary hands over.
             boolean unknown = report.catalogue().isEmpty() && report.scheme() != null;
             CatalogueMembers members = CatalogueMembers.of(report.catalogue());
@@ -207,29 +219,30 @@ final class NodeCommands {
     }
 
     /** The only server of a catalogue does not report the nodes that copy it, which can take hours. */
-    private static boolean hasOtherCandidate(AdminServiceClient server, String nodeId) {
-        return server.clusterView().nodes().stream()
+    private static boolean hasOtherCandidate(AdminServiceBlockingStub server, String nodeId) {
+        return Listings.nodes(server).stream()
                 .anyMatch(node -> !node.nodeId().equals(nodeId)
-                        && node.state().equals("up")
+                        && node.state() == NodeInfo.State.UP
                         && node.roles().containsAll(List.of("metadata", "storage")));
     }
 
     /** Leaves out an address that a new node has taken over. */
-    private static Set<String> ownAddresses(AdminServiceClient server, String nodeId) {
+    private static Set<String> ownAddresses(AdminServiceBlockingStub server, String nodeId) {
         Set<String> own = new HashSet<>();
         Set<String> others = new HashSet<>();
-        for (RegisteredService service : server.clusterView().services()) {
-            if (service.host().equals(nodeId)) {
-                own.add(service.address());
-            } else if (service.state().equals("up")) {
-                others.add(service.address());
+        for (Node service :
+                server.getClusterView(GetViewRequest.getDefaultInstance()).getNodesList()) {
+            if (service.getProcessNodeId().equals(nodeId)) {
+                own.add(service.getGrpcAddress());
+            } else if (NodeInfo.State.of(service) == NodeInfo.State.UP) {
+                others.add(service.getGrpcAddress());
             }
         }
         own.removeAll(others);
         return own;
     }
 
-    private static void reportCatalogue(AdminServiceClient server, String removed) throws InterruptedException {
+    private static void reportCatalogue(AdminServiceBlockingStub server, String removed) throws InterruptedException {
         for (NodeInfo node : matching(server, removed)) {
             if (awaitSuccessor(server, node.nodeId())) {
                 warnOfCatalogue(server, node.nodeId());
@@ -239,8 +252,8 @@ final class NodeCommands {
         }
     }
 
-    private static void warnOfCatalogue(AdminServiceClient server, String id) {
-        RedundancyReport redundancy = server.redundancy();
+    private static void warnOfCatalogue(AdminServiceBlockingStub server, String id) {
+        RedundancyReport redundancy = StoreHealth.redundancy(server);
         matching(server, id).stream()
                 .flatMap(node -> node.catalogueWarning(redundancy).stream())
                 .forEach(warning -> System.err.println("WARNING: " + HumanReadableText.escaped(warning)));
@@ -261,26 +274,31 @@ final class NodeCommands {
                                     + " ANVIL_CLUSTER_SECRET.")
                     boolean acceptLoss)
             throws InterruptedException {
-        return setState(admin, node, "decommissioned", acceptLoss);
+        return setState(admin, node, NodeState.NODE_STATE_DECOMMISSIONED, acceptLoss);
     }
 
     @Command(name = "activate", description = "Return a drained node to service.", mixinStandardHelpOptions = true)
     int activate(@Mixin AdminCommandMixin admin, @Parameters(paramLabel = "NODE", description = NODE_ID) String node)
             throws InterruptedException {
-        return setState(admin, node, "up", false);
+        return setState(admin, node, NodeState.NODE_STATE_UP, false);
     }
 
-    private static int setState(AdminCommandMixin admin, String node, String state, boolean acceptLoss)
+    private static int setState(AdminCommandMixin admin, String node, NodeState state, boolean acceptLoss)
             throws InterruptedException {
         return admin.run(
                 server -> {
-                    ClusterInfo view = server.setNodeState(
-                            node, state, acceptLoss, state.equals("up") ? "" : admin.confirmLoss(node));
-                    if (state.equals("decommissioned")) {
+                    ClusterView view = server.setNodeState(SetNodeStateRequest.newBuilder()
+                            .setNodeId(node)
+                            .setState(state)
+                            .setAcceptLoss(acceptLoss)
+                            .setLossConfirmation(state == NodeState.NODE_STATE_UP ? "" : admin.confirmLoss(node))
+                            .build());
+                    if (state == NodeState.NODE_STATE_DECOMMISSIONED) {
                         reportCatalogue(server, node);
                     }
-                    return view.nodes();
+                    return NodeInfo.all(view);
                 },
-                _ -> "node " + node + " will change to state " + state + "; `anvil status` then shows the redundancy");
+                _ -> "node " + node + " will change to state " + EnumWords.of(state)
+                        + "; `anvil status` then shows the redundancy");
     }
 }

@@ -1,7 +1,8 @@
 package dev.anvil.cli.admin;
 
+import dev.anvil.admin.v1.QuotaChange;
 import dev.anvil.cli.argument.SizeLimitConverter;
-import dev.anvil.client.QuotaUpdate;
+import dev.anvil.status.QuotaProtoConverter;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -22,8 +23,15 @@ final class QuotaOptions {
             description = "The maximum number of objects, or none.")
     private @Nullable OptionalLong objects;
 
-    QuotaUpdate toUpdate() {
-        return new QuotaUpdate(bytes, objects);
+    QuotaChange toUpdate() {
+        QuotaChange.Builder change = QuotaChange.newBuilder();
+        if (bytes != null) {
+            change.setBytes(bytes.orElse(QuotaProtoConverter.NO_LIMIT));
+        }
+        if (objects != null) {
+            change.setObjects(objects.orElse(QuotaProtoConverter.NO_LIMIT));
+        }
+        return change.build();
     }
 
     boolean isPresent() {

@@ -1,7 +1,8 @@
 package dev.anvil.cli.admin;
 
+import dev.anvil.admin.v1.GetRebalancingRequest;
+import dev.anvil.admin.v1.PauseRebalancingRequest;
 import dev.anvil.cli.output.RebalancingProgressFormatter;
-import dev.anvil.client.AdminServiceClient;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -14,7 +15,7 @@ final class RebalanceCommands {
     @Command(name = "status", description = "Show the progress and the expected end.", mixinStandardHelpOptions = true)
     int status(@Mixin AdminCommandMixin admin) {
         return admin.run(
-                AdminServiceClient::rebalancing,
+                server -> server.getRebalancing(GetRebalancingRequest.getDefaultInstance()),
                 rebalancing -> RebalancingProgressFormatter.of(rebalancing)
                         + RebalancingProgressFormatter.oldShards(rebalancing)
                                 .map(note -> "\n" + note)
@@ -26,11 +27,17 @@ final class RebalanceCommands {
             description = "Stop moving objects until `resume`. Repairs and drains continue.",
             mixinStandardHelpOptions = true)
     int pause(@Mixin AdminCommandMixin admin) {
-        return admin.run(server -> server.pauseRebalancing(true), RebalancingProgressFormatter::of);
+        return admin.run(
+                server -> server.pauseRebalancing(
+                        PauseRebalancingRequest.newBuilder().setPaused(true).build()),
+                RebalancingProgressFormatter::of);
     }
 
     @Command(name = "resume", description = "Continue after `pause`.", mixinStandardHelpOptions = true)
     int resume(@Mixin AdminCommandMixin admin) {
-        return admin.run(server -> server.pauseRebalancing(false), RebalancingProgressFormatter::of);
+        return admin.run(
+                server -> server.pauseRebalancing(
+                        PauseRebalancingRequest.newBuilder().setPaused(false).build()),
+                RebalancingProgressFormatter::of);
     }
 }

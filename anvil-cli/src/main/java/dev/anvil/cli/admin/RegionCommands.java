@@ -1,9 +1,14 @@
 package dev.anvil.cli.admin;
 
+import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
+import dev.anvil.admin.v1.CreateRegionRequest;
+import dev.anvil.admin.v1.DeleteRegionRequest;
+import dev.anvil.admin.v1.ListRegionsRequest;
+import dev.anvil.admin.v1.Region;
+import dev.anvil.admin.v1.UpdateRegionRequest;
 import dev.anvil.cli.output.Table;
-import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.ClientFailure;
-import dev.anvil.client.RegionInfo;
+import java.time.Instant;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -27,16 +32,24 @@ final class RegionCommands {
                     String endpoint) {
         String regionName = name.value();
         return admin.run(
-                server -> server.createRegion(regionName, endpoint), region -> "region " + region.name() + " created");
+                server -> server.createRegion(CreateRegionRequest.newBuilder()
+                        .setName(regionName)
+                        .setEndpoint(endpoint)
+                        .build()),
+                region -> "region " + region.getName() + " created");
     }
 
     @Command(name = "list", description = "List the regions.", mixinStandardHelpOptions = true)
     int list(@Mixin AdminCommandMixin admin) {
-        return admin.run(AdminServiceClient::regions, regions -> {
-            Table table = new Table("NAME", "ENDPOINT", "CREATED");
-            regions.forEach(region -> table.row(region.name(), region.endpoint(), region.created()));
-            return table.render();
-        });
+        return admin.run(
+                server -> server.listRegions(ListRegionsRequest.getDefaultInstance())
+                        .getRegionsList(),
+                regions -> {
+                    Table table = new Table("NAME", "ENDPOINT", "CREATED");
+                    regions.forEach(region -> table.row(
+                            region.getName(), region.getEndpoint(), Instant.ofEpochMilli(region.getCreatedMillis())));
+                    return table.render();
+                });
     }
 
     @Command(name = "show", description = "Show a region.", mixinStandardHelpOptions = true)
@@ -44,14 +57,14 @@ final class RegionCommands {
         String regionName = name.value();
         return admin.run(
                 server -> find(server, regionName),
-                region -> "region    " + region.name()
-                        + "\nendpoint  " + (region.endpoint().isEmpty() ? "not set (--url)" : region.endpoint())
-                        + "\ncreated   " + region.created());
+                region -> "region    " + region.getName()
+                        + "\nendpoint  " + (region.getEndpoint().isEmpty() ? "not set (--url)" : region.getEndpoint())
+                        + "\ncreated   " + Instant.ofEpochMilli(region.getCreatedMillis()));
     }
 
-    private static RegionInfo find(AdminServiceClient server, String name) {
-        return server.regions().stream()
-                .filter(region -> region.name().equals(name))
+    private static Region find(AdminServiceBlockingStub server, String name) {
+        return server.listRegions(ListRegionsRequest.getDefaultInstance()).getRegionsList().stream()
+                .filter(region -> region.getName().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new ClientFailure(
                         "unknown region '" + name + "': list the regions with `anvil admin regions list`"));
@@ -68,13 +81,20 @@ final class RegionCommands {
                     String endpoint) {
         String regionName = name.value();
         return admin.run(
-                server -> server.updateRegion(regionName, endpoint),
-                region -> "clients of region " + region.name() + " are redirected to " + region.endpoint());
+                server -> server.updateRegion(UpdateRegionRequest.newBuilder()
+                        .setName(regionName)
+                        .setEndpoint(endpoint)
+                        .build()),
+                region -> "clients of region " + region.getName() + " are redirected to " + region.getEndpoint());
     }
 
     @Command(name = "delete", description = "Delete a region that has no buckets.", mixinStandardHelpOptions = true)
     int delete(@Mixin AdminCommandMixin admin, @Mixin NameOption name) {
         String region = name.value();
-        return admin.delete(region, server -> server.deleteRegion(region), "region " + region + " deleted");
+        return admin.delete(
+                region,
+                server -> server.deleteRegion(
+                        DeleteRegionRequest.newBuilder().setName(region).build()),
+                "region " + region + " deleted");
     }
 }

@@ -1,8 +1,12 @@
 package dev.anvil.cli.admin;
 
+import dev.anvil.admin.v1.DeleteReplicationRequest;
+import dev.anvil.admin.v1.PutReplicationRequest;
+import dev.anvil.admin.v1.Replication;
+import dev.anvil.admin.v1.ReplicationProgress;
 import dev.anvil.cli.output.Table;
-import dev.anvil.client.AdminServiceClient;
-import dev.anvil.client.ReplicationInfo;
+import dev.anvil.client.Listings;
+import dev.anvil.client.Replications;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -52,16 +56,15 @@ final class ReplicationCommands {
                     boolean restoreDeleted) {
         String secretKey = OtherStoreOptions.readSecret();
         return admin.run(
-                server -> server.putReplication(
-                        bucket,
-                        store.url,
-                        store.region,
-                        store.accessKey,
-                        secretKey,
-                        restoreDeleted,
-                        prefixes == null ? List.of() : prefixes),
-                replication -> "bucket " + replication.bucket() + " is replicated to " + replication.destination()
-                        + (replication.sameVersionIds()
+                server -> server.putReplication(PutReplicationRequest.newBuilder()
+                        .setBucket(bucket)
+                        .setTarget(Replications.target(bucket, store.url, store.region, store.accessKey, secretKey))
+                        .setRestoresDeletedVersions(restoreDeleted)
+                        .addAllPrefixes(prefixes == null ? List.of() : prefixes)
+                        .build()),
+                replication -> "bucket " + replication.getBucket() + " is replicated to "
+                        + Replications.destination(replication)
+                        + (replication.getTarget().getSameVersionIds()
                                 ? ""
                                 : "\nThe other store is not Anvil: copies get ids of their own, and of existing objects only the current version is copied."));
     }
@@ -71,36 +74,41 @@ final class ReplicationCommands {
             description = "List the replicated buckets, and how far their replication is behind.",
             mixinStandardHelpOptions = true)
     int list(@Mixin AdminCommandMixin admin) {
-        return admin.run(AdminServiceClient::replications, ReplicationCommands::text);
+        return admin.run(Listings::replications, ReplicationCommands::text);
     }
 
-    private static String text(List<ReplicationInfo> replications) {
+    private static String text(List<Replication> replications) {
         if (replications.isEmpty()) {
             return "no bucket is replicated";
         }
         Table table = new Table("BUCKET", "TARGET", "TO COPY", "BEHIND", "STATE");
         Instant now = Instant.now();
-        for (ReplicationInfo replication : replications) {
-            ReplicationInfo.Progress progress = replication.progress();
-            if (progress == null) {
-                table.row(replication.bucket(), replication.destination(), "-", "-", replication.state());
+        for (Replication replication : replications) {
+            ReplicationProgress progress = replication.getProgress();
+            if (!replication.hasProgress()) {
+                table.row(
+                        replication.getBucket(),
+                        Replications.destination(replication),
+                        "-",
+                        "-",
+                        Replications.state(replication));
             } else {
                 table.row(
-                        replication.bucket(),
-                        replication.destination(),
-                        progress.pendingVersions() + (progress.scanning() ? "+" : ""),
-                        behind(progress.oldestPending(), now),
-                        replication.state());
+                        replication.getBucket(),
+                        Replications.destination(replication),
+                        progress.getPending() + (progress.getScanning() ? "+" : ""),
+                        behind(progress.getOldestMillis(), now),
+                        Replications.state(replication));
             }
         }
         return table.render();
     }
 
-    private static String behind(@Nullable Instant oldest, Instant now) {
-        if (oldest == null) {
+    private static String behind(long oldestMillis, Instant now) {
+        if (oldestMillis == 0) {
             return "-";
         }
-        Duration age = Duration.between(oldest, now);
+        Duration age = Duration.between(Instant.ofEpochMilli(oldestMillis), now);
         return age.toHours() > 0
                 ? age.toHours() + " h"
                 : age.toMinutes() > 0 ? age.toMinutes() + " min" : Math.max(0, age.toSeconds()) + " s";
@@ -121,7 +129,10 @@ final class ReplicationCommands {
                     String target) {
         return admin.delete(
                 bucket,
-                server -> server.deleteReplication(bucket, target),
+                server -> server.deleteReplication(DeleteReplicationRequest.newBuilder()
+                        .setBucket(bucket)
+                        .setTarget(target)
+                        .build()),
                 "bucket " + bucket + " is no longer replicated" + (target.isEmpty() ? "" : " to " + target));
     }
 }

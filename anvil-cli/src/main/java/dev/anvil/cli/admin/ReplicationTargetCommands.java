@@ -1,7 +1,11 @@
 package dev.anvil.cli.admin;
 
+import dev.anvil.admin.v1.DeleteReplicationTargetRequest;
+import dev.anvil.admin.v1.GetCallerRequest;
+import dev.anvil.admin.v1.TenantReplicationTarget;
 import dev.anvil.cli.output.Table;
-import dev.anvil.client.AdminServiceClient;
+import dev.anvil.client.Listings;
+import dev.anvil.client.Replications;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,23 +43,29 @@ final class ReplicationTargetCommands {
                     boolean objectLock) {
         String secretKey = OtherStoreOptions.readSecret();
         return admin.run(
-                server -> server.putReplicationTarget(
-                        tenant == null ? server.ownTenant() : tenant,
-                        name,
-                        store.url,
-                        store.region,
-                        store.accessKey,
-                        secretKey,
-                        objectLock),
-                target -> "tenant " + target.tenant() + " can replicate to " + target.url() + " with the destination "
-                        + target.arn());
+                server -> server.putReplicationTarget(TenantReplicationTarget.newBuilder()
+                        .setTenant(
+                                tenant == null
+                                        ? server.getCaller(GetCallerRequest.getDefaultInstance())
+                                                .getTenant()
+                                        : tenant)
+                        .setName(name)
+                        .setTarget(Replications.target(name, store.url, store.region, store.accessKey, secretKey))
+                        .setObjectLock(objectLock)
+                        .build()),
+                target -> "tenant " + target.getTenant() + " can replicate to " + Replications.url(target.getTarget())
+                        + " with the destination " + Replications.arn(target));
     }
 
     @Command(name = "list", description = "List the targets of all tenants.", mixinStandardHelpOptions = true)
     int list(@Mixin AdminCommandMixin admin) {
-        return admin.run(AdminServiceClient::replicationTargets, targets -> {
+        return admin.run(Listings::replicationTargets, targets -> {
             Table table = new Table("NAME", "TENANT", "URL", "DESTINATION IN RULES");
-            targets.forEach(target -> table.row(target.name(), target.tenant(), target.url(), target.arn()));
+            targets.forEach(target -> table.row(
+                    target.getName(),
+                    target.getTenant(),
+                    Replications.url(target.getTarget()),
+                    Replications.arn(target)));
             return targets.isEmpty() ? "no target is defined" : table.render();
         });
     }
@@ -71,7 +81,14 @@ final class ReplicationTargetCommands {
             @Option(names = "--tenant", paramLabel = "TENANT", description = TENANT) @Nullable String tenant) {
         return admin.delete(
                 name,
-                server -> server.deleteReplicationTarget(tenant == null ? server.ownTenant() : tenant, name),
+                server -> server.deleteReplicationTarget(DeleteReplicationTargetRequest.newBuilder()
+                        .setTenant(
+                                tenant == null
+                                        ? server.getCaller(GetCallerRequest.getDefaultInstance())
+                                                .getTenant()
+                                        : tenant)
+                        .setName(name)
+                        .build()),
                 "deleted target " + name);
     }
 }

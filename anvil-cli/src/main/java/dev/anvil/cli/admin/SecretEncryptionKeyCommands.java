@@ -1,7 +1,8 @@
 package dev.anvil.cli.admin;
 
+import dev.anvil.admin.v1.ListKeysRequest;
+import dev.anvil.admin.v1.RotateKeysRequest;
 import dev.anvil.cli.output.Table;
-import dev.anvil.client.AdminServiceClient;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -17,11 +18,12 @@ final class SecretEncryptionKeyCommands {
             description = "List the keys that encrypt secrets in the database.",
             mixinStandardHelpOptions = true)
     int list(@Mixin AdminCommandMixin admin) {
-        return admin.run(AdminServiceClient::keys, keys -> {
-            Table table = new Table("KEY ID", "ENCRYPTS NEW SECRETS", "KNOWN TO THE SERVICE", "SECRETS");
-            keys.forEach(key -> table.row(key.keyId(), key.first(), key.held(), key.secrets()));
-            return table.render();
-        });
+        return admin.run(
+                server -> server.listKeys(ListKeysRequest.getDefaultInstance()).getKeysList(), keys -> {
+                    Table table = new Table("KEY ID", "ENCRYPTS NEW SECRETS", "KNOWN TO THE SERVICE", "SECRETS");
+                    keys.forEach(key -> table.row(key.getKeyId(), key.getFirst(), key.getHeld(), key.getSecrets()));
+                    return table.render();
+                });
     }
 
     @Command(
@@ -35,8 +37,8 @@ final class SecretEncryptionKeyCommands {
             })
     int rotate(@Mixin AdminCommandMixin admin) {
         return admin.run(
-                AdminServiceClient::rotateKeys,
-                rotation -> rotation.changed() + (rotation.changed() == 1 ? " secret" : " secrets")
-                        + " re-encrypted; all secrets now use key " + rotation.keyId());
+                server -> server.rotateKeys(RotateKeysRequest.getDefaultInstance()),
+                rotation -> rotation.getChanged() + (rotation.getChanged() == 1 ? " secret" : " secrets")
+                        + " re-encrypted; all secrets now use key " + rotation.getKeyId());
     }
 }

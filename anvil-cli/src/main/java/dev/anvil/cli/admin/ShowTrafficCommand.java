@@ -2,7 +2,8 @@ package dev.anvil.cli.admin;
 
 import dev.anvil.cli.output.HumanReadableBytes;
 import dev.anvil.cli.output.Table;
-import dev.anvil.client.TrafficStatistics;
+import dev.anvil.client.Listings;
+import dev.anvil.status.TrafficStatistics;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -24,7 +25,8 @@ final class ShowTrafficCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         return admin.run(
-                server -> TrafficStatistics.combine(MINUTE, server.traffic(Instant.EPOCH)), ShowTrafficCommand::text);
+                server -> TrafficStatistics.combine(MINUTE, Listings.traffic(server, Instant.EPOCH)),
+                ShowTrafficCommand::text);
     }
 
     private static String text(List<TrafficStatistics> minutes) {

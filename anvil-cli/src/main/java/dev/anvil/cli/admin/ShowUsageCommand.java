@@ -1,11 +1,17 @@
 package dev.anvil.cli.admin;
 
+import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
+import dev.anvil.admin.v1.Bucket;
+import dev.anvil.admin.v1.GetBucketUsageRequest;
+import dev.anvil.admin.v1.GetTenantRequest;
+import dev.anvil.admin.v1.GetTenantUsageRequest;
+import dev.anvil.admin.v1.LookUpBucketRequest;
+import dev.anvil.admin.v1.Usage;
 import dev.anvil.cli.output.HumanReadableBytes;
 import dev.anvil.cli.output.Table;
-import dev.anvil.client.AdminServiceClient;
-import dev.anvil.client.BucketDetail;
-import dev.anvil.client.UsageInfo;
+import dev.anvil.client.Listings;
 import dev.anvil.model.Quota;
+import dev.anvil.status.QuotaProtoConverter;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -28,7 +34,7 @@ final class ShowUsageCommand implements Callable<Integer> {
     @Option(names = "--bucket", paramLabel = "BUCKET", description = "Show only this bucket.")
     private @Nullable String bucket;
 
-    private record Line(String name, UsageInfo usage, Quota quota) {}
+    private record Line(String name, Usage usage, Quota quota) {}
 
     @Override
     public Integer call() {
@@ -46,44 +52,65 @@ final class ShowUsageCommand implements Callable<Integer> {
                     "QUOTA");
             lines.forEach(line -> table.row(
                     line.name(),
-                    line.usage().objects(),
-                    line.usage().versions(),
-                    new HumanReadableBytes(line.usage().bytes()),
-                    new HumanReadableBytes(line.usage().pendingBytes()),
-                    new HumanReadableBytes(line.usage().snapshotBytes()),
-                    new HumanReadableBytes(line.usage().metadataBytes()),
-                    new HumanReadableBytes(line.usage().bytesForQuota()),
+                    line.usage().getObjects(),
+                    line.usage().getVersions(),
+                    new HumanReadableBytes(line.usage().getBytes()),
+                    new HumanReadableBytes(line.usage().getPendingBytes()),
+                    new HumanReadableBytes(line.usage().getSnapshotBytes()),
+                    new HumanReadableBytes(line.usage().getMetadataBytes()),
+                    new HumanReadableBytes(QuotaProtoConverter.usedBytes(line.usage())),
                     new HumanReadableBytes(
-                            line.usage().historyBytes() - line.usage().snapshotBytes()),
+                            line.usage().getHistoryBytes() - line.usage().getSnapshotBytes()),
                     line.quota()));
             return table.render();
         });
     }
 
     /** Returns what counts towards a quota, with its parts. */
-    static String explain(UsageInfo usage) {
-        return new HumanReadableBytes(usage.bytesForQuota()) + ": versions " + new HumanReadableBytes(usage.bytes())
-                + ", uploads " + new HumanReadableBytes(usage.pendingBytes())
-                + ", snapshots and branches " + new HumanReadableBytes(usage.snapshotBytes())
-                + ", metadata " + new HumanReadableBytes(usage.metadataBytes());
+    static String explain(Usage usage) {
+        return new HumanReadableBytes(QuotaProtoConverter.usedBytes(usage)) + ": versions "
+                + new HumanReadableBytes(usage.getBytes())
+                + ", uploads " + new HumanReadableBytes(usage.getPendingBytes())
+                + ", snapshots and branches " + new HumanReadableBytes(usage.getSnapshotBytes())
+                + ", metadata " + new HumanReadableBytes(usage.getMetadataBytes());
     }
 
-    private List<Line> lines(AdminServiceClient server) {
+    private List<Line> lines(AdminServiceBlockingStub server) {
         if (bucket != null) {
-            BucketDetail detail = server.bucket(bucket);
-            return List.of(new Line(detail.name(), server.bucketUsage(detail.name()), detail.quota()));
+            Bucket detail = server.getBucket(
+                    LookUpBucketRequest.newBuilder().setName(bucket).build());
+            return List.of(new Line(
+                    detail.getName(),
+                    server.getBucketUsage(GetBucketUsageRequest.newBuilder()
+                            .setBucket(detail.getName())
+                            .build()),
+                    QuotaProtoConverter.quota(detail.getQuota())));
         }
         if (tenant != null) {
             Line total = new Line(
                     "(all, with deleted buckets)",
-                    server.tenantUsage(tenant),
-                    server.tenant(tenant).quota());
-            Stream<Line> buckets = server.buckets(tenant, "").stream()
-                    .map(detail -> new Line(detail.name(), server.bucketUsage(detail.name()), detail.quota()));
+                    server.getTenantUsage(
+                            GetTenantUsageRequest.newBuilder().setName(tenant).build()),
+                    QuotaProtoConverter.quota(server.getTenant(GetTenantRequest.newBuilder()
+                                    .setName(tenant)
+                                    .build())
+                            .getQuota()));
+            Stream<Line> buckets = Listings.buckets(server, tenant, "").stream()
+                    .map(detail -> new Line(
+                            detail.getName(),
+                            server.getBucketUsage(GetBucketUsageRequest.newBuilder()
+                                    .setBucket(detail.getName())
+                                    .build()),
+                            QuotaProtoConverter.quota(detail.getQuota())));
             return Stream.concat(buckets, Stream.of(total)).toList();
         }
-        return server.tenants().stream()
-                .map(owner -> new Line(owner.name(), server.tenantUsage(owner.name()), owner.quota()))
+        return Listings.tenants(server).stream()
+                .map(owner -> new Line(
+                        owner.getName(),
+                        server.getTenantUsage(GetTenantUsageRequest.newBuilder()
+                                .setName(owner.getName())
+                                .build()),
+                        QuotaProtoConverter.quota(owner.getQuota())))
                 .toList();
     }
 }

@@ -1,11 +1,18 @@
 package dev.anvil.cli.admin;
 
+import dev.anvil.admin.v1.CancelTaskRequest;
+import dev.anvil.admin.v1.CountTasksRequest;
+import dev.anvil.admin.v1.GetTaskRequest;
+import dev.anvil.admin.v1.ListTasksRequest;
+import dev.anvil.admin.v1.RetryTaskRequest;
+import dev.anvil.admin.v1.Task;
 import dev.anvil.cli.output.Table;
-import dev.anvil.client.AdminServiceClient;
-import dev.anvil.client.TaskInfo;
+import dev.anvil.client.Listings;
 import dev.anvil.model.task.TaskState;
 import dev.anvil.model.task.TaskType;
-import java.util.Optional;
+import dev.anvil.status.EnumWords;
+import dev.anvil.status.TaskMessages;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -38,55 +45,67 @@ final class TaskCommands {
                             defaultValue = "100",
                             description = "The maximum number of tasks (default: ${DEFAULT-VALUE}).")
                     int limit) {
-        return admin.run(server -> server.tasks(name(state), name(type), limit), tasks -> {
+        var filter = ListTasksRequest.newBuilder().setLimit(limit);
+        if (state != null) {
+            filter.setState(EnumWords.parse(dev.anvil.admin.v1.TaskState.class, state.toString())
+                    .orElseThrow());
+        }
+        if (type != null) {
+            filter.setTypeValue(type.number());
+        }
+        return admin.run(server -> Listings.tasks(server, filter.build()), tasks -> {
             Table table = new Table("ID", "TYPE", "PRIORITY", "STATE", "ATTEMPTS", "DUE", "SUBJECT", "LAST ERROR");
             tasks.forEach(task -> table.row(
-                    task.taskId(),
-                    task.type(),
-                    task.priority(),
-                    task.state(),
-                    task.attempts(),
-                    task.due(),
-                    task.subject(),
-                    task.lastError()));
+                    task.getTaskId(),
+                    TaskMessages.typeOf(task),
+                    TaskMessages.typeOf(task).priority(),
+                    EnumWords.of(task.getState()),
+                    task.getAttempts(),
+                    Instant.ofEpochMilli(task.getDueMillis()),
+                    task.getSubject(),
+                    task.getLastError()));
             return tasks.isEmpty() ? "no tasks" : table.render();
         });
     }
 
-    private static Optional<String> name(@Nullable Enum<?> option) {
-        return Optional.ofNullable(option).map(Enum::toString);
-    }
-
     @Command(name = "show", description = "Show a task and its last error.", mixinStandardHelpOptions = true)
     int show(@Mixin AdminCommandMixin admin, @Parameters(paramLabel = "TASK_ID", description = TASK_ID) long taskId) {
-        return admin.run(server -> server.task(taskId), TaskCommands::text);
+        return admin.run(
+                server -> server.getTask(
+                        GetTaskRequest.newBuilder().setTaskId(taskId).build()),
+                TaskCommands::text);
     }
 
-    private static String text(TaskInfo task) {
-        return "task        " + task.taskId()
-                + "\ntype        " + task.type()
-                + "\npriority    " + task.priority()
-                + "\nstate       " + task.state()
-                + "\nregion      " + task.region()
-                + "\nsubject     " + task.subject()
-                + "\nattempts    " + task.attempts()
-                + "\ndue         " + task.due()
-                + "\ncreated     " + task.created()
-                + "\nlast error  " + (task.lastError().isEmpty() ? "none" : task.lastError());
+    private static String text(Task task) {
+        return "task        " + task.getTaskId()
+                + "\ntype        " + TaskMessages.typeOf(task)
+                + "\npriority    " + TaskMessages.typeOf(task).priority()
+                + "\nstate       " + EnumWords.of(task.getState())
+                + "\nregion      " + task.getRegion()
+                + "\nsubject     " + task.getSubject()
+                + "\nattempts    " + task.getAttempts()
+                + "\ndue         " + Instant.ofEpochMilli(task.getDueMillis())
+                + "\ncreated     " + Instant.ofEpochMilli(task.getCreatedMillis())
+                + "\nlast error  " + (task.getLastError().isEmpty() ? "none" : task.getLastError());
     }
 
     @Command(name = "count", description = "Count background tasks by type and state.", mixinStandardHelpOptions = true)
     int count(@Mixin AdminCommandMixin admin) {
-        return admin.run(AdminServiceClient::countTasks, counts -> {
+        return admin.run(server -> server.countTasks(CountTasksRequest.getDefaultInstance()), counts -> {
             Table table = new Table("TYPE", "STATE", "COUNT");
-            counts.counts().forEach(count -> table.row(count.type(), count.state(), count.count()));
-            return table.row("outbox", "not queued yet", counts.outbox()).render();
+            counts.getCountsList()
+                    .forEach(count ->
+                            table.row(EnumWords.of(count.getType()), EnumWords.of(count.getState()), count.getCount()));
+            return table.row("outbox", "not queued yet", counts.getOutbox()).render();
         });
     }
 
     @Command(name = "retry", description = "Run a failed task again.", mixinStandardHelpOptions = true)
     int retry(@Mixin AdminCommandMixin admin, @Parameters(paramLabel = "TASK_ID", description = TASK_ID) long taskId) {
-        return admin.run(server -> server.retryTask(taskId), task -> "task " + task.taskId() + " is " + task.state());
+        return admin.run(
+                server -> server.retryTask(
+                        RetryTaskRequest.newBuilder().setTaskId(taskId).build()),
+                task -> "task " + task.getTaskId() + " is " + EnumWords.of(task.getState()));
     }
 
     @Command(
@@ -95,7 +114,9 @@ final class TaskCommands {
             mixinStandardHelpOptions = true)
     int cancel(@Mixin AdminCommandMixin admin, @Parameters(paramLabel = "TASK_ID", description = TASK_ID) long taskId) {
         return admin.run(
-                server -> server.cancelTask(taskId),
-                task -> "task " + task.taskId() + " (" + task.type() + " of " + task.subject() + ") deleted");
+                server -> server.cancelTask(
+                        CancelTaskRequest.newBuilder().setTaskId(taskId).build()),
+                task -> "task " + task.getTaskId() + " (" + TaskMessages.typeOf(task) + " of " + task.getSubject()
+                        + ") deleted");
     }
 }

@@ -1,12 +1,21 @@
 package dev.anvil.cli.admin;
 
+import dev.anvil.admin.v1.CreateTenantRequest;
+import dev.anvil.admin.v1.DeleteTenantRequest;
+import dev.anvil.admin.v1.GetTenantRequest;
+import dev.anvil.admin.v1.GetTenantUsageRequest;
+import dev.anvil.admin.v1.RetentionLimits;
+import dev.anvil.admin.v1.Tenant;
+import dev.anvil.admin.v1.UpdateTenantRequest;
+import dev.anvil.admin.v1.Usage;
 import dev.anvil.cli.output.HumanReadableBytes;
 import dev.anvil.cli.output.Table;
-import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.ClientFailure;
-import dev.anvil.client.RetentionLimitsUpdate;
-import dev.anvil.client.TenantInfo;
-import dev.anvil.client.UsageInfo;
+import dev.anvil.client.Listings;
+import dev.anvil.client.RetentionLimitParser;
+import dev.anvil.status.QuotaProtoConverter;
+import java.time.Instant;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,41 +48,61 @@ final class TenantCommands {
                     @Nullable
                     String accountId) {
         String tenant = name.value();
+        var request = CreateTenantRequest.newBuilder()
+                .setName(tenant)
+                .setDisplayName(displayName)
+                .setEmail(email);
+        if (accountId != null) {
+            request.setAccountId(accountId.equals("none") ? "" : accountId);
+        }
         return admin.run(
-                server -> server.createTenant(tenant, displayName, email, "none".equals(accountId) ? "" : accountId),
-                created -> "tenant " + created.name()
-                        + " created; create its first user with: anvil user create NAME --tenant " + created.name());
+                server -> server.createTenant(request.build()),
+                created -> "tenant " + created.getName()
+                        + " created; create its first user with: anvil user create NAME --tenant " + created.getName());
     }
 
     @Command(name = "list", description = "List the tenants.", mixinStandardHelpOptions = true)
     int list(@Mixin AdminCommandMixin admin) {
-        return admin.run(AdminServiceClient::tenants, tenants -> {
+        return admin.run(Listings::tenants, tenants -> {
             Table table = new Table("NAME", "ACCOUNT ID", "DISPLAY NAME", "E-MAIL", "CREATED");
             tenants.forEach(tenant -> table.row(
-                    tenant.name(), tenant.accountId(), tenant.displayName(), tenant.email(), tenant.created()));
+                    tenant.getName(),
+                    tenant.getAccountId(),
+                    tenant.getDisplayName(),
+                    tenant.getEmail(),
+                    Instant.ofEpochMilli(tenant.getCreatedMillis())));
             return table.render();
         });
     }
 
-    private record TenantWithUsage(TenantInfo tenant, UsageInfo usage) {}
+    private record TenantWithUsage(Tenant tenant, Usage usage) {}
 
     @Command(name = "show", description = "Show a tenant with its quota and usage.", mixinStandardHelpOptions = true)
     int show(@Mixin AdminCommandMixin admin, @Mixin NameOption name) {
         String tenantName = name.value();
         return admin.run(
-                server -> new TenantWithUsage(server.tenant(tenantName), server.tenantUsage(tenantName)), details -> {
-                    TenantInfo tenant = details.tenant();
-                    UsageInfo usage = details.usage();
-                    return "tenant        " + tenant.name()
-                            + "\ndisplay name  " + tenant.displayName()
-                            + "\ne-mail        " + tenant.email()
-                            + "\naccount id    " + tenant.accountId()
-                            + "\ncanonical id  " + tenant.canonicalId()
-                            + "\nquota         " + tenant.quota() + "\nused of it    " + ShowUsageCommand.explain(usage)
-                            + "\nlimits        " + tenant.retentionLimits()
-                            + "\nholds         " + usage.objects() + " objects, " + usage.versions() + " versions, "
-                            + new HumanReadableBytes(usage.bytes())
-                            + "\ncreated       " + tenant.created();
+                server -> new TenantWithUsage(
+                        server.getTenant(GetTenantRequest.newBuilder()
+                                .setName(tenantName)
+                                .build()),
+                        server.getTenantUsage(GetTenantUsageRequest.newBuilder()
+                                .setName(tenantName)
+                                .build())),
+                details -> {
+                    Tenant tenant = details.tenant();
+                    Usage usage = details.usage();
+                    return "tenant        " + tenant.getName()
+                            + "\ndisplay name  " + tenant.getDisplayName()
+                            + "\ne-mail        " + tenant.getEmail()
+                            + "\naccount id    " + tenant.getAccountId()
+                            + "\ncanonical id  " + tenant.getCanonicalId()
+                            + "\nquota         " + QuotaProtoConverter.quota(tenant.getQuota()) + "\nused of it    "
+                            + ShowUsageCommand.explain(usage)
+                            + "\nlimits        " + QuotaProtoConverter.limits(tenant.getRetentionLimits())
+                            + "\nholds         " + usage.getObjects() + " objects, " + usage.getVersions()
+                            + " versions, "
+                            + new HumanReadableBytes(usage.getBytes())
+                            + "\ncreated       " + Instant.ofEpochMilli(tenant.getCreatedMillis());
                 });
     }
 
@@ -107,20 +136,27 @@ final class TenantCommands {
             @Option(names = "--email", paramLabel = "ADDRESS", description = "Its e-mail address.") @Nullable
                     String email) {
         String tenantName = name.value();
-        RetentionLimitsUpdate limits;
+        RetentionLimits limits;
         try {
-            limits = RetentionLimitsUpdate.parse(maxHistory, maxLock);
+            limits = RetentionLimitParser.change(maxHistory, maxLock);
         } catch (IllegalArgumentException e) {
             throw new ClientFailure(String.valueOf(e.getMessage()), e);
         }
-        if (displayName == null && email == null && !quota.isPresent() && limits.equals(RetentionLimitsUpdate.NONE)) {
+        if (displayName == null && email == null && !quota.isPresent() && maxHistory == null && maxLock == null) {
             throw new ClientFailure("nothing to change: give --display-name, --email, --quota-bytes, --quota-objects,"
                     + " --max-history or --max-lock");
         }
+        var request = UpdateTenantRequest.newBuilder().setName(tenantName).setQuota(quota.toUpdate());
+        Optional.ofNullable(displayName).ifPresent(request::setDisplayName);
+        Optional.ofNullable(email).ifPresent(request::setEmail);
+        if (maxHistory != null || maxLock != null) {
+            request.setRetentionLimits(limits);
+        }
         return admin.run(
-                server -> server.updateTenant(tenantName, displayName, email, quota.toUpdate(), limits),
-                tenant -> "tenant " + tenant.name() + ": " + tenant.displayName() + ", " + tenant.email() + ", quota "
-                        + tenant.quota() + ", " + tenant.retentionLimits());
+                server -> server.updateTenant(request.build()),
+                tenant -> "tenant " + tenant.getName() + ": " + tenant.getDisplayName() + ", " + tenant.getEmail()
+                        + ", quota " + QuotaProtoConverter.quota(tenant.getQuota()) + ", "
+                        + QuotaProtoConverter.limits(tenant.getRetentionLimits()));
     }
 
     @Command(
@@ -130,6 +166,10 @@ final class TenantCommands {
             mixinStandardHelpOptions = true)
     int delete(@Mixin AdminCommandMixin admin, @Mixin NameOption name) {
         String tenant = name.value();
-        return admin.delete(tenant, server -> server.deleteTenant(tenant), "tenant " + tenant + " deleted");
+        return admin.delete(
+                tenant,
+                server -> server.deleteTenant(
+                        DeleteTenantRequest.newBuilder().setName(tenant).build()),
+                "tenant " + tenant + " deleted");
     }
 }

@@ -1,6 +1,7 @@
 package dev.anvil.cli.admin;
 
-import dev.anvil.client.AdminServiceClient;
+import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
+import dev.anvil.admin.v1.GetCallerRequest;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -9,10 +10,14 @@ final class TenantOption {
     @Option(names = "--tenant", paramLabel = "TENANT", description = "The tenant, if it is not your own.")
     private @Nullable String tenant;
 
-    String name(AdminServiceClient server) {
+    String name(AdminServiceBlockingStub server) {
         if (tenant == null) {
-            tenant = server.ownTenant();
+            tenant = server.getCaller(GetCallerRequest.getDefaultInstance()).getTenant();
         }
         return tenant;
+    }
+
+    String orElse(String other) {
+        return tenant == null ? other : tenant;
     }
 }

@@ -1,17 +1,28 @@
 package dev.anvil.cli.admin;
 
+import dev.anvil.admin.v1.AdminRole;
+import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
+import dev.anvil.admin.v1.App;
+import dev.anvil.admin.v1.AppWithSecret;
+import dev.anvil.admin.v1.CreateAppRequest;
+import dev.anvil.admin.v1.DeleteAppRequest;
+import dev.anvil.admin.v1.GetAppRequest;
+import dev.anvil.admin.v1.PolicyRequest;
+import dev.anvil.admin.v1.ResetSecretRequest;
+import dev.anvil.admin.v1.RotateSecretRequest;
+import dev.anvil.admin.v1.TestPolicyResponse;
+import dev.anvil.admin.v1.UpdateAppRequest;
 import dev.anvil.cli.argument.DurationConverter;
 import dev.anvil.cli.argument.Expiry;
 import dev.anvil.cli.output.Table;
-import dev.anvil.client.AdminServiceClient;
-import dev.anvil.client.AppAdminRole;
-import dev.anvil.client.AppCredentials;
-import dev.anvil.client.AppInfo;
 import dev.anvil.client.ClientFailure;
-import dev.anvil.client.Json;
-import dev.anvil.client.PolicyTestResult;
+import dev.anvil.client.Listings;
+import dev.anvil.client.MessageFields;
+import dev.anvil.client.ShortPolicies;
 import dev.anvil.model.AppPolicy;
+import dev.anvil.status.EnumWords;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,10 +79,10 @@ public class UserCommands {
             @Option(
                             names = "--role",
                             paramLabel = "ROLE",
-                            defaultValue = "none",
-                            description = "Its administrative role: none, read-only-viewer or super-admin"
-                                    + " (default: ${DEFAULT-VALUE}).")
-                    AppAdminRole role,
+                            description =
+                                    "Its administrative role: none, read-only-viewer or super-admin (default: none).")
+                    @Nullable
+                    AdminRole role,
             @Mixin PermissionOptions permissions,
             @Option(
                             names = "--expires",
@@ -90,15 +101,15 @@ public class UserCommands {
         List<UserPolicies.Requested> policies = permissions.policies();
         return admin.run(
                 server -> {
-                    AppCredentials created = server.createApp(
-                            tenant.name(server),
-                            user,
-                            role,
-                            List.of(),
-                            expires == null ? Optional.empty() : expires.at(),
-                            root,
-                            existing == null ? "" : existing.clientId,
-                            existing == null ? "" : existing.clientSecret);
+                    AppWithSecret created = server.createApp(CreateAppRequest.newBuilder()
+                            .setTenant(tenantName(tenant, server))
+                            .setName(user)
+                            .setAdminRole(role == null ? defaultRole() : role)
+                            .setExpiresMillis(expires == null ? 0 : expires.millis())
+                            .setRoot(root)
+                            .setClientId(existing == null ? "" : existing.clientId)
+                            .setClientSecret(existing == null ? "" : existing.clientSecret)
+                            .build());
                     grantOrDelete(server, created, policies);
                     return created;
                 },
@@ -107,32 +118,39 @@ public class UserCommands {
 
     /** A policy that is refused must not leave a user behind whose secret was never shown. */
     private static void grantOrDelete(
-            AdminServiceClient server, AppCredentials created, List<UserPolicies.Requested> policies) {
+            AdminServiceBlockingStub server, AppWithSecret created, List<UserPolicies.Requested> policies) {
         try {
-            new UserPolicies(server, created.tenant(), created.name()).grant(policies);
+            new UserPolicies(
+                            server,
+                            created.getApp().getTenantName(),
+                            created.getApp().getName())
+                    .grant(policies);
         } catch (RuntimeException e) {
-            server.deleteApp(created.tenant(), created.name());
+            var _ = server.deleteApp(DeleteAppRequest.newBuilder()
+                    .setTenant(created.getApp().getTenantName())
+                    .setName(created.getApp().getName())
+                    .build());
             throw e;
         }
     }
 
-    String text(AppCredentials key) {
-        return "user " + key.name() + " of tenant " + key.tenant()
-                + "\naccess key  " + key.clientId()
-                + "\nsecret key  " + key.clientSecret()
+    String text(AppWithSecret key) {
+        return "user " + key.getApp().getName() + " of tenant " + key.getApp().getTenantName()
+                + "\naccess key  " + key.getApp().getClientId()
+                + "\nsecret key  " + key.getClientSecret()
                 + "\nStore the secret key now: it cannot be shown again.";
     }
 
     @Command(name = "list", aliases = "ls", description = "List the users.", mixinStandardHelpOptions = true)
     int list(@Mixin AdminCommandMixin admin, @Mixin TenantOption tenant) {
-        return admin.run(server -> server.apps(tenant.name(server)), users -> {
+        return admin.run(server -> Listings.users(server, tenantName(tenant, server)), users -> {
             Table table = new Table("NAME", "ACCESS KEY", "ROLE", "ENABLED", "EXPIRES");
             users.forEach(user -> table.row(
-                    user.name(),
-                    user.clientId(),
-                    user.role(),
-                    user.enabled(),
-                    user.expires() == null ? "never" : user.expires()));
+                    user.getName(),
+                    user.getClientId(),
+                    EnumWords.of(user.getAdminRole()),
+                    user.getEnabled(),
+                    expiry(user)));
             return table.render();
         });
     }
@@ -165,18 +183,21 @@ public class UserCommands {
         return changeAndShow(admin, name.value(), tenant, policies -> policies.revoke(requested));
     }
 
-    private static int changeAndShow(
+    private int changeAndShow(
             AdminCommandMixin admin, String name, TenantOption tenant, Consumer<UserPolicies> change) {
         return admin.send(server -> {
-            UserPolicies policies = new UserPolicies(server, tenant.name(server), name);
+            UserPolicies policies = new UserPolicies(server, tenantName(tenant, server), name);
             change.accept(policies);
-            AppInfo user = server.app(tenant.name(server), name);
+            App user = server.getApp(GetAppRequest.newBuilder()
+                    .setTenant(tenantName(tenant, server))
+                    .setName(name)
+                    .build());
             List<String> permissions = policies.inWords();
-            Map<String, @Nullable Object> fields = Json.components(user);
+            Map<String, @Nullable Object> fields = MessageFields.of(user);
             fields.put("permissions", permissions);
             return admin.show(
                     fields,
-                    _ -> user.text() + "\npermissions    " + UserPolicies.text(permissions, "\n               "));
+                    _ -> describe(user) + "\npermissions    " + UserPolicies.text(permissions, "\n               "));
         });
     }
 
@@ -193,10 +214,13 @@ public class UserCommands {
             @Parameters(paramLabel = "ACTION", description = "An action of IAM, such as s3:GetObject.") String action,
             @Parameters(paramLabel = "BUCKET[/KEY]", description = "The bucket or the object.") String resource,
             @Mixin TenantOption tenant) {
-        PolicyTestResult answer =
-                admin.send(server -> server.testPolicy(tenant.name(server), user, new AppPolicy(action, resource)));
-        admin.show(answer, result -> (result.allowed() ? "allowed: " : "denied: ") + result.reason());
-        return answer.allowed() ? 0 : 1;
+        TestPolicyResponse answer = admin.send(server -> server.testPolicy(PolicyRequest.newBuilder()
+                .setTenant(tenantName(tenant, server))
+                .setApp(user)
+                .setPolicy(ShortPolicies.message(new AppPolicy(action, resource)))
+                .build()));
+        admin.show(answer, result -> (result.getAllowed() ? "allowed: " : "denied: ") + result.getReason());
+        return answer.getAllowed() ? 0 : 1;
     }
 
     /** Mutually exclusive options. */
@@ -222,7 +246,7 @@ public class UserCommands {
                             paramLabel = "ROLE",
                             description = "Its administrative role: none, read-only-viewer or super-admin.")
                     @Nullable
-                    AppAdminRole role,
+                    AdminRole role,
             @Option(
                             names = "--expires",
                             paramLabel = "WHEN",
@@ -235,14 +259,16 @@ public class UserCommands {
         if (state == null && role == null && expires == null) {
             throw new ClientFailure("nothing to change: give --enable, --disable, --role or --expires");
         }
+        var request = UpdateAppRequest.newBuilder().setName(user);
+        if (state != null) {
+            request.setEnabled(state.enable);
+        }
+        Optional.ofNullable(role).ifPresent(request::setAdminRole);
+        Optional.ofNullable(expires).map(Expiry::millis).ifPresent(request::setExpiresMillis);
         return admin.run(
                 server -> server.updateApp(
-                        tenant.name(server),
-                        user,
-                        state == null ? null : state.enable,
-                        role,
-                        expires == null ? null : expires.at()),
-                AppInfo::text);
+                        request.setTenant(tenantName(tenant, server)).build()),
+                UserCommands::describe);
     }
 
     @Command(
@@ -251,7 +277,12 @@ public class UserCommands {
             mixinStandardHelpOptions = true)
     int resetSecret(@Mixin AdminCommandMixin admin, @Mixin NameOption name, @Mixin TenantOption tenant) {
         String user = name.value();
-        return admin.run(server -> server.resetSecret(tenant.name(server), user), this::text);
+        return admin.run(
+                server -> server.resetSecret(ResetSecretRequest.newBuilder()
+                        .setTenant(tenantName(tenant, server))
+                        .setName(user)
+                        .build()),
+                this::text);
     }
 
     @Command(
@@ -272,7 +303,11 @@ public class UserCommands {
                     Duration overlap) {
         String user = name.value();
         return admin.run(
-                server -> server.rotateSecret(tenant.name(server), user, overlap),
+                server -> server.rotateSecret(RotateSecretRequest.newBuilder()
+                        .setTenant(tenantName(tenant, server))
+                        .setName(user)
+                        .setOverlapSeconds((int) overlap.toSeconds())
+                        .build()),
                 secret -> text(secret)
                         + " Older secrets expire automatically; `anvil user reset-secret` invalidates them immediately.");
     }
@@ -283,6 +318,36 @@ public class UserCommands {
             mixinStandardHelpOptions = true)
     int delete(@Mixin AdminCommandMixin admin, @Mixin NameOption name, @Mixin TenantOption tenant) {
         String user = name.value();
-        return admin.delete(user, server -> server.deleteApp(tenant.name(server), user), "user " + user + " deleted");
+        return admin.delete(
+                user,
+                server -> server.deleteApp(DeleteAppRequest.newBuilder()
+                        .setTenant(tenantName(tenant, server))
+                        .setName(user)
+                        .build()),
+                "user " + user + " deleted");
+    }
+
+    AdminRole defaultRole() {
+        return AdminRole.ADMIN_ROLE_NONE;
+    }
+
+    String tenantName(TenantOption tenant, AdminServiceBlockingStub server) {
+        return tenant.name(server);
+    }
+
+    static String expiry(App user) {
+        return user.getExpiresMillis() == 0
+                ? "never"
+                : Instant.ofEpochMilli(user.getExpiresMillis()).toString();
+    }
+
+    private static String describe(App user) {
+        return "user           " + user.getTenantName() + "/" + user.getName()
+                + "\naccess key     " + user.getClientId()
+                + "\nrole           " + EnumWords.of(user.getAdminRole())
+                + "\nenabled        " + user.getEnabled()
+                + "\nexpires        " + expiry(user)
+                + "\nolder secrets  " + user.getRetiringSecrets()
+                + "\ncreated        " + Instant.ofEpochMilli(user.getCreatedMillis());
     }
 }

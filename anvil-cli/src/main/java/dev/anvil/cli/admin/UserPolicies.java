@@ -1,8 +1,11 @@
 package dev.anvil.cli.admin;
 
-import dev.anvil.client.AdminServiceClient;
+import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
+import dev.anvil.admin.v1.PolicyRequest;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.FolderPermission;
+import dev.anvil.client.IamCalls;
+import dev.anvil.client.ShortPolicies;
 import dev.anvil.client.XmlResponseElement;
 import dev.anvil.model.AppPolicy;
 import java.util.ArrayList;
@@ -33,11 +36,11 @@ final class UserPolicies {
         }
     }
 
-    private final AdminServiceClient server;
+    private final AdminServiceBlockingStub server;
     private final String tenant;
     private final String user;
 
-    UserPolicies(AdminServiceClient server, String tenant, String user) {
+    UserPolicies(AdminServiceBlockingStub server, String tenant, String user) {
         this.server = server;
         this.tenant = tenant;
         this.user = user;
@@ -52,7 +55,12 @@ final class UserPolicies {
         return switch (requested) {
             case Inline(String name, String document) ->
                 () -> call("PutUserPolicy", Map.of(NAME, name, "PolicyDocument", document));
-            case ShortForm(AppPolicy policy) -> () -> server.grant(tenant, user, policy);
+            case ShortForm(AppPolicy policy) ->
+                () -> server.grantPolicy(PolicyRequest.newBuilder()
+                        .setTenant(tenant)
+                        .setApp(user)
+                        .setPolicy(ShortPolicies.message(policy))
+                        .build());
             case Named(String name) -> {
                 String arn = find(list("ListPolicies", "Policies"), "Arn", name)
                         .orElseThrow(() -> new ClientFailure(
@@ -123,19 +131,14 @@ final class UserPolicies {
     }
 
     private List<XmlResponseElement> list(String action, String element) {
-        List<XmlResponseElement> items = new ArrayList<>();
-        String marker = "";
-        do {
-            XmlResponseElement page = call(action, marker.isEmpty() ? Map.of() : Map.of("Marker", marker));
-            items.addAll(page.members(element));
-            marker = page.text("Marker");
-        } while (!marker.isEmpty());
-        return items;
+        return IamCalls.pages(Map.of(), parameters -> call(action, parameters))
+                .flatMap(page -> page.members(element).stream())
+                .toList();
     }
 
     private XmlResponseElement call(String action, Map<String, String> parameters) {
         Map<String, String> all = new HashMap<>(parameters);
         all.put("UserName", user);
-        return server.callIam(tenant, action, all);
+        return IamCalls.call(server, tenant, action, all);
     }
 }

@@ -5,6 +5,8 @@ import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.cli.output.StatusLine;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.CatalogueVerificationResult;
+import dev.anvil.client.CatalogueVerifier;
+import dev.anvil.client.Listings;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -37,7 +39,7 @@ final class VerifyCatalogueCommand implements Callable<Integer> {
     public Integer call() {
         CatalogueVerificationResult verification;
         try (StatusLine status = new StatusLine()) {
-            verification = admin.send(server -> server.verify(Math.max(0, limit), status::show));
+            verification = admin.send(server -> new CatalogueVerifier(server, Math.max(0, limit), status::show).run());
         }
         admin.show(verification, result -> text(result, driveNames()));
         return verification.blobs().lost() + verification.blobs().uncertain() == 0
@@ -48,7 +50,7 @@ final class VerifyCatalogueCommand implements Callable<Integer> {
 
     private Map<String, String> driveNames() {
         Map<String, String> names = new HashMap<>();
-        DriveCommands.drivesOf(admin.send(server -> server.clusterView().nodes()))
+        DriveCommands.drivesOf(admin.send(server -> Listings.nodes(server)))
                 .forEach(listed ->
                         names.put(listed.drive().driveId(), listed.drive().location() + " of " + listed.node()));
         return names;

@@ -1,6 +1,6 @@
 package dev.anvil.cli.argument;
 
-import dev.anvil.client.history.HumanDurationFormat;
+import dev.anvil.model.HumanDurationFormat;
 import java.time.Duration;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;

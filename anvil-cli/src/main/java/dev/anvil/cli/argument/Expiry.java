@@ -10,6 +10,11 @@ import picocli.CommandLine.TypeConversionException;
 
 /** An expiry: {@code 2027-01-31}, {@code 2027-01-31T12:00:00Z}, a duration from now, or {@code never}. */
 public record Expiry(Optional<Instant> at) {
+    /** Returns the time as messages contain it, in which 0 means never. */
+    public long millis() {
+        return at.map(Instant::toEpochMilli).orElse(0L);
+    }
+
     /** Parses an expiry from the command line. */
     public static final class Converter implements ITypeConverter<Expiry> {
         @Override

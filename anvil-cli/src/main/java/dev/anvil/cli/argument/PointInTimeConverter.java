@@ -1,6 +1,6 @@
 package dev.anvil.cli.argument;
 
-import dev.anvil.client.history.HumanDurationFormat;
+import dev.anvil.model.HumanDurationFormat;
 import dev.anvil.model.PointInTime;
 import java.time.Clock;
 import java.time.DateTimeException;

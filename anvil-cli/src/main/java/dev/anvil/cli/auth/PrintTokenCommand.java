@@ -1,5 +1,6 @@
 package dev.anvil.cli.auth;
 
+import dev.anvil.api.v1.GetAccessTokenResponse;
 import dev.anvil.cli.connection.ConnectionOptions;
 import dev.anvil.cli.output.CommandOutputMixin;
 import dev.anvil.client.GatewayConnection;
@@ -31,11 +32,11 @@ final class PrintTokenCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        GatewayConnection.Token token;
+        GetAccessTokenResponse token;
         try (GatewayConnection server = connection.open()) {
             token = server.token(scopes);
         }
-        output.show(new Issued(token.value(), token.seconds()), token::value);
+        output.show(new Issued(token.getAccessToken(), token.getExpiresIn()), () -> token.getAccessToken());
         return 0;
     }
 }

@@ -1,5 +1,11 @@
 package dev.anvil.cli.history;
 
+import dev.anvil.api.v1.Branch;
+import dev.anvil.api.v1.BranchCredentials;
+import dev.anvil.api.v1.CreateBranchRequest;
+import dev.anvil.api.v1.CreateBranchResponse;
+import dev.anvil.api.v1.DeleteBranchRequest;
+import dev.anvil.api.v1.ListBranchesRequest;
 import dev.anvil.cli.argument.BucketNameConverter;
 import dev.anvil.cli.argument.DurationConverter;
 import dev.anvil.cli.argument.PointInTimeConverter;
@@ -8,10 +14,8 @@ import dev.anvil.cli.connection.S3EndpointAndCredentials;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.GatewayConnection;
+import dev.anvil.client.MessageTimes;
 import dev.anvil.client.ShellArgumentQuoter;
-import dev.anvil.client.history.Branch;
-import dev.anvil.client.history.BranchOptions;
-import dev.anvil.client.history.CreatedBranch;
 import dev.anvil.model.PointInTime;
 import java.time.Duration;
 import java.util.List;
@@ -87,20 +91,28 @@ public final class BranchCommands {
         if (credentials && expires == null) {
             throw new ClientFailure("--credentials needs --expires, for example --expires 2h");
         }
-        BranchOptions options = new BranchOptions(at == null ? "" : at.toString(), expires, sizeLimit, credentials);
-        CreatedBranch created = history.send(server -> server.createBranch(bucket, name, options));
+        var request = CreateBranchRequest.newBuilder()
+                .setBucket(bucket)
+                .setBranch(name)
+                .setAt(at == null ? "" : at.toString())
+                .setCredentials(credentials);
+        if (expires != null) {
+            request.setExpiresAfter(MessageTimes.message(expires));
+        }
+        sizeLimit.ifPresent(request::setQuotaBytes);
+        CreateBranchResponse created = history.send(server -> server.createBranch(request.build()));
         return history.show(created, () -> text(created, history));
     }
 
-    private static String text(CreatedBranch created, HistoryCommandMixin history) {
-        Branch branch = created.branch();
-        String summary = "branch " + branch.name() + " of " + branch.baseBucket() + " created"
-                + (branch.expires() == null
+    private static String text(CreateBranchResponse created, HistoryCommandMixin history) {
+        Branch branch = created.getBranch();
+        String summary = "branch " + branch.getName() + " of " + branch.getBaseBucket() + " created"
+                + (!branch.hasExpires()
                         ? ""
-                        : "; it is deleted at " + HistoryOutputFormatter.time(branch.expires()));
-        String review = "to review its changes: " + history.command("merge", branch.name(), "--dry-run");
-        CreatedBranch.Credentials keys = created.credentials();
-        if (keys == null) {
+                        : "; it is deleted at " + HistoryOutputFormatter.time(branch.getExpires()));
+        String review = "to review its changes: " + history.command("merge", branch.getName(), "--dry-run");
+        BranchCredentials keys = created.getCredentials();
+        if (!created.hasCredentials()) {
             return summary + "\n" + review;
         }
         S3EndpointAndCredentials s3 = history.s3();
@@ -108,14 +120,14 @@ public final class BranchCommands {
                 "\n",
                 "# " + summary,
                 "# " + review,
-                "# the credentials are valid until " + HistoryOutputFormatter.time(keys.expires())
+                "# the credentials are valid until " + HistoryOutputFormatter.time(keys.getExpires())
                         + ", and are not shown again",
                 export("AWS_ENDPOINT_URL", s3.endpoint().toString()),
-                export("AWS_ACCESS_KEY_ID", keys.accessKeyId()),
-                export("AWS_SECRET_ACCESS_KEY", keys.secretAccessKey()),
-                keys.sessionToken().isEmpty()
+                export("AWS_ACCESS_KEY_ID", keys.getAccessKeyId()),
+                export("AWS_SECRET_ACCESS_KEY", keys.getSecretAccessKey()),
+                keys.getSessionToken().isEmpty()
                         ? "unset AWS_SESSION_TOKEN"
-                        : export("AWS_SESSION_TOKEN", keys.sessionToken()));
+                        : export("AWS_SESSION_TOKEN", keys.getSessionToken()));
     }
 
     private static String export(String variable, String value) {
@@ -135,14 +147,16 @@ public final class BranchCommands {
                             converter = BucketNameConverter.class,
                             description = "The name of the bucket.")
                     String bucket) {
-        List<Branch> branches = history.send(server -> server.branches(bucket));
+        List<Branch> branches = history.send(server -> server.listBranches(
+                        ListBranchesRequest.newBuilder().setBucket(bucket).build())
+                .getBranchesList());
         return history.show(branches, () -> {
             Table table = new Table("NAME", "BEGAN WITH THE STATE OF", "LAST MERGED", "EXPIRES");
             branches.forEach(branch -> table.row(
-                    branch.name(),
-                    HistoryOutputFormatter.time(branch.baseTime()),
-                    HistoryOutputFormatter.time(branch.lastMerged()),
-                    HistoryOutputFormatter.time(branch.expires())));
+                    branch.getName(),
+                    HistoryOutputFormatter.time(branch.getBaseTime()),
+                    HistoryOutputFormatter.time(branch.getLastMerged()),
+                    HistoryOutputFormatter.time(branch.getExpires())));
             return branches.isEmpty()
                     ? "no branches; create one with `anvil branch create " + bucket + " NAME`"
                     : table.render();
@@ -162,7 +176,9 @@ public final class BranchCommands {
                             description = "The name of the branch.")
                     String name) {
         try (GatewayConnection server = history.open()) {
-            server.history().deleteBranch(name);
+            var _ = server.history()
+                    .deleteBranch(
+                            DeleteBranchRequest.newBuilder().setBucket(name).build());
         }
         return history.show(Map.of("deleted", name), () -> "branch " + name + " deleted");
     }

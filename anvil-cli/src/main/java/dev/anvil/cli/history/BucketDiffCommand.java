@@ -1,7 +1,9 @@
 package dev.anvil.cli.history;
 
+import dev.anvil.api.v1.DiffRequest;
 import dev.anvil.cli.argument.BucketNameConverter;
 import dev.anvil.cli.argument.PointInTimeConverter;
+import dev.anvil.client.history.DifferencePages;
 import dev.anvil.model.PointInTime;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -66,6 +68,15 @@ public final class BucketDiffCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         return differences.show(
-                history, server -> server.diff(first.bucket(), first.at(), second.bucket(), second.at(), prefix));
+                history,
+                server -> DifferencePages.of(
+                        server,
+                        DiffRequest.newBuilder()
+                                .setBucket(first.bucket())
+                                .setAt(first.at())
+                                .setOtherBucket(second.bucket())
+                                .setOtherAt(second.at())
+                                .setPrefix(prefix)
+                                .build()));
     }
 }

@@ -1,16 +1,23 @@
 package dev.anvil.cli.history;
 
+import dev.anvil.api.v1.Branch;
+import dev.anvil.api.v1.BucketChange;
+import dev.anvil.api.v1.CancelChangeRequest;
+import dev.anvil.api.v1.GetHistoryRequest;
+import dev.anvil.api.v1.History;
+import dev.anvil.api.v1.HistoryServiceGrpc.HistoryServiceBlockingStub;
+import dev.anvil.api.v1.MassDeletion;
+import dev.anvil.api.v1.PutHistorySettingsRequest;
+import dev.anvil.api.v1.UnreliablePeriod;
 import dev.anvil.cli.argument.BucketNameConverter;
 import dev.anvil.cli.output.HumanReadableBytes;
 import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.ClientFailure;
-import dev.anvil.client.history.Branch;
-import dev.anvil.client.history.BucketChangeInfo;
-import dev.anvil.client.history.BucketHistory;
-import dev.anvil.client.history.HistoryServiceClient;
-import dev.anvil.client.history.HumanDurationFormat;
+import dev.anvil.client.MessageTimes;
+import dev.anvil.client.history.HistoryMessages;
 import dev.anvil.client.history.SnapshotSchedule;
+import dev.anvil.model.HumanDurationFormat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -67,80 +74,102 @@ public final class BucketHistoryCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         String cancelled = cancel ? history.send(this::cancelRunningChange) : "";
-        BucketHistory state = history.send(server -> retention == null
-                ? server.describe(bucket)
+        History state = history.send(server -> retention == null
+                ? server.getHistory(
+                        GetHistoryRequest.newBuilder().setBucket(bucket).build())
                 : retention
                         .duration()
-                        .map(duration -> server.setRetention(bucket, duration))
-                        .orElseGet(() -> server.useDefaultRetention(bucket)));
+                        .map(duration -> server.putHistorySettings(PutHistorySettingsRequest.newBuilder()
+                                .setBucket(bucket)
+                                .setRetention(MessageTimes.message(duration))
+                                .build()))
+                        .orElseGet(() -> server.putHistorySettings(PutHistorySettingsRequest.newBuilder()
+                                .setBucket(bucket)
+                                .setDefaultRetention(true)
+                                .build())));
         return history.show(
                 state,
-                () -> cancelled + settings(state) + changes(state.changes()) + massDeletion(state.massDeletion()));
+                () -> cancelled
+                        + settings(state)
+                        + changes(state.getChangesList())
+                        + (state.hasMassDeletion() ? massDeletion(state.getMassDeletion()) : ""));
     }
 
     /** Returns the paragraph that confirms the cancellation. */
-    private String cancelRunningChange(HistoryServiceClient server) {
-        BucketChangeInfo running = server.describe(bucket).changes().stream()
-                .filter(change -> !change.hasEnded())
-                .findFirst()
-                .orElseThrow(() -> new ClientFailure("nothing was cancelled: no restore or merge of " + bucket
-                        + " is running. `" + history.command("history", bucket) + "` shows how to undo the last ones"));
-        server.cancel(bucket, running.id());
-        return "cancelled the " + HistoryOutputFormatter.lowerCase(running.kind()) + " that started at "
-                + HistoryOutputFormatter.time(running.started()) + "; it has changed nothing\n\n";
+    private String cancelRunningChange(HistoryServiceBlockingStub server) {
+        BucketChange running =
+                server
+                        .getHistory(
+                                GetHistoryRequest.newBuilder().setBucket(bucket).build())
+                        .getChangesList()
+                        .stream()
+                        .filter(change -> !HistoryMessages.hasEnded(change))
+                        .findFirst()
+                        .orElseThrow(() -> new ClientFailure(
+                                "nothing was cancelled: no restore or merge of " + bucket + " is running. `"
+                                        + history.command("history", bucket) + "` shows how to undo the last ones"));
+        var _ = server.cancelChange(CancelChangeRequest.newBuilder()
+                .setBucket(bucket)
+                .setChangeId(running.getChangeId())
+                .build());
+        return "cancelled the " + HistoryOutputFormatter.lowerCase(running.getKind()) + " that started at "
+                + HistoryOutputFormatter.time(running.getStarted()) + "; it has changed nothing\n\n";
     }
 
-    private String settings(BucketHistory state) {
+    private String settings(History state) {
         Table table = new Table("bucket", bucket);
-        Branch branch = state.branch();
-        if (branch != null) {
-            table.row("branch of", branch.baseBucket() + " as of " + HistoryOutputFormatter.time(branch.baseTime()));
+        Branch branch = state.getBranch();
+        if (state.hasBranch()) {
+            table.row(
+                    "branch of",
+                    branch.getBaseBucket() + " as of " + HistoryOutputFormatter.time(branch.getBaseTime()));
         }
         table.row(
                 "retention",
-                (state.isOn() ? HumanDurationFormat.format(state.retention()) : "off")
-                        + (state.defaultRetention() ? " (the default)" : ""));
-        if (state.isOn()) {
-            table.row("can be restored to", "any time since " + HistoryOutputFormatter.earliestTime(state.earliest()));
-            for (BucketHistory.UnreliablePeriod period : state.unreliablePeriods()) {
+                (HistoryMessages.isOn(state)
+                                ? HumanDurationFormat.format(MessageTimes.duration(state.getRetention()))
+                                : "off")
+                        + (state.getDefaultRetention() ? " (the default)" : ""));
+        if (HistoryMessages.isOn(state)) {
+            table.row(
+                    "can be restored to",
+                    "any time since " + HistoryOutputFormatter.earliestTime(MessageTimes.instant(state.getEarliest())));
+            for (UnreliablePeriod period : state.getUnreliablePeriodsList()) {
                 table.row(
                         "  except",
-                        HistoryOutputFormatter.time(period.start()) + " to "
-                                + HistoryOutputFormatter.earliestTime(period.end())
+                        HistoryOutputFormatter.time(period.getStart()) + " to "
+                                + HistoryOutputFormatter.earliestTime(MessageTimes.instant(period.getEnd()))
                                 + ", because the clock of the database was wrong; snapshots are exact");
             }
         }
-        return table.row("size of the history", new HumanReadableBytes(state.historyBytes()))
-                .row("  kept for snapshots and branches", new HumanReadableBytes(state.snapshotBytes()))
-                .row("snapshot schedule", SnapshotSchedule.format(state.schedules()))
+        return table.row("size of the history", new HumanReadableBytes(state.getHistoryBytes()))
+                .row("  kept for snapshots and branches", new HumanReadableBytes(state.getSnapshotBytes()))
+                .row("snapshot schedule", SnapshotSchedule.format(SnapshotSchedule.of(state)))
                 .render();
     }
 
-    private static String changes(List<BucketChangeInfo> changes) {
+    private static String changes(List<BucketChange> changes) {
         Table table =
                 new Table("STARTED", "CHANGE", "PREFIX", "STATE", "ADDED", "REPLACED", "DELETED", "UNDO WITH --to");
-        for (BucketChangeInfo change : changes) {
+        for (BucketChange change : changes) {
             table.row(
-                    HistoryOutputFormatter.time(change.started()),
-                    HistoryOutputFormatter.lowerCase(change.kind()),
-                    change.prefix().isEmpty() ? "-" : HumanReadableText.escaped(change.prefix()),
-                    HistoryOutputFormatter.lowerCase(change.state()),
-                    change.added(),
-                    change.replaced(),
-                    change.deleted(),
-                    change.undoAt().isEmpty() || change.objects() == 0 ? "-" : change.undoAt());
+                    HistoryOutputFormatter.time(change.getStarted()),
+                    HistoryOutputFormatter.lowerCase(change.getKind()),
+                    change.getPrefix().isEmpty() ? "-" : HumanReadableText.escaped(change.getPrefix()),
+                    HistoryOutputFormatter.lowerCase(change.getState()),
+                    change.getAdded(),
+                    change.getReplaced(),
+                    change.getDeleted(),
+                    change.getUndoAt().isEmpty() || HistoryMessages.objects(change) == 0 ? "-" : change.getUndoAt());
         }
         return changes.isEmpty() ? "" : "\n" + table.render();
     }
 
-    private String massDeletion(BucketHistory.@Nullable MassDeletion deletion) {
-        if (deletion == null) {
-            return "";
-        }
-        String undo = history.command("restore", bucket, "--to", deletion.undoAt(), "--keep-new");
-        return "\nwarning: " + HumanReadableText.count(deletion.objects(), "object")
+    private String massDeletion(MassDeletion deletion) {
+        String undo = history.command("restore", bucket, "--to", deletion.getUndoAt(), "--keep-new");
+        return "\nwarning: " + HumanReadableText.count(deletion.getObjects(), "object")
                 + " were deleted or overwritten since "
-                + HistoryOutputFormatter.time(deletion.started()) + "\nto list them: " + undo
+                + HistoryOutputFormatter.time(deletion.getStarted()) + "\nto list them: " + undo
                 + " --dry-run\nto undo this: "
                 + undo;
     }

@@ -1,11 +1,12 @@
 package dev.anvil.cli.history;
 
+import dev.anvil.api.v1.BucketChange;
 import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.cli.output.StatusLine;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.ObjectServiceClient;
-import dev.anvil.client.history.BucketChangeInfo;
 import dev.anvil.client.history.DifferencePages;
+import dev.anvil.client.history.HistoryMessages;
 import dev.anvil.client.history.ObjectSelection;
 import dev.anvil.client.history.PendingBucketChange;
 import dev.anvil.model.PointInTime;
@@ -31,9 +32,7 @@ final class BulkChangeCommandMixin {
 
     /** @param undo the command that undoes the change, or null if nothing has changed */
     record Report(
-            String bucket,
-            BucketChangeInfo change,
-            @Nullable String undo) {}
+            String bucket, BucketChange change, @Nullable String undo) {}
 
     boolean isDryRun() {
         return dryRun;
@@ -81,14 +80,15 @@ final class BulkChangeCommandMixin {
     }
 
     /** Waits for the end of a change, so that the next command can change the bucket again. */
-    static BucketChangeInfo await(PendingBucketChange planned, BucketChangeInfo started, String bucket) {
+    static BucketChange await(PendingBucketChange planned, BucketChange started, String bucket) {
         try (StatusLine status = new StatusLine()) {
             return planned.await(started, change -> {
                 status.show(
-                        change.isVisible()
-                                ? "visible; storing " + HumanReadableText.count(change.objects(), "object")
+                        HistoryMessages.isVisible(change)
+                                ? "visible; storing "
+                                        + HumanReadableText.count(HistoryMessages.objects(change), "object")
                                         + " (continues after Ctrl-C)"
-                                : "preparing: " + HumanReadableText.count(change.objects(), "object")
+                                : "preparing: " + HumanReadableText.count(HistoryMessages.objects(change), "object")
                                         + " (continues after Ctrl-C)");
                 return true;
             });
@@ -105,7 +105,7 @@ final class BulkChangeCommandMixin {
         }
     }
 
-    static BucketChangeInfo run(PendingBucketChange planned, String bucket) {
+    static BucketChange run(PendingBucketChange planned, String bucket) {
         return await(planned, planned.start(), bucket);
     }
 
@@ -116,15 +116,11 @@ final class BulkChangeCommandMixin {
      * @param unchanged the text for a change without objects
      */
     static int report(
-            HistoryCommandMixin history,
-            ObjectSelection objects,
-            BucketChangeInfo change,
-            String done,
-            String unchanged) {
-        if (change.objects() == 0) {
+            HistoryCommandMixin history, ObjectSelection objects, BucketChange change, String done, String unchanged) {
+        if (HistoryMessages.objects(change) == 0) {
             return history.show(new Report(objects.bucket(), change, null), () -> unchanged);
         }
-        String undo = history.restoreCommand(objects, change.undoAt());
+        String undo = history.restoreCommand(objects, change.getUndoAt());
         return history.show(
                 new Report(objects.bucket(), change, undo),
                 () -> done + ": " + HistoryOutputFormatter.totals(change) + "\nto undo this: " + undo);

@@ -1,15 +1,15 @@
 package dev.anvil.cli.history;
 
+import dev.anvil.api.v1.Difference;
+import dev.anvil.api.v1.HistoryServiceGrpc.HistoryServiceBlockingStub;
+import dev.anvil.api.v1.ListObjectsResponse;
+import dev.anvil.api.v1.ObjectSummary;
 import dev.anvil.cli.output.HumanReadableBytes;
 import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.cli.output.StatusLine;
 import dev.anvil.cli.output.Table;
-import dev.anvil.client.ObjectEntry;
-import dev.anvil.client.ObjectEntryPage;
 import dev.anvil.client.ObjectServiceClient;
-import dev.anvil.client.history.Difference;
 import dev.anvil.client.history.DifferencePages;
-import dev.anvil.client.history.HistoryServiceClient;
 import dev.anvil.client.history.ObjectSelection;
 import dev.anvil.model.PointInTime;
 import java.util.ArrayList;
@@ -42,25 +42,28 @@ final class DifferenceListMixin {
         long bytes = 0;
         String token = "";
         do {
-            ObjectEntryPage page =
+            ListObjectsResponse page =
                     server.list(objects.bucket() + PointInTime.SEPARATOR + at, objects.prefix(), "", token);
-            for (ObjectEntry object : page.objects()) {
-                if (!objects.singleKey() || object.key().equals(objects.prefix())) {
+            for (ObjectSummary object : page.getObjectsList()) {
+                if (!objects.singleKey() || object.getKey().equals(objects.prefix())) {
                     count++;
-                    bytes += object.size();
+                    bytes += object.getSize();
                     if (listed.size() < limit) {
-                        listed.add(new Difference(
-                                object.key(), Difference.Kind.ADDED, object.size(), false, false, false));
+                        listed.add(Difference.newBuilder()
+                                .setKey(object.getKey())
+                                .setKind(Difference.Kind.ADDED)
+                                .setSize(object.getSize())
+                                .build());
                     }
                 }
             }
-            token = page.nextToken();
+            token = page.getNextPageToken();
         } while (!token.isEmpty() && !objects.singleKey());
         return new DifferencePages.Summary(count, 0, 0, bytes, 0, 0, 0, 0, listed, true);
     }
 
     /** Prints the differences between two states, and returns the exit code. */
-    int show(HistoryCommandMixin history, Function<HistoryServiceClient, DifferencePages> request) {
+    int show(HistoryCommandMixin history, Function<HistoryServiceBlockingStub, DifferencePages> request) {
         DifferencePages.Summary summary = history.send(server -> summarize(request.apply(server)));
         return history.show(
                 summary,
@@ -77,12 +80,12 @@ final class DifferenceListMixin {
         Table table = new Table("CHANGE", "SIZE", "KEY");
         for (Difference difference : summary.differences()) {
             table.row(
-                    HistoryOutputFormatter.lowerCase(difference.kind())
-                            + (difference.conflict() ? ", CONFLICT" : "")
-                            + (difference.encryptionRefused() ? ", ENCRYPTION REFUSED" : "")
-                            + (difference.grantsRemoved() ? ", grants removed" : ""),
-                    new HumanReadableBytes(difference.size()),
-                    difference.key());
+                    HistoryOutputFormatter.lowerCase(difference.getKind())
+                            + (difference.getConflict() ? ", CONFLICT" : "")
+                            + (difference.getEncryptionRefused() ? ", ENCRYPTION REFUSED" : "")
+                            + (difference.getGrantsRemoved() ? ", grants removed" : ""),
+                    new HumanReadableBytes(difference.getSize()),
+                    difference.getKey());
         }
         return table.render()
                 + (summary.omitted() == 0

@@ -1,12 +1,12 @@
 package dev.anvil.cli.history;
 
+import dev.anvil.api.v1.HistoryServiceGrpc.HistoryServiceBlockingStub;
 import dev.anvil.cli.connection.ConnectionOptions;
 import dev.anvil.cli.connection.S3EndpointAndCredentials;
 import dev.anvil.cli.instance.InvokedCommandName;
 import dev.anvil.cli.output.CommandOutputMixin;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.ShellArgumentQuoter;
-import dev.anvil.client.history.HistoryServiceClient;
 import dev.anvil.client.history.ObjectSelection;
 import java.util.Arrays;
 import java.util.function.Function;
@@ -27,7 +27,7 @@ final class HistoryCommandMixin {
         return connection.open();
     }
 
-    <T> T send(Function<HistoryServiceClient, T> request) {
+    <T> T send(Function<HistoryServiceBlockingStub, T> request) {
         try (GatewayConnection server = open()) {
             return request.apply(server.history());
         }

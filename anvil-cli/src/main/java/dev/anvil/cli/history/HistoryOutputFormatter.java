@@ -1,14 +1,15 @@
 package dev.anvil.cli.history;
 
+import com.google.protobuf.Timestamp;
+import dev.anvil.api.v1.BucketChange;
 import dev.anvil.cli.output.HumanReadableBytes;
-import dev.anvil.client.history.BucketChangeInfo;
+import dev.anvil.client.MessageTimes;
 import dev.anvil.client.history.DifferencePages;
 import dev.anvil.model.PointInTime;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 
 /** Formats times, counts and changes for the commands of this package. */
 final class HistoryOutputFormatter {
@@ -17,8 +18,13 @@ final class HistoryOutputFormatter {
     private HistoryOutputFormatter() {}
 
     /** Formats a time in the local time zone, in a form that the options accept. */
-    static String time(@Nullable Instant time) {
-        return time == null ? "-" : TIME.format(time.atZone(ZoneId.systemDefault()));
+    static String time(Instant time) {
+        return TIME.format(time.atZone(ZoneId.systemDefault()));
+    }
+
+    /** Returns a hyphen for a field that is absent. */
+    static String time(Timestamp time) {
+        return time.equals(Timestamp.getDefaultInstance()) ? "-" : time(MessageTimes.instant(time));
     }
 
     /** Formats the beginning of a period. It is rounded up, so that the printed time is within the period. */
@@ -33,8 +39,8 @@ final class HistoryOutputFormatter {
         };
     }
 
-    static String totals(BucketChangeInfo change) {
-        return totals(change.added(), change.replaced(), change.deleted(), change.bytes());
+    static String totals(BucketChange change) {
+        return totals(change.getAdded(), change.getReplaced(), change.getDeleted(), change.getBytes());
     }
 
     static String totals(DifferencePages.Summary summary) {

@@ -1,12 +1,14 @@
 package dev.anvil.cli.history;
 
+import dev.anvil.api.v1.Branch;
+import dev.anvil.api.v1.BucketChange;
+import dev.anvil.api.v1.GetHistoryRequest;
+import dev.anvil.api.v1.History;
+import dev.anvil.api.v1.HistoryServiceGrpc.HistoryServiceBlockingStub;
 import dev.anvil.cli.argument.BucketNameConverter;
 import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.client.ClientFailure;
-import dev.anvil.client.history.Branch;
-import dev.anvil.client.history.BucketChangeInfo;
 import dev.anvil.client.history.DifferencePages;
-import dev.anvil.client.history.HistoryServiceClient;
 import dev.anvil.client.history.ObjectSelection;
 import dev.anvil.client.history.PendingBucketChange;
 import java.util.concurrent.Callable;
@@ -44,15 +46,17 @@ public final class MergeCommand implements Callable<Integer> {
         return history.send(this::merge);
     }
 
-    private int merge(HistoryServiceClient server) {
-        Branch branch = server.describe(name).branch();
-        if (branch == null) {
+    private int merge(HistoryServiceBlockingStub server) {
+        History state =
+                server.getHistory(GetHistoryRequest.newBuilder().setBucket(name).build());
+        Branch branch = state.getBranch();
+        if (!state.hasBranch()) {
             throw new ClientFailure(
                     "bucket " + name + " is not a branch: `anvil branch list " + name + "` lists its branches");
         }
-        String target = branch.baseBucket();
+        String target = branch.getBaseBucket();
         String subject = name + " into " + target;
-        PendingBucketChange planned = change.withOptions(server.merge(branch, overwrite));
+        PendingBucketChange planned = change.withOptions(PendingBucketChange.merge(server, branch, overwrite));
         if (change.isDryRun()) {
             DifferencePages.Summary summary = change.preview(planned);
             var _ = BulkChangeCommandMixin.showPreview(history, summary, "merging " + subject);
@@ -62,11 +66,11 @@ public final class MergeCommand implements Callable<Integer> {
             }
             return 0;
         }
-        BucketChangeInfo merged = BulkChangeCommandMixin.run(planned, target);
-        if (merged.state() == BucketChangeInfo.State.CONFLICT) {
+        BucketChange merged = BulkChangeCommandMixin.run(planned, target);
+        if (merged.getState() == BucketChange.State.CONFLICT) {
             var _ = history.show(
                     new BulkChangeCommandMixin.Report(target, merged, null),
-                    () -> merged.conflicts().stream()
+                    () -> merged.getConflictsList().stream()
                             .map(key -> "conflict: " + HumanReadableText.escaped(key))
                             .collect(Collectors.joining("\n")));
             throw new ClientFailure(

@@ -1,9 +1,11 @@
 package dev.anvil.cli.history;
 
+import dev.anvil.api.v1.PurgeObjectRequest;
+import dev.anvil.api.v1.PurgeObjectResponse;
 import dev.anvil.cli.argument.ObjectReference;
 import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.client.ClientFailure;
-import dev.anvil.client.history.PurgeResult;
+import dev.anvil.client.MessageTimes;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -43,19 +45,23 @@ public final class PurgeObjectCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        PurgeResult result = history.send(server -> server.purge(object.bucket(), object.key()));
-        List<String> remaining = result.remainingBranches();
-        if (result.versions() == 0 && remaining.isEmpty()) {
+        PurgeObjectResponse result = history.send(server -> server.purgeObject(PurgeObjectRequest.newBuilder()
+                .setBucket(object.bucket())
+                .setKey(object.key())
+                .build()));
+        List<String> remaining = result.getRemainingBranchesList();
+        if (result.getVersions() == 0 && remaining.isEmpty()) {
             throw new ClientFailure(
                     "nothing was purged: neither bucket " + object.bucket() + " nor its history has the key '"
                             + object.key() + "'. Check its spelling; a prefix is not sufficient");
         }
+        Instant wipedBy = result.hasWipedBy() ? MessageTimes.instant(result.getWipedBy()) : null;
         int status = history.show(
-                new Purged(object.bucket(), object.key(), result.versions(), remaining, result.wipedBy()),
-                () -> result.versions() == 0
+                new Purged(object.bucket(), object.key(), result.getVersions(), remaining, wipedBy),
+                () -> result.getVersions() == 0
                         ? "nothing was purged: neither bucket " + object.bucket() + " nor its history has this key"
-                        : "purged " + object + ": " + HumanReadableText.count(result.versions(), "version")
-                                + " deleted for good\n" + describeWipe(result.wipedBy()));
+                        : "purged " + object + ": " + HumanReadableText.count(result.getVersions(), "version")
+                                + " deleted for good\n" + describeWipe(wipedBy));
         if (!remaining.isEmpty()) {
             throw new ClientFailure("branches still have another object with this key, which may be an edited copy."
                     + " To purge it as well:"

@@ -1,5 +1,8 @@
 package dev.anvil.cli.history;
 
+import dev.anvil.api.v1.BucketChange;
+import dev.anvil.api.v1.CreateBucketRequest;
+import dev.anvil.api.v1.HistoryServiceGrpc.HistoryServiceBlockingStub;
 import dev.anvil.cli.argument.BucketNameConverter;
 import dev.anvil.cli.argument.ObjectReference;
 import dev.anvil.cli.argument.PointInTimeConverter;
@@ -7,9 +10,7 @@ import dev.anvil.cli.output.HumanReadableBytes;
 import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.GatewayConnection;
-import dev.anvil.client.history.BucketChangeInfo;
 import dev.anvil.client.history.DifferencePages;
-import dev.anvil.client.history.HistoryServiceClient;
 import dev.anvil.client.history.ObjectSelection;
 import dev.anvil.client.history.PendingBucketChange;
 import dev.anvil.model.PointInTime;
@@ -80,8 +81,9 @@ public final class RestoreCommand implements Callable<Integer> {
         }
     }
 
-    private int restore(HistoryServiceClient server, ObjectSelection objects) {
-        PendingBucketChange planned = change.withOptions(server.restore(objects, to.toString(), keepNew));
+    private int restore(HistoryServiceBlockingStub server, ObjectSelection objects) {
+        PendingBucketChange planned = change.withOptions(PendingBucketChange.restore(
+                server, objects.restoreTo(to.toString()).setKeepNew(keepNew).build()));
         String subject = objects + " to " + HistoryOutputFormatter.point(to);
         if (change.isDryRun()) {
             DifferencePages.Summary summary = change.preview(planned);
@@ -108,14 +110,23 @@ public final class RestoreCommand implements Callable<Integer> {
             throw new ClientFailure("--into needs the name of a new bucket; omit it to restore " + target + " itself");
         }
         // An invalid bucket or point in time is refused here, before an empty bucket is left behind.
-        var _ = server.history().restore(objects, to.toString()).dryRun().summarize(0, _ -> false);
-        server.buckets().create(target, "");
-        BucketChangeInfo restored =
-                BulkChangeCommandMixin.run(server.history().restoreInto(objects, to.toString(), target), target);
+        var _ = PendingBucketChange.restore(
+                        server.history(), objects.restoreTo(to.toString()).build())
+                .dryRun()
+                .summarize(0, _ -> false);
+        var _ = server.buckets()
+                .createBucket(
+                        CreateBucketRequest.newBuilder().setBucketName(target).build());
+        BucketChange restored = BulkChangeCommandMixin.run(
+                PendingBucketChange.restore(
+                        server.history(),
+                        objects.restoreTo(to.toString()).setTargetBucket(target).build()),
+                target);
         return history.show(
                 new BulkChangeCommandMixin.Report(target, restored, null),
-                () -> "created bucket " + target + " with " + HumanReadableText.count(restored.added(), "object") + " ("
-                        + new HumanReadableBytes(restored.bytes()) + ") from " + objects + " as of "
+                () -> "created bucket " + target + " with " + HumanReadableText.count(restored.getAdded(), "object")
+                        + " ("
+                        + new HumanReadableBytes(restored.getBytes()) + ") from " + objects + " as of "
                         + HistoryOutputFormatter.point(to));
     }
 }

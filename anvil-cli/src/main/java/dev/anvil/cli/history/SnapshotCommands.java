@@ -1,12 +1,21 @@
 package dev.anvil.cli.history;
 
+import dev.anvil.api.v1.CreateSnapshotRequest;
+import dev.anvil.api.v1.DeleteSnapshotRequest;
+import dev.anvil.api.v1.DiffRequest;
+import dev.anvil.api.v1.GetHistoryRequest;
+import dev.anvil.api.v1.ListSnapshotsRequest;
+import dev.anvil.api.v1.LockSnapshotRequest;
+import dev.anvil.api.v1.PutHistorySettingsRequest;
+import dev.anvil.api.v1.Snapshot;
 import dev.anvil.cli.argument.BucketNameConverter;
 import dev.anvil.cli.argument.Expiry;
 import dev.anvil.cli.argument.PointInTimeConverter;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.GatewayConnection;
-import dev.anvil.client.history.Snapshot;
+import dev.anvil.client.MessageTimes;
+import dev.anvil.client.history.DifferencePages;
 import dev.anvil.client.history.SnapshotSchedule;
 import dev.anvil.model.PointInTime;
 import java.time.Instant;
@@ -57,14 +66,18 @@ public final class SnapshotCommands {
                     @Nullable
                     Expiry lock) {
         Instant lockedUntil = lock == null ? null : endOf(lock);
-        Snapshot snapshot = history.send(server -> server.createSnapshot(bucket, name, lockedUntil));
+        var request = CreateSnapshotRequest.newBuilder().setBucket(bucket).setName(name);
+        if (lockedUntil != null) {
+            request.setLockedUntil(MessageTimes.message(lockedUntil));
+        }
+        Snapshot snapshot = history.send(server -> server.createSnapshot(request.build()));
         return history.show(
                 snapshot,
-                () -> "snapshot " + snapshot.name() + " of " + bucket + " created"
+                () -> "snapshot " + snapshot.getName() + " of " + bucket + " created"
                         + (lockedUntil == null ? "" : ", locked until " + HistoryOutputFormatter.time(lockedUntil))
-                        + (snapshot.bucketName().isEmpty()
-                                ? "\nS3 clients read it with the header x-anvil-at: " + snapshot.name()
-                                : "\nS3 clients read it as the bucket " + snapshot.bucketName()));
+                        + (snapshot.getBucketName().isEmpty()
+                                ? "\nS3 clients read it with the header x-anvil-at: " + snapshot.getName()
+                                : "\nS3 clients read it as the bucket " + snapshot.getBucketName()));
     }
 
     private static Instant endOf(Expiry lock) {
@@ -84,15 +97,17 @@ public final class SnapshotCommands {
                             converter = BucketNameConverter.class,
                             description = "The name of the bucket.")
                     String bucket) {
-        List<Snapshot> snapshots = history.send(server -> server.snapshots(bucket));
+        List<Snapshot> snapshots = history.send(server -> server.listSnapshots(
+                        ListSnapshotsRequest.newBuilder().setBucket(bucket).build())
+                .getSnapshotsList());
         return history.show(snapshots, () -> {
             Table table = new Table("NAME", "CREATED", "LOCKED UNTIL", "EXPIRES", "BUCKET FOR S3 CLIENTS");
             snapshots.forEach(snapshot -> table.row(
-                    snapshot.name(),
-                    HistoryOutputFormatter.time(snapshot.created()),
-                    HistoryOutputFormatter.time(snapshot.lockedUntil()),
-                    HistoryOutputFormatter.time(snapshot.expires()),
-                    snapshot.bucketName().isEmpty() ? "-" : snapshot.bucketName()));
+                    snapshot.getName(),
+                    HistoryOutputFormatter.time(snapshot.getCreated()),
+                    HistoryOutputFormatter.time(snapshot.getLockedUntil()),
+                    HistoryOutputFormatter.time(snapshot.getExpires()),
+                    snapshot.getBucketName().isEmpty() ? "-" : snapshot.getBucketName()));
             return snapshots.isEmpty()
                     ? "no snapshots; create one with `anvil snapshot create " + bucket + "`"
                     : table.render();
@@ -114,7 +129,11 @@ public final class SnapshotCommands {
                     String bucket,
             @Parameters(index = "1", paramLabel = "NAME", description = "The name of the snapshot.") String name) {
         try (GatewayConnection server = history.open()) {
-            server.history().deleteSnapshot(bucket, name);
+            var _ = server.history()
+                    .deleteSnapshot(DeleteSnapshotRequest.newBuilder()
+                            .setBucket(bucket)
+                            .setName(name)
+                            .build());
         }
         return history.show(Map.of("deleted", name), () -> "snapshot " + name + " of " + bucket + " deleted");
     }
@@ -154,7 +173,15 @@ public final class SnapshotCommands {
             @Mixin DifferenceListMixin differences) {
         return differences.show(
                 history,
-                server -> server.diff(bucket, from.toString(), bucket, to == null ? "" : to.toString(), prefix));
+                server -> DifferencePages.of(
+                        server,
+                        DiffRequest.newBuilder()
+                                .setBucket(bucket)
+                                .setAt(from.toString())
+                                .setOtherBucket(bucket)
+                                .setOtherAt(to == null ? "" : to.toString())
+                                .setPrefix(prefix)
+                                .build()));
     }
 
     @Command(
@@ -179,11 +206,15 @@ public final class SnapshotCommands {
                             description = "The end of the lock: " + LOCK_END + ".")
                     Expiry until) {
         Instant end = endOf(until);
-        Snapshot snapshot = history.send(server -> server.lockSnapshot(bucket, name, end));
+        Snapshot snapshot = history.send(server -> server.lockSnapshot(LockSnapshotRequest.newBuilder()
+                .setBucket(bucket)
+                .setName(name)
+                .setLockedUntil(MessageTimes.message(end))
+                .build()));
         return history.show(
                 snapshot,
                 () -> "snapshot " + name + " of " + bucket + " is locked until "
-                        + HistoryOutputFormatter.time(snapshot.lockedUntil()));
+                        + HistoryOutputFormatter.time(snapshot.getLockedUntil()));
     }
 
     @Command(
@@ -215,9 +246,13 @@ public final class SnapshotCommands {
                             description = "Rules 'INTERVAL for DURATION [locked]' with commas between them, or off.")
                     @Nullable
                     Schedules wanted) {
-        List<SnapshotSchedule> schedules = history.send(
-                        server -> wanted == null ? server.describe(bucket) : server.setSchedules(bucket, wanted.all()))
-                .schedules();
+        List<SnapshotSchedule> schedules = SnapshotSchedule.of(history.send(server -> wanted == null
+                ? server.getHistory(
+                        GetHistoryRequest.newBuilder().setBucket(bucket).build())
+                : server.putHistorySettings(PutHistorySettingsRequest.newBuilder()
+                        .setBucket(bucket)
+                        .setSchedules(SnapshotSchedule.message(wanted.all()))
+                        .build())));
         return history.show(
                 schedules, () -> "snapshot schedule of " + bucket + ": " + SnapshotSchedule.format(schedules));
     }

@@ -1,5 +1,10 @@
 package dev.anvil.cli.history;
 
+import dev.anvil.api.v1.BucketChange;
+import dev.anvil.api.v1.DeletedBucket;
+import dev.anvil.api.v1.HistoryServiceGrpc.HistoryServiceBlockingStub;
+import dev.anvil.api.v1.ListDeletedBucketsRequest;
+import dev.anvil.api.v1.UndeleteBucketRequest;
 import dev.anvil.cli.argument.BucketNameConverter;
 import dev.anvil.cli.argument.PointInTimeConverter;
 import dev.anvil.cli.output.HumanReadableBytes;
@@ -7,10 +12,8 @@ import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.RefusalReasonTrailer;
-import dev.anvil.client.history.BucketChangeInfo;
-import dev.anvil.client.history.DeletedBucketInfo;
-import dev.anvil.client.history.HistoryServiceClient;
 import dev.anvil.client.history.ObjectSelection;
+import dev.anvil.client.history.PendingBucketChange;
 import dev.anvil.model.PointInTime;
 import io.grpc.StatusRuntimeException;
 import java.util.List;
@@ -52,25 +55,30 @@ public final class UndeleteBucketCommand implements Callable<Integer> {
     }
 
     private int list() {
-        List<DeletedBucketInfo> buckets = history.send(HistoryServiceClient::deletedBuckets);
+        List<DeletedBucket> buckets =
+                history.send(server -> server.listDeletedBuckets(ListDeletedBucketsRequest.getDefaultInstance())
+                        .getBucketsList());
         return history.show(buckets, () -> {
             Table table = new Table("NAME", "DELETED", "KEPT UNTIL");
             buckets.forEach(each -> table.row(
-                    each.name(),
-                    HistoryOutputFormatter.time(each.deleted()),
-                    HistoryOutputFormatter.time(each.expires())));
+                    each.getName(),
+                    HistoryOutputFormatter.time(each.getDeleted()),
+                    HistoryOutputFormatter.time(each.getExpires())));
             return buckets.isEmpty()
                     ? "no deleted buckets are kept"
                     : table.render() + "to bring one back: " + history.command("bucket", "undelete", "NAME");
         });
     }
 
-    private int undelete(HistoryServiceClient server, String name) {
-        var _ = server.undeleteBucket(name);
-        BucketChangeInfo undeleted;
+    private int undelete(HistoryServiceBlockingStub server, String name) {
+        var _ = server.undeleteBucket(
+                UndeleteBucketRequest.newBuilder().setBucket(name).build());
+        BucketChange undeleted;
         try {
             undeleted = BulkChangeCommandMixin.run(
-                    server.undelete(ObjectSelection.wholeBucket(name), since == null ? "" : since.toString()), name);
+                    PendingBucketChange.undelete(
+                            server, ObjectSelection.wholeBucket(name), since == null ? "" : since.toString()),
+                    name);
         } catch (StatusRuntimeException e) {
             throw new ClientFailure(
                     "bucket " + name + " is back, but still empty (" + e.getMessage()
@@ -81,8 +89,8 @@ public final class UndeleteBucketCommand implements Callable<Integer> {
         }
         return history.show(
                 new BulkChangeCommandMixin.Report(name, undeleted, null),
-                () -> "brought back bucket " + name + " with " + HumanReadableText.count(undeleted.added(), "object")
-                        + " (" + new HumanReadableBytes(undeleted.bytes()) + ")"
+                () -> "brought back bucket " + name + " with " + HumanReadableText.count(undeleted.getAdded(), "object")
+                        + " (" + new HumanReadableBytes(undeleted.getBytes()) + ")"
                         + "\nif it had replication or a snapshot schedule, set them up again: they ended with its deletion");
     }
 }

@@ -1,13 +1,14 @@
 package dev.anvil.cli.history;
 
+import dev.anvil.api.v1.BucketChange;
+import dev.anvil.api.v1.HistoryServiceGrpc.HistoryServiceBlockingStub;
 import dev.anvil.cli.argument.ObjectReference;
 import dev.anvil.cli.argument.PointInTimeConverter;
 import dev.anvil.cli.output.HumanReadableBytes;
 import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.client.ClientFailure;
-import dev.anvil.client.history.BucketChangeInfo;
 import dev.anvil.client.history.DifferencePages;
-import dev.anvil.client.history.HistoryServiceClient;
+import dev.anvil.client.history.HistoryMessages;
 import dev.anvil.client.history.ObjectSelection;
 import dev.anvil.client.history.PendingBucketChange;
 import dev.anvil.model.PointInTime;
@@ -69,22 +70,23 @@ public final class UndeleteObjectsCommand implements Callable<Integer> {
         return history.send(server -> undelete(server, objects));
     }
 
-    private int undelete(HistoryServiceClient server, ObjectSelection objects) {
-        PendingBucketChange planned =
-                change.withOptions(server.undelete(objects, since == null ? "" : since.toString()));
+    private int undelete(HistoryServiceBlockingStub server, ObjectSelection objects) {
+        PendingBucketChange planned = change.withOptions(
+                PendingBucketChange.undelete(server, objects, since == null ? "" : since.toString()));
         if (change.isDryRun()) {
             DifferencePages.Summary summary = change.preview(planned);
             return BulkChangeCommandMixin.showPreview(history, summary, "undeleting " + objects);
         }
-        BucketChangeInfo undeleted = BulkChangeCommandMixin.run(planned, objects.bucket());
-        if (undeleted.objects() == 0) {
+        BucketChange undeleted = BulkChangeCommandMixin.run(planned, objects.bucket());
+        if (HistoryMessages.objects(undeleted) == 0) {
             throw new ClientFailure(nothingFound(objects));
         }
-        String undo = history.restoreCommand(objects, undeleted.undoAt());
+        String undo = history.restoreCommand(objects, undeleted.getUndoAt());
         return history.show(
                 new BulkChangeCommandMixin.Report(objects.bucket(), undeleted, undo),
-                () -> "brought back " + (recursive ? HumanReadableText.count(undeleted.added(), "object") + " in " : "")
-                        + objects + " (" + new HumanReadableBytes(undeleted.bytes()) + ")\nto undo this: " + undo);
+                () -> "brought back "
+                        + (recursive ? HumanReadableText.count(undeleted.getAdded(), "object") + " in " : "") + objects
+                        + " (" + new HumanReadableBytes(undeleted.getBytes()) + ")\nto undo this: " + undo);
     }
 
     private String nothingFound(ObjectSelection objects) {

@@ -1,14 +1,14 @@
 package dev.anvil.cli.local;
 
+import dev.anvil.admin.v1.RebalancingStatus;
 import dev.anvil.cli.output.HumanReadableBytes;
 import dev.anvil.cli.output.RebalancingProgressFormatter;
 import dev.anvil.cli.output.RedundancyFormatter;
 import dev.anvil.cli.output.Table;
-import dev.anvil.client.DriveSpace;
-import dev.anvil.client.NodeInfo;
-import dev.anvil.client.Rebalancing;
 import dev.anvil.model.finding.Finding;
 import dev.anvil.model.redundancy.RedundancyReport;
+import dev.anvil.status.DriveSpace;
+import dev.anvil.status.NodeInfo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +40,7 @@ record InstanceStatus(
         @Nullable DriveSpace space,
         @Nullable RedundancyReport redundancy,
         String coder,
-        @Nullable Rebalancing rebalancing,
+        @Nullable RebalancingStatus rebalancing,
         List<Finding> findings,
         List<String> warnings) {
     private static final int NEEDS_ATTENTION = 3;
@@ -71,7 +71,7 @@ record InstanceStatus(
             String path,
             String node,
             String driveId,
-            String state,
+            NodeInfo.State state,
             String problem,
             long capacityBytes,
             long usedBytes,

@@ -1,5 +1,9 @@
 package dev.anvil.cli.local;
 
+import dev.anvil.admin.v1.ClusterView;
+import dev.anvil.admin.v1.GetRebalancingRequest;
+import dev.anvil.admin.v1.GetViewRequest;
+import dev.anvil.admin.v1.RebalancingStatus;
 import dev.anvil.cli.connection.ConnectionOptions;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.EnvFile;
@@ -7,13 +11,13 @@ import dev.anvil.cli.instance.InstanceLock;
 import dev.anvil.cli.instance.InstanceVariableNames;
 import dev.anvil.cli.instance.ServiceAddresses;
 import dev.anvil.cli.instance.SupervisorPidFile;
-import dev.anvil.client.ClusterInfo;
-import dev.anvil.client.DriveSpace;
 import dev.anvil.client.GatewayConnection;
-import dev.anvil.client.Rebalancing;
 import dev.anvil.client.RefusalReasonTrailer;
+import dev.anvil.client.StoreHealth;
 import dev.anvil.model.finding.Finding;
 import dev.anvil.model.redundancy.RedundancyReport;
+import dev.anvil.status.DriveSpace;
+import dev.anvil.status.NodeInfo;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -54,8 +58,8 @@ final class InstanceStatusReader {
         // A node without a gateway cannot report the cluster, and one without an access key cannot be asked.
         boolean hasView = env.get(InstanceVariableNames.ENDPOINT).isPresent()
                 && env.get(InstanceVariableNames.ACCESS_KEY_ID).isPresent();
-        Optional<ClusterInfo> view = Optional.empty();
-        Optional<Rebalancing> rebalancing = Optional.empty();
+        Optional<ClusterView> view = Optional.empty();
+        Optional<RebalancingStatus> rebalancing = Optional.empty();
         Optional<RedundancyReport> redundancy = Optional.empty();
         List<Finding> findings = List.of();
         Optional<String> whyNoPrimary = Optional.empty();
@@ -63,11 +67,12 @@ final class InstanceStatusReader {
         if (hasView) {
             try (GatewayConnection server = ConnectionOptions.to(folder.root()).open()) {
                 try {
-                    view = Optional.of(server.administration().clusterView());
-                    findings = server.administration().findings();
-                    redundancy = fetch(server.administration()::redundancy);
+                    view = Optional.of(server.administration().getClusterView(GetViewRequest.getDefaultInstance()));
+                    findings = StoreHealth.findings(server.administration());
+                    redundancy = fetch(() -> StoreHealth.redundancy(server.administration()));
                     // The view comes from gossip, whereas this call needs the catalogue, as all objects do.
-                    rebalancing = Optional.of(server.administration().rebalancing());
+                    rebalancing = Optional.of(
+                            server.administration().getRebalancing(GetRebalancingRequest.getDefaultInstance()));
                 } catch (StatusRuntimeException e) {
                     state = stateAfter(e, view.isPresent());
                     whyNoPrimary = RefusalReasonTrailer.whyNoPrimary(e);
@@ -92,16 +97,16 @@ final class InstanceStatusReader {
                         .orElse(""),
                 env.get(InstanceVariableNames.MANAGEMENT).orElse(""),
                 env.get(InstanceVariableNames.REGION).orElse(""),
-                view.map(ClusterInfo::clusterAddress)
+                view.map(ClusterView::getClusterAddress)
                         .filter(address -> !address.isEmpty())
                         .or(() -> env.get(InstanceVariableNames.CLUSTER))
                         .orElse(""),
                 services(view, health),
                 health.tasks(),
                 health.memory(),
-                view.map(ClusterInfo::nodes).orElse(List.of()),
+                view.map(NodeInfo::all).orElse(List.of()),
                 drives,
-                view.map(cluster -> DriveSpace.of(cluster.nodes())).orElse(null),
+                view.map(cluster -> DriveSpace.of(NodeInfo.all(cluster))).orElse(null),
                 redundancy.orElse(null),
                 health.coder(),
                 rebalancing.orElse(null),
@@ -146,7 +151,7 @@ final class InstanceStatusReader {
         }
     }
 
-    private List<InstanceStatus.Service> services(Optional<ClusterInfo> view, InstanceHealth health)
+    private List<InstanceStatus.Service> services(Optional<ClusterView> view, InstanceHealth health)
             throws IOException {
         if (!Files.exists(folder.services())) {
             return List.of();
@@ -159,8 +164,8 @@ final class InstanceStatusReader {
                 .toList();
     }
 
-    private static List<InstanceStatus.Drive> drives(ClusterInfo view) {
-        return view.nodes().stream()
+    private static List<InstanceStatus.Drive> drives(ClusterView view) {
+        return NodeInfo.all(view).stream()
                 .flatMap(node -> node.drives().stream()
                         .map(drive -> new InstanceStatus.Drive(
                                 drive.location(),

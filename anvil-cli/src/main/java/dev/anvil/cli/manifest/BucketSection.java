@@ -5,16 +5,25 @@ import static dev.anvil.cli.manifest.PlainValues.map;
 import static dev.anvil.cli.manifest.PlainValues.text;
 import static dev.anvil.cli.manifest.PlainValues.withoutUnset;
 
+import dev.anvil.admin.v1.Bucket;
+import dev.anvil.admin.v1.ConfigureBucketRequest;
+import dev.anvil.admin.v1.ConfigureBucketResponse;
+import dev.anvil.admin.v1.CreateTenantBucketRequest;
+import dev.anvil.admin.v1.LookUpBucketRequest;
+import dev.anvil.admin.v1.UpdateBucketRequest;
+import dev.anvil.api.v1.History;
+import dev.anvil.api.v1.PutHistorySettingsRequest;
 import dev.anvil.cli.manifest.ManifestPlan.Phase;
-import dev.anvil.client.BucketDetail;
-import dev.anvil.client.ManifestClient.Settings;
-import dev.anvil.client.history.BucketHistory;
-import dev.anvil.client.history.HumanDurationFormat;
+import dev.anvil.client.ClientFailure;
+import dev.anvil.client.Listings;
+import dev.anvil.client.MessageTimes;
 import dev.anvil.client.history.SnapshotSchedule;
 import dev.anvil.model.HistoryLimits;
+import dev.anvil.model.HumanDurationFormat;
 import dev.anvil.model.PointInTime;
 import dev.anvil.model.Quota;
 import dev.anvil.model.RetentionLimits;
+import dev.anvil.status.QuotaProtoConverter;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.Period;
@@ -24,7 +33,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -49,34 +57,38 @@ record BucketSection(ManifestTenant tenant, ManifestPlan plan, ManifestReference
 
     static Map<String, Object> export(ManifestTenant tenant, UnaryOperator<Object> portable, Consumer<String> omitted) {
         Map<String, Object> buckets = new LinkedHashMap<>();
-        for (BucketDetail bucket : tenant.server().buckets(tenant.name(), "")) {
-            Settings settings = tenant.server().manifests().preview(tenant.name(), bucket.name(), Map.of());
-            settings.problems().values().forEach(problem -> omitted.accept("bucket " + bucket.name() + ". " + problem));
-            BucketHistory history = settings.history();
-            if (history != null && history.branch() == null) {
-                Map<String, Object> fields = fields(bucket.quota(), history, settings);
+        for (Bucket bucket : Listings.buckets(tenant.server(), tenant.name(), "")) {
+            ConfigureBucketResponse settings = tenant.preview(bucket.getName(), Map.of());
+            settings.getProblemsMap()
+                    .values()
+                    .forEach(problem -> omitted.accept("bucket " + bucket.getName() + ". " + problem));
+            History history = settings.getHistory();
+            if (settings.hasHistory() && !history.hasBranch()) {
+                Map<String, Object> fields = fields(QuotaProtoConverter.quota(bucket.getQuota()), history, settings);
                 if (fields.remove(BucketField.ACL.field, "custom")) {
-                    omitted.accept("the access control list of bucket " + bucket.name() + ", which is no canned one");
+                    omitted.accept(
+                            "the access control list of bucket " + bucket.getName() + ", which is no canned one");
                 }
                 fields.computeIfPresent(BucketField.POLICY.field, (_, policy) -> portable.apply(policy));
-                buckets.put(bucket.name(), fields);
+                buckets.put(bucket.getName(), fields);
             }
         }
         return buckets;
     }
 
-    private static Map<String, Object> fields(Quota quota, BucketHistory history, Settings settings) {
+    private static Map<String, Object> fields(Quota quota, History history, ConfigureBucketResponse settings) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put(QuotaField.NAME, QuotaField.of(quota));
-        fields.put(HISTORY, history.defaultRetention() ? UNSET : format(history.retention()));
-        fields.put(SNAPSHOTS, formatSchedules(history.schedules()));
+        fields.put(
+                HISTORY, history.getDefaultRetention() ? UNSET : format(MessageTimes.duration(history.getRetention())));
+        fields.put(SNAPSHOTS, formatSchedules(SnapshotSchedule.of(history)));
         return withDocuments(fields, settings);
     }
 
-    private static Map<String, Object> withDocuments(Map<String, Object> others, Settings settings) {
+    private static Map<String, Object> withDocuments(Map<String, Object> others, ConfigureBucketResponse settings) {
         Map<String, Object> fields = map(others);
         for (BucketField each : BucketField.values()) {
-            String document = settings.documents().get(each.setting);
+            String document = settings.getSettingsMap().get(each.setting);
             fields.put(each.field, document == null ? UNSET : each.value(document));
         }
         return withoutUnset(fields);
@@ -92,9 +104,9 @@ record BucketSection(ManifestTenant tenant, ManifestPlan plan, ManifestReference
                         text(plan(name, bucket, section), BucketField.VERSIONING.field)
                                 .equals("enabled")));
         if (tenant.exists()) {
-            for (BucketDetail bucket : tenant.server().buckets(tenant.name(), "")) {
-                if (section.find(bucket.name()).isEmpty()) {
-                    var _ = plan.prunes(tenant.subject("bucket", bucket.name()), "never pruned");
+            for (Bucket bucket : Listings.buckets(tenant.server(), tenant.name(), "")) {
+                if (section.find(bucket.getName()).isEmpty()) {
+                    var _ = plan.prunes(tenant.subject("bucket", bucket.getName()), "never pruned");
                 }
             }
         }
@@ -110,10 +122,18 @@ record BucketSection(ManifestTenant tenant, ManifestPlan plan, ManifestReference
         if (!text(declared, BucketField.OBJECT_LOCK.field).isEmpty()) {
             declared.putIfAbsent(BucketField.VERSIONING.field, "Enabled");
         }
-        Settings stored = preview(name, Map.of(), source);
-        BucketHistory history = stored.history();
-        Map<String, Object> before =
-                history == null ? null : fields(tenant.server().bucket(name).quota(), history, stored);
+        ConfigureBucketResponse stored = preview(name, Map.of(), source);
+        History history = stored.getHistory();
+        Map<String, Object> before = !stored.hasHistory()
+                ? null
+                : fields(
+                        QuotaProtoConverter.quota(tenant.server()
+                                .getBucket(LookUpBucketRequest.newBuilder()
+                                        .setName(name)
+                                        .build())
+                                .getQuota()),
+                        history,
+                        stored);
         Map<String, Object> merged = plan.merge(subject, before, declared, PROTECTED::contains);
         Map<String, String> documents = new HashMap<>();
         for (BucketField each : BucketField.values()) {
@@ -131,16 +151,23 @@ record BucketSection(ManifestTenant tenant, ManifestPlan plan, ManifestReference
                     .filter(each -> !changed.contains(each.field))
                     .forEach(each -> documents.remove(each.setting));
             if (before == null) {
-                plan.add(Phase.BUCKETS, source, () -> tenant.server().createBucket(name, tenant.name(), ""));
+                plan.add(
+                        Phase.BUCKETS,
+                        source,
+                        () -> tenant.server()
+                                .createBucket(CreateTenantBucketRequest.newBuilder()
+                                        .setName(name)
+                                        .setTenant(tenant.name())
+                                        .build()));
             }
             plan.add(Phase.SETTINGS, source, () -> store(name, documents, after, changed));
         }
         return after;
     }
 
-    private Settings preview(String name, Map<String, String> documents, YamlValue source) {
-        Settings settings = tenant.server().manifests().preview(tenant.name(), name, documents);
-        settings.problems().forEach((setting, problem) -> {
+    private ConfigureBucketResponse preview(String name, Map<String, String> documents, YamlValue source) {
+        ConfigureBucketResponse settings = tenant.preview(name, documents);
+        settings.getProblemsMap().forEach((setting, problem) -> {
             String field = Stream.of(BucketField.values())
                     .filter(each -> each.setting.equals(setting))
                     .findFirst()
@@ -180,8 +207,8 @@ record BucketSection(ManifestTenant tenant, ManifestPlan plan, ManifestReference
         } else if (field.equals(BucketField.LOGGING.field)) {
             String target = text(value, "TargetBucket");
             if (section.find(target).isEmpty()
-                    && tenant.server().buckets("", target).stream()
-                            .noneMatch(each -> each.name().equals(target))) {
+                    && Listings.buckets(tenant.server(), "", target).stream()
+                            .noneMatch(each -> each.getName().equals(target))) {
                 plan.refuse(source, "the bucket '" + target + "' does not exist");
             }
         }
@@ -192,17 +219,30 @@ record BucketSection(ManifestTenant tenant, ManifestPlan plan, ManifestReference
 
     private void store(String name, Map<String, String> documents, Map<String, Object> after, Set<String> changed) {
         if (changed.contains(QuotaField.NAME)) {
-            var _ = tenant.server().updateBucket(name, QuotaField.update(after));
+            var _ = tenant.server()
+                    .updateBucket(UpdateBucketRequest.newBuilder()
+                            .setName(name)
+                            .setQuota(QuotaField.update(after))
+                            .build());
         }
-        Optional<Duration> retention = Optional.ofNullable(after.get(HISTORY)).map(text -> retention(text.toString()));
-        tenant.server()
-                .manifests()
-                .configure(
-                        tenant.name(),
-                        name,
-                        documents,
-                        changed.contains(HISTORY) ? retention : null,
-                        changed.contains(SNAPSHOTS) ? schedules(text(after, SNAPSHOTS)) : null);
+        var request = ConfigureBucketRequest.newBuilder()
+                .setTenant(tenant.name())
+                .setName(name)
+                .putAllSettings(documents);
+        PutHistorySettingsRequest.Builder history = request.getHistoryBuilder();
+        if (changed.contains(HISTORY) && after.containsKey(HISTORY)) {
+            history.setRetention(MessageTimes.message(retention(text(after, HISTORY))));
+        } else if (changed.contains(HISTORY)) {
+            history.setDefaultRetention(true);
+        }
+        if (changed.contains(SNAPSHOTS)) {
+            history.setSchedules(SnapshotSchedule.message(schedules(text(after, SNAPSHOTS))));
+        }
+        Map<String, String> problems =
+                tenant.server().configureBucket(request.build()).getProblemsMap();
+        if (!problems.isEmpty()) {
+            throw new ClientFailure(String.join(" ", problems.values()));
+        }
     }
 
     /** Helm turns {@code off} into {@code false}. */

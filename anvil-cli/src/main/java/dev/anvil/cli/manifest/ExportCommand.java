@@ -1,12 +1,15 @@
 package dev.anvil.cli.manifest;
 
+import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
+import dev.anvil.admin.v1.GetCallerRequest;
+import dev.anvil.admin.v1.GetTenantRequest;
+import dev.anvil.admin.v1.Tenant;
 import dev.anvil.cli.connection.ConnectionOptions;
 import dev.anvil.cli.manifest.StoredIdentities.Kind;
 import dev.anvil.cli.output.CommandOutputMixin;
-import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.GatewayConnection;
-import dev.anvil.client.TenantInfo;
+import dev.anvil.client.Listings;
 import dev.anvil.model.crypto.LossConfirmation;
 import dev.anvil.s3.xml.UrlEncoding;
 import java.io.IOException;
@@ -76,15 +79,19 @@ public final class ExportCommand implements Callable<Integer> {
         Map<String, Object> file = new LinkedHashMap<>();
         Map<String, Object> others = new LinkedHashMap<>();
         try (GatewayConnection gateway = connection.open()) {
-            AdminServiceClient server = gateway.administration();
+            AdminServiceBlockingStub server = gateway.administration();
             ManifestFile.requireSuperAdmin(server);
-            String own = server.ownTenant();
-            List<TenantInfo> tenants = server.tenants();
+            String own = server.getCaller(GetCallerRequest.getDefaultInstance()).getTenant();
+            List<Tenant> tenants = Listings.tenants(server);
             Map<String, String> accounts =
-                    tenants.stream().collect(Collectors.toMap(TenantInfo::accountId, TenantInfo::name));
-            for (TenantInfo stored : onlyTenant == null ? tenants : List.of(server.tenant(onlyTenant))) {
-                String name = stored.name();
-                ManifestTenant tenant = new ManifestTenant(server, name, stored.accountId(), stored, name.equals(own));
+                    tenants.stream().collect(Collectors.toMap(Tenant::getAccountId, Tenant::getName));
+            for (Tenant stored : onlyTenant == null
+                    ? tenants
+                    : List.of(server.getTenant(
+                            GetTenantRequest.newBuilder().setName(onlyTenant).build()))) {
+                String name = stored.getName();
+                ManifestTenant tenant =
+                        new ManifestTenant(server, name, stored.getAccountId(), stored, name.equals(own));
                 Map<String, Object> fields = ManifestFile.fields(stored);
                 fields.putAll(sections(tenant, policy -> ManifestReferences.portable(policy, name, accounts)));
                 // With several tenants, the meaning of the file must not depend on the administrator that applies it.

@@ -6,12 +6,14 @@ import static dev.anvil.cli.manifest.PlainValues.text;
 import static dev.anvil.cli.manifest.PlainValues.texts;
 import static dev.anvil.cli.manifest.PlainValues.toJson;
 
+import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
+import dev.anvil.admin.v1.IamBatchRequest;
+import dev.anvil.admin.v1.IamBatchRequest.Action;
+import dev.anvil.admin.v1.IamBatchResponse;
 import dev.anvil.cli.manifest.StoredIdentities.Kind;
 import dev.anvil.client.FolderPermission;
-import dev.anvil.client.ManifestClient;
-import dev.anvil.client.ManifestClient.Action;
-import dev.anvil.client.history.HumanDurationFormat;
 import dev.anvil.model.AppPolicy;
+import dev.anvil.model.HumanDurationFormat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class IdentityBatch {
     private static final int MAX_POLICY_VERSIONS = 5;
 
-    private record Entry(YamlValue source, Action action) {}
+    private record Entry(YamlValue source, Action.Builder action) {}
 
     /** Deletions of users and keys come first, so that the ids of keys can move to other users. */
     private final List<Entry> first = new ArrayList<>();
@@ -39,13 +40,13 @@ final class IdentityBatch {
         return first.isEmpty() && entries.isEmpty();
     }
 
-    /** Reports a refused action at its line. */
-    void send(Consumer<List<Action>> call) {
+    /** Executes all actions or none, and reports a refused one at its line. */
+    void send(AdminServiceBlockingStub server, IamBatchRequest.Builder request) {
         List<Entry> all = Stream.concat(first.stream(), entries.stream()).toList();
-        try {
-            call.accept(all.stream().map(Entry::action).toList());
-        } catch (ManifestClient.RefusedActionException e) {
-            throw all.get(e.index()).source().problem(String.valueOf(e.getMessage()));
+        all.forEach(entry -> request.addActions(entry.action()));
+        IamBatchResponse response = server.callIamBatch(request.build());
+        if (response.getResultsCount() < all.size()) {
+            throw all.get(response.getRefused()).source().problem(response.getErrorMessage());
         }
     }
 
@@ -55,7 +56,7 @@ final class IdentityBatch {
         for (int i = 0; i < parameters.length; i += 2) {
             byName.put(parameters[i], parameters[i + 1]);
         }
-        return new Entry(source, new Action(action, byName));
+        return new Entry(source, Action.newBuilder().setName(action).putAllParameters(byName));
     }
 
     private void add(YamlValue source, String action, String... parameters) {
@@ -112,7 +113,7 @@ final class IdentityBatch {
                 text(key, "description"),
                 "PolicyDocument",
                 toJson(key.get("policy")));
-        secret.ifPresent(value -> entry.action().parameters().put("SecretAccessKey", value));
+        secret.ifPresent(value -> entry.action().putParameters("SecretAccessKey", value));
         entries.add(entry);
     }
 
@@ -139,7 +140,7 @@ final class IdentityBatch {
         /** @param action has an asterisk in the place of the kind */
         private void call(YamlValue place, String action, String... parameters) {
             Entry entry = entry(place, action.replace("*", kind.title), parameters);
-            entry.action().parameters().put(kind.title + "Name", name);
+            entry.action().putParameters(kind.title + "Name", name);
             entries.add(entry);
         }
 

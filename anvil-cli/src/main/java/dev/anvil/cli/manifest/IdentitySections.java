@@ -6,15 +6,18 @@ import static dev.anvil.cli.manifest.PlainValues.map;
 import static dev.anvil.cli.manifest.PlainValues.text;
 import static dev.anvil.cli.manifest.PlainValues.texts;
 
+import dev.anvil.admin.v1.AdminRole;
+import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
+import dev.anvil.admin.v1.GetCallerRequest;
+import dev.anvil.admin.v1.IamBatchRequest;
 import dev.anvil.cli.manifest.ManifestPlan.Phase;
 import dev.anvil.cli.manifest.StoredIdentities.Kind;
-import dev.anvil.client.AdminServiceClient;
-import dev.anvil.client.AppAdminRole;
 import dev.anvil.client.FolderPermission;
-import dev.anvil.client.ManifestClient;
+import dev.anvil.client.IamCalls;
 import dev.anvil.client.XmlResponseElement;
-import dev.anvil.client.history.HumanDurationFormat;
 import dev.anvil.model.AppPolicy;
+import dev.anvil.model.HumanDurationFormat;
+import dev.anvil.status.EnumWords;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.HashSet;
@@ -68,9 +71,15 @@ final class IdentitySections {
         this.file = file;
         this.keyIds = keyIds;
         this.stored = new StoredIdentities(tenant);
-        AdminServiceClient server = tenant.server();
-        this.callerArn = tenant.isOwn() ? server.manifests().callerArn() : "";
-        this.predefinedPolicies = server.callIam(server.ownTenant(), "ListPolicies", Map.of("Scope", "AWS"))
+        AdminServiceBlockingStub server = tenant.server();
+        this.callerArn = tenant.isOwn()
+                ? server.getCaller(GetCallerRequest.getDefaultInstance()).getArn()
+                : "";
+        this.predefinedPolicies = IamCalls.call(
+                        server,
+                        server.getCaller(GetCallerRequest.getDefaultInstance()).getTenant(),
+                        "ListPolicies",
+                        Map.of("Scope", "AWS"))
                 .findAll("PolicyName")
                 .map(XmlResponseElement::text)
                 .collect(Collectors.toSet());
@@ -104,11 +113,19 @@ final class IdentitySections {
                 batch.deletePolicy(file.at(POLICIES), policy);
             }
         });
-        ManifestClient server = tenant.server().manifests();
+        AdminServiceBlockingStub server = tenant.server();
         // After a mistake the batch is incomplete, and its refusal would only be a consequence.
         if (plan.problems().size() == knownProblems && (!batch.isEmpty() || !tenant.exists())) {
-            batch.send(actions -> server.check(tenant.name(), tenant.exists() ? "" : tenant.accountId(), actions));
-            plan.add(Phase.IDENTITIES, file, () -> batch.send(actions -> server.execute(tenant.name(), actions, "")));
+            batch.send(
+                    server,
+                    IamBatchRequest.newBuilder()
+                            .setTenant(tenant.name())
+                            .setNewAccountId(tenant.exists() ? "" : tenant.accountId())
+                            .setDryRun(true));
+            plan.add(
+                    Phase.IDENTITIES,
+                    file,
+                    () -> batch.send(server, IamBatchRequest.newBuilder().setTenant(tenant.name())));
         }
     }
 
@@ -255,7 +272,7 @@ final class IdentitySections {
     }
 
     private static boolean isSuperAdmin(Map<String, Object> user) {
-        return text(user, "role").equals(AppAdminRole.SUPER_ADMIN.toString());
+        return text(user, "role").equals(EnumWords.of(AdminRole.ADMIN_ROLE_SUPER_ADMIN));
     }
 
     private boolean isCaller(Kind kind, String name) {

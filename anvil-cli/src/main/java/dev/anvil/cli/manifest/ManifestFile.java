@@ -4,15 +4,20 @@ import static dev.anvil.cli.manifest.PlainValues.UNSET;
 import static dev.anvil.cli.manifest.PlainValues.text;
 import static dev.anvil.cli.manifest.PlainValues.withoutUnset;
 
+import dev.anvil.admin.v1.AdminRole;
+import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
+import dev.anvil.admin.v1.CreateTenantRequest;
+import dev.anvil.admin.v1.GetCallerRequest;
+import dev.anvil.admin.v1.Tenant;
+import dev.anvil.admin.v1.UpdateTenantRequest;
 import dev.anvil.cli.manifest.ManifestPlan.Phase;
-import dev.anvil.client.AdminServiceClient;
-import dev.anvil.client.AppAdminRole;
 import dev.anvil.client.ClientFailure;
-import dev.anvil.client.RetentionLimitsUpdate;
-import dev.anvil.client.TenantInfo;
-import dev.anvil.client.history.HumanDurationFormat;
+import dev.anvil.client.Listings;
+import dev.anvil.client.RetentionLimitParser;
 import dev.anvil.model.FailureMessage;
+import dev.anvil.model.HumanDurationFormat;
 import dev.anvil.model.RetentionLimits;
+import dev.anvil.status.QuotaProtoConverter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -26,7 +31,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -81,7 +85,7 @@ public final class ManifestFile {
     }
 
     /** Checks the whole file against the store before it changes anything. */
-    public ManifestReport apply(AdminServiceClient server, boolean prune, boolean dryRun) {
+    public ManifestReport apply(AdminServiceBlockingStub server, boolean prune, boolean dryRun) {
         requireSuperAdmin(server);
         ManifestPlan plan = new ManifestPlan(prune);
         plan(server, plan);
@@ -101,20 +105,21 @@ public final class ManifestFile {
         return plan.report(dryRun);
     }
 
-    static void requireSuperAdmin(AdminServiceClient server) {
-        if (server.role() != AppAdminRole.SUPER_ADMIN) {
+    static void requireSuperAdmin(AdminServiceBlockingStub server) {
+        if (server.getCaller(GetCallerRequest.getDefaultInstance()).getAdminRole()
+                != AdminRole.ADMIN_ROLE_SUPER_ADMIN) {
             throw new ClientFailure("this command needs the access key of a super-admin");
         }
     }
 
-    private void plan(AdminServiceClient server, ManifestPlan plan) {
-        String own = server.ownTenant();
+    private void plan(AdminServiceBlockingStub server, ManifestPlan plan) {
+        String own = server.getCaller(GetCallerRequest.getDefaultInstance()).getTenant();
         Map<String, YamlValue> sources = sources(own, plan);
-        Map<String, TenantInfo> stored = new HashMap<>();
+        Map<String, Tenant> stored = new HashMap<>();
         Map<String, String> accounts = new HashMap<>();
-        for (TenantInfo tenant : server.tenants()) {
-            stored.put(tenant.name(), tenant);
-            accounts.put(tenant.name(), tenant.accountId());
+        for (Tenant tenant : Listings.tenants(server)) {
+            stored.put(tenant.getName(), tenant);
+            accounts.put(tenant.getName(), tenant.getAccountId());
         }
         // Policies need the ids of new tenants before these are created.
         SecureRandom random = new SecureRandom();
@@ -174,40 +179,48 @@ public final class ManifestFile {
             default -> UNSET;
         });
         String subject = "tenant " + tenant.name();
-        TenantInfo stored = tenant.stored();
+        Tenant stored = tenant.stored();
         Map<String, Object> before = stored == null ? null : fields(stored);
         Map<String, Object> after = plan.merge(subject, before, declared, _ -> true);
         String history = after.getOrDefault("maxHistory", "unlimited").toString();
         String lock = after.getOrDefault("maxLock", "unlimited").toString();
         if (plan.compare(subject, before, after)) {
-            AdminServiceClient server = tenant.server();
+            AdminServiceBlockingStub server = tenant.server();
             if (before == null) {
-                plan.add(Phase.TENANTS, source, () -> server.createTenant(tenant.name(), "", "", tenant.accountId()));
+                plan.add(
+                        Phase.TENANTS,
+                        source,
+                        () -> server.createTenant(CreateTenantRequest.newBuilder()
+                                .setName(tenant.name())
+                                .setAccountId(tenant.accountId())
+                                .build()));
             }
             plan.add(
                     Phase.TENANTS,
                     source,
-                    () -> server.updateTenant(
-                            tenant.name(),
-                            null,
-                            null,
-                            QuotaField.update(after),
-                            RetentionLimitsUpdate.parse(history, lock)));
+                    () -> server.updateTenant(UpdateTenantRequest.newBuilder()
+                            .setName(tenant.name())
+                            .setQuota(QuotaField.update(after))
+                            .setRetentionLimits(RetentionLimitParser.change(history, lock))
+                            .build()));
         }
         return new RetentionLimits(limit(history), limit(lock));
     }
 
-    static Map<String, Object> fields(TenantInfo tenant) {
+    static Map<String, Object> fields(Tenant tenant) {
         Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put(QuotaField.NAME, QuotaField.of(tenant.quota()));
-        fields.put("maxHistory", format(tenant.retentionLimits().history()));
-        fields.put("maxLock", format(tenant.retentionLimits().lock()));
+        fields.put(QuotaField.NAME, QuotaField.of(QuotaProtoConverter.quota(tenant.getQuota())));
+        fields.put(
+                "maxHistory",
+                format(QuotaProtoConverter.limits(tenant.getRetentionLimits()).history()));
+        fields.put(
+                "maxLock",
+                format(QuotaProtoConverter.limits(tenant.getRetentionLimits()).lock()));
         return withoutUnset(fields);
     }
 
     private static @Nullable Duration limit(String text) {
-        OptionalLong seconds = RetentionLimitsUpdate.parse(text, null).historySeconds();
-        return seconds == null || seconds.isEmpty() ? null : Duration.ofSeconds(seconds.getAsLong());
+        return RetentionLimitParser.parse(text).orElse(null);
     }
 
     private static String format(@Nullable Duration limit) {

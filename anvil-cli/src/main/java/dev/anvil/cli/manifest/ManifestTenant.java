@@ -1,10 +1,14 @@
 package dev.anvil.cli.manifest;
 
-import dev.anvil.client.AdminServiceClient;
-import dev.anvil.client.ManifestClient.Action;
-import dev.anvil.client.TenantInfo;
+import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
+import dev.anvil.admin.v1.ConfigureBucketRequest;
+import dev.anvil.admin.v1.ConfigureBucketResponse;
+import dev.anvil.admin.v1.IamBatchRequest;
+import dev.anvil.admin.v1.IamBatchResponse;
+import dev.anvil.admin.v1.Tenant;
+import dev.anvil.client.ClientFailure;
+import dev.anvil.client.IamCalls;
 import dev.anvil.client.XmlResponseElement;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -16,10 +20,10 @@ import org.jspecify.annotations.Nullable;
  * @param isOwn whether the caller belongs to it
  */
 record ManifestTenant(
-        AdminServiceClient server,
+        AdminServiceBlockingStub server,
         String name,
         String accountId,
-        @Nullable TenantInfo stored,
+        @Nullable Tenant stored,
         boolean isOwn) {
     boolean exists() {
         return stored != null;
@@ -35,19 +39,27 @@ record ManifestTenant(
     }
 
     XmlResponseElement read(String action, Map<String, String> parameters, String confirmation) {
-        return server.manifests()
-                .execute(name, List.of(new Action(action, parameters)), confirmation)
-                .getFirst();
+        var request = IamBatchRequest.newBuilder().setTenant(name).setConfirmation(confirmation);
+        request.addActionsBuilder().setName(action).putAllParameters(parameters);
+        IamBatchResponse response = server.callIamBatch(request.build());
+        if (response.getResultsCount() == 0) {
+            throw new ClientFailure(response.getErrorMessage());
+        }
+        return IamCalls.parse("<Result>" + response.getResults(0) + "</Result>");
     }
 
     /** Returns all pages of a list of IAM. */
     List<XmlResponseElement> pages(String action) {
-        List<XmlResponseElement> pages = new ArrayList<>();
-        String marker = "";
-        do {
-            pages.add(read(action, Map.of("Marker", marker)));
-            marker = pages.getLast().text("Marker");
-        } while (!marker.isEmpty());
-        return pages;
+        return IamCalls.pages(Map.of(), parameters -> read(action, parameters)).toList();
+    }
+
+    /** Returns the settings that a bucket would have with these documents. The bucket need not exist. */
+    ConfigureBucketResponse preview(String bucket, Map<String, String> documents) {
+        return server.configureBucket(ConfigureBucketRequest.newBuilder()
+                .setTenant(name)
+                .setName(bucket)
+                .putAllSettings(documents)
+                .setDryRun(true)
+                .build());
     }
 }

@@ -5,9 +5,10 @@ import static dev.anvil.cli.manifest.PlainValues.map;
 import static dev.anvil.cli.manifest.PlainValues.text;
 import static dev.anvil.cli.manifest.PlainValues.withoutUnset;
 
-import dev.anvil.client.QuotaUpdate;
+import dev.anvil.admin.v1.QuotaChange;
 import dev.anvil.client.SizeLimitParser;
 import dev.anvil.model.Quota;
+import dev.anvil.status.QuotaProtoConverter;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,10 +58,15 @@ final class QuotaField {
         return shortest;
     }
 
-    static QuotaUpdate update(Map<String, Object> fields) {
+    static QuotaChange update(Map<String, Object> fields) {
         Map<String, Object> limits = map(fields.get(NAME));
-        return new QuotaUpdate(
-                SizeLimitParser.parse(limits.getOrDefault("bytes", "none").toString()),
-                SizeLimitParser.parse(limits.getOrDefault("objects", "none").toString()));
+        return QuotaChange.newBuilder()
+                .setBytes(SizeLimitParser.parse(
+                                limits.getOrDefault("bytes", "none").toString())
+                        .orElse(QuotaProtoConverter.NO_LIMIT))
+                .setObjects(SizeLimitParser.parse(
+                                limits.getOrDefault("objects", "none").toString())
+                        .orElse(QuotaProtoConverter.NO_LIMIT))
+                .build();
     }
 }

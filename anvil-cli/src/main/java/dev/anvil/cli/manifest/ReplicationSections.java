@@ -6,9 +6,15 @@ import static dev.anvil.cli.manifest.PlainValues.text;
 import static dev.anvil.cli.manifest.PlainValues.texts;
 import static dev.anvil.cli.manifest.PlainValues.withoutUnset;
 
+import dev.anvil.admin.v1.Bucket;
+import dev.anvil.admin.v1.DeleteReplicationRequest;
+import dev.anvil.admin.v1.DeleteReplicationTargetRequest;
+import dev.anvil.admin.v1.PutReplicationRequest;
+import dev.anvil.admin.v1.Replication;
+import dev.anvil.admin.v1.TenantReplicationTarget;
 import dev.anvil.cli.manifest.ManifestPlan.Phase;
-import dev.anvil.client.BucketDetail;
-import dev.anvil.client.ReplicationInfo;
+import dev.anvil.client.Listings;
+import dev.anvil.client.Replications;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.RegionName;
 import java.net.URI;
@@ -39,41 +45,51 @@ record ReplicationSections(
                 REPLICATIONS,
                 replications(tenant).stream()
                         .collect(Collectors.groupingBy(
-                                ReplicationInfo::bucket,
+                                Replication::getBucket,
                                 TreeMap::new,
                                 Collectors.mapping(ReplicationSections::fields, Collectors.toList()))));
         sections.put(TARGETS, targets(tenant));
         return withoutUnset(sections);
     }
 
-    private static List<ReplicationInfo> replications(ManifestTenant tenant) {
+    private static List<Replication> replications(ManifestTenant tenant) {
         Set<String> buckets = buckets(tenant);
-        return tenant.server().replications().stream()
+        return Listings.replications(tenant.server()).stream()
                 // Those of other regions have no progress.
-                .filter(each ->
-                        buckets.contains(each.bucket()) && each.targetName().isEmpty() && each.progress() != null)
+                .filter(each -> buckets.contains(each.getBucket())
+                        && each.getTargetName().isEmpty()
+                        && each.hasProgress())
                 .toList();
     }
 
     private static Set<String> buckets(ManifestTenant tenant) {
         return tenant.exists()
-                ? tenant.server().buckets(tenant.name(), "").stream()
-                        .map(BucketDetail::name)
+                ? Listings.buckets(tenant.server(), tenant.name(), "").stream()
+                        .map(Bucket::getName)
                         .collect(Collectors.toSet())
                 : Set.of();
     }
 
     private static Map<String, Map<String, Object>> targets(ManifestTenant tenant) {
         Map<String, Map<String, Object>> targets = new TreeMap<>();
-        tenant.server().replicationTargets().stream()
-                .filter(each -> each.tenant().equals(tenant.name()))
-                .forEach(each ->
-                        targets.put(each.name(), fields(each.url(), each.region(), each.accessKey(), List.of())));
+        Listings.replicationTargets(tenant.server()).stream()
+                .filter(each -> each.getTenant().equals(tenant.name()))
+                .forEach(each -> targets.put(
+                        each.getName(),
+                        fields(
+                                Replications.url(each.getTarget()),
+                                each.getTarget().getRegion(),
+                                each.getTarget().getAccessKey(),
+                                List.of())));
         return targets;
     }
 
-    private static Map<String, Object> fields(ReplicationInfo stored) {
-        return fields(stored.target(), stored.targetRegion(), stored.accessKey(), stored.prefixes());
+    private static Map<String, Object> fields(Replication stored) {
+        return fields(
+                Replications.url(stored.getTarget()),
+                stored.getTarget().getRegion(),
+                stored.getTarget().getAccessKey(),
+                stored.getPrefixesList());
     }
 
     private static Map<String, Object> fields(String url, String region, String accessKey, List<String> prefixes) {
@@ -95,8 +111,9 @@ record ReplicationSections(
     }
 
     private void planReplications(YamlValue section) {
-        Map<String, ReplicationInfo> omitted = new LinkedHashMap<>();
-        replications(tenant).forEach(each -> omitted.put(subject(each.bucket(), each.target()), each));
+        Map<String, Replication> omitted = new LinkedHashMap<>();
+        replications(tenant)
+                .forEach(each -> omitted.put(subject(each.getBucket(), Replications.url(each.getTarget())), each));
         Set<String> declared = new HashSet<>();
         plan.checkEach(section, (bucket, list) -> {
             for (YamlValue source : list.items()) {
@@ -106,7 +123,7 @@ record ReplicationSections(
                 if (!declared.add(subject)) {
                     throw source.problem("the " + subject + " occurs twice");
                 }
-                ReplicationInfo before = omitted.remove(subject);
+                Replication before = omitted.remove(subject);
                 plan(
                         subject,
                         source,
@@ -114,23 +131,32 @@ record ReplicationSections(
                         after,
                         Map.of("Bucket", bucket),
                         secret -> tenant.server()
-                                .putReplication(
-                                        bucket,
-                                        URI.create(text(after, "to")),
-                                        text(after, "region"),
-                                        text(after, "accessKey"),
-                                        secret,
-                                        false,
-                                        texts(after.get("prefixes"))));
+                                .putReplication(PutReplicationRequest.newBuilder()
+                                        .setBucket(bucket)
+                                        .setTarget(Replications.target(
+                                                bucket,
+                                                URI.create(text(after, "to")),
+                                                text(after, "region"),
+                                                text(after, "accessKey"),
+                                                secret))
+                                        .addAllPrefixes(texts(after.get("prefixes")))
+                                        .build()));
             }
         });
         omitted.forEach((subject, stored) -> {
             // A replication ends only after its successor has started, unless the bucket suspends its versioning.
-            Phase phase = versioned.getOrDefault(stored.bucket(), true) ? Phase.REPLICATIONS : Phase.BUCKETS;
+            Phase phase = versioned.getOrDefault(stored.getBucket(), true) ? Phase.REPLICATIONS : Phase.BUCKETS;
             boolean needsVersioning = !prune(
-                    phase, subject, section, () -> tenant.server().deleteReplication(stored.bucket(), stored.target()));
+                    phase,
+                    subject,
+                    section,
+                    () -> tenant.server()
+                            .deleteReplication(DeleteReplicationRequest.newBuilder()
+                                    .setBucket(stored.getBucket())
+                                    .setTarget(Replications.url(stored.getTarget()))
+                                    .build()));
             if (needsVersioning) {
-                plan.check(section, () -> requireVersioning(stored.bucket(), section));
+                plan.check(section, () -> requireVersioning(stored.getBucket(), section));
             }
         });
     }
@@ -149,21 +175,28 @@ record ReplicationSections(
                     after,
                     Map.of("Target", name),
                     secret -> tenant.server()
-                            .putReplicationTarget(
-                                    tenant.name(),
-                                    name,
-                                    URI.create(text(after, "to")),
-                                    text(after, "region"),
-                                    text(after, "accessKey"),
-                                    secret,
-                                    locks));
+                            .putReplicationTarget(TenantReplicationTarget.newBuilder()
+                                    .setTenant(tenant.name())
+                                    .setName(name)
+                                    .setTarget(Replications.target(
+                                            name,
+                                            URI.create(text(after, "to")),
+                                            text(after, "region"),
+                                            text(after, "accessKey"),
+                                            secret))
+                                    .setObjectLock(locks)
+                                    .build()));
         });
         omitted.keySet()
                 .forEach(name -> prune(
                         Phase.REPLICATIONS,
                         tenant.subject("replication target", name),
                         section,
-                        () -> tenant.server().deleteReplicationTarget(tenant.name(), name)));
+                        () -> tenant.server()
+                                .deleteReplicationTarget(DeleteReplicationTargetRequest.newBuilder()
+                                        .setTenant(tenant.name())
+                                        .setName(name)
+                                        .build())));
     }
 
     /** @param selector identifies the stored secret */
@@ -206,10 +239,8 @@ record ReplicationSections(
         boolean enabled = declared != null
                 ? declared
                 : "Enabled"
-                        .equals(tenant.server()
-                                .manifests()
-                                .preview(tenant.name(), bucket, Map.of())
-                                .documents()
+                        .equals(tenant.preview(bucket, Map.of())
+                                .getSettingsMap()
                                 .get(BucketField.VERSIONING.setting));
         if (!enabled) {
             throw source.problem("a replication needs the bucket " + bucket + " with `versioning: enabled`");

@@ -6,12 +6,15 @@ import static dev.anvil.cli.manifest.PlainValues.map;
 import static dev.anvil.cli.manifest.PlainValues.replaceTexts;
 import static dev.anvil.cli.manifest.PlainValues.withoutUnset;
 
-import dev.anvil.client.AppAdminRole;
-import dev.anvil.client.AppInfo;
+import dev.anvil.admin.v1.AdminRole;
+import dev.anvil.admin.v1.App;
 import dev.anvil.client.FolderPermission;
+import dev.anvil.client.Listings;
+import dev.anvil.client.ShortPolicies;
 import dev.anvil.client.XmlResponseElement;
-import dev.anvil.client.history.HumanDurationFormat;
 import dev.anvil.model.AppPolicy;
+import dev.anvil.model.HumanDurationFormat;
+import dev.anvil.status.EnumWords;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -62,14 +65,14 @@ final class StoredIdentities {
     private final Map<String, Policy> policies = new TreeMap<>();
     private final Map<Kind, Map<String, Map<String, Object>>> identities = new EnumMap<>(Kind.class);
     private final Map<String, LinkedHashMap<String, Map<String, Object>>> keys = new HashMap<>();
-    private final Map<String, AppInfo> apps = new HashMap<>();
+    private final Map<String, App> apps = new HashMap<>();
 
     StoredIdentities(ManifestTenant tenant) {
         this.tenant = tenant;
         if (!tenant.exists()) {
             return;
         }
-        tenant.server().apps(tenant.name()).forEach(app -> apps.put(app.name(), app));
+        Listings.users(tenant.server(), tenant.name()).forEach(app -> apps.put(app.getName(), app));
         List<XmlResponseElement> pages = tenant.pages("GetAccountAuthorizationDetails");
         pages.forEach(page -> page.members("Policies").forEach(this::addPolicy));
         for (Kind kind : Kind.values()) {
@@ -133,15 +136,20 @@ final class StoredIdentities {
         identity.members(kind.title + "PolicyList")
                 .forEach(policy -> inline.put(policy.text("PolicyName"), policy.decoded("PolicyDocument")));
         fields.put("path", identity.text("Path").equals("/") ? UNSET : identity.text("Path"));
-        AppInfo app = kind == Kind.USER ? apps.get(name) : null;
+        App app = kind == Kind.USER ? apps.get(name) : null;
         if (app != null) {
             fields.put(
-                    "role", app.role() == AppAdminRole.NONE ? UNSET : app.role().toString());
-            fields.put("expires", app.expires() == null ? UNSET : time(app.expires()));
+                    "role", app.getAdminRole() == AdminRole.ADMIN_ROLE_NONE ? UNSET : EnumWords.of(app.getAdminRole()));
+            fields.put(
+                    "expires",
+                    app.getExpiresMillis() == 0 ? UNSET : time(Instant.ofEpochMilli(app.getExpiresMillis())));
             fields.put(
                     "shortPolicies",
-                    app.policies().stream().map(AppPolicy::toString).sorted().toList());
-            app.policies().forEach(policy -> inline.remove(policy.name()));
+                    ShortPolicies.of(app).stream()
+                            .map(AppPolicy::toString)
+                            .sorted()
+                            .toList());
+            ShortPolicies.of(app).forEach(policy -> inline.remove(policy.name()));
         }
         if (kind == Kind.ROLE) {
             fields.put("description", identity.text("Description"));
@@ -193,8 +201,8 @@ final class StoredIdentities {
         fields.put("description", key.text("Description"));
         fields.put("policy", fromJson(key.decoded("PolicyDocument")));
         String user = key.text("UserName");
-        AppInfo app = apps.get(user);
-        if (app != null && app.clientId().equals(id)) {
+        App app = apps.get(user);
+        if (app != null && app.getClientId().equals(id)) {
             keysOf(user).putFirst(id, withoutUnset(fields));
         } else {
             keysOf(user).putLast(id, withoutUnset(fields));

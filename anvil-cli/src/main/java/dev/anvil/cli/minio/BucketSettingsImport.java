@@ -1,16 +1,16 @@
 package dev.anvil.cli.minio;
 
 import com.google.gson.JsonElement;
+import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
+import dev.anvil.admin.v1.QuotaChange;
+import dev.anvil.admin.v1.UpdateBucketRequest;
 import dev.anvil.cli.minio.S3Store.RefusedException;
-import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.Json;
-import dev.anvil.client.QuotaUpdate;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import software.amazon.awssdk.http.HttpStatusCode;
 import software.amazon.awssdk.services.s3.model.Tag;
 
@@ -109,17 +109,21 @@ final class BucketSettingsImport {
         }
     }
 
-    private void copyQuota(AdminServiceClient server) {
+    private void copyQuota(AdminServiceBlockingStub server) {
         JsonElement bytes = Json.parseObject(minio.admin("get-bucket-quota", Map.of("bucket", bucket))
                         .asUtf8String())
                 .get("quota");
         if (bytes != null && bytes.getAsLong() > 0) {
-            var _ = server.updateBucket(bucket, new QuotaUpdate(OptionalLong.of(bytes.getAsLong()), null));
+            var _ = server.updateBucket(UpdateBucketRequest.newBuilder()
+                    .setName(bucket)
+                    .setQuota(
+                            QuotaChange.newBuilder().setBytes(bytes.getAsLong()).build())
+                    .build());
         }
     }
 
     /** Copies the settings that would have disturbed the import, and removes the mark. */
-    void finish(AdminServiceClient server) {
+    void finish(AdminServiceBlockingStub server) {
         copy("lifecycle", "");
         copyQuota(server);
         if (versioning().equals("Suspended")) {

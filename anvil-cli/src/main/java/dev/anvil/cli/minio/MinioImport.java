@@ -1,18 +1,19 @@
 package dev.anvil.cli.minio;
 
+import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
+import dev.anvil.admin.v1.GetTenantRequest;
+import dev.anvil.admin.v1.ImportIdentityRequest;
 import dev.anvil.cli.connection.S3EndpointAndCredentials;
 import dev.anvil.cli.minio.S3Store.RefusedException;
 import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.cli.output.Table;
-import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.ClientFailure;
-import dev.anvil.client.LazyPages;
+import dev.anvil.client.IamCalls;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -162,7 +163,7 @@ public final class MinioImport implements AutoCloseable {
      * @param only the buckets to import; empty for all
      * @param drives folders of MinIO in which to search for objects that it does not list
      */
-    public Result run(Mode mode, List<String> only, List<Path> drives, String tenant, AdminServiceClient server)
+    public Result run(Mode mode, List<String> only, List<Path> drives, String tenant, AdminServiceBlockingStub server)
             throws IOException, InterruptedException {
         List<String> buckets = buckets(mode == Mode.BACK ? anvil : minio);
         if (!buckets.containsAll(only)) {
@@ -194,7 +195,7 @@ public final class MinioImport implements AutoCloseable {
     }
 
     private Result importAll(
-            Mode mode, List<String> buckets, List<Path> drives, String tenant, AdminServiceClient server)
+            Mode mode, List<String> buckets, List<Path> drives, String tenant, AdminServiceBlockingStub server)
             throws IOException, InterruptedException {
         // Fails before anything is changed if the address is not that of MinIO, for example that of Anvil itself.
         MinioIdentities identities = identities();
@@ -248,23 +249,25 @@ public final class MinioImport implements AutoCloseable {
         }
     }
 
-    private IdentityImport.Result importUsers(MinioIdentities identities, String tenant, AdminServiceClient server) {
+    private IdentityImport.Result importUsers(
+            MinioIdentities identities, String tenant, AdminServiceBlockingStub server) {
         return new IdentityImport(
-                        (action, parameters) -> server.importIdentity(tenant, action, parameters),
-                        server.tenant(tenant).accountId(),
+                        (action, parameters) -> server.importIdentity(ImportIdentityRequest.newBuilder()
+                                .setTenant(tenant)
+                                .setAction(action)
+                                .putAllParameters(parameters)
+                                .build()),
+                        server.getTenant(GetTenantRequest.newBuilder()
+                                        .setName(tenant)
+                                        .build())
+                                .getAccountId(),
                         identities)
                 .run(rootUser, Optional.of(rootSecret));
     }
 
-    private List<String> removedIdentities(MinioIdentities identities, String tenant, AdminServiceClient server) {
-        RemovedIdentityFinder.Lists lists = (action, list, parameters) -> LazyPages.of(
-                        server.callIam(tenant, action, parameters),
-                        page -> !page.find("Marker").text().isEmpty(),
-                        page -> {
-                            Map<String, String> next = new HashMap<>(parameters);
-                            next.put("Marker", page.find("Marker").text());
-                            return server.callIam(tenant, action, next);
-                        })
+    private List<String> removedIdentities(MinioIdentities identities, String tenant, AdminServiceBlockingStub server) {
+        RemovedIdentityFinder.Lists lists = (action, list, parameters) -> IamCalls.pages(
+                        parameters, page -> IamCalls.call(server, tenant, action, page))
                 .flatMap(page -> page.find(list).children().stream())
                 .toList();
         try {

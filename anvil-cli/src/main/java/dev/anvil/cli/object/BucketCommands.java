@@ -1,5 +1,7 @@
 package dev.anvil.cli.object;
 
+import dev.anvil.api.v1.Bucket;
+import dev.anvil.api.v1.SetPublicAccessRequest;
 import dev.anvil.cli.argument.BucketNameConverter;
 import dev.anvil.cli.connection.ConnectionOptions;
 import dev.anvil.cli.history.BranchCommands;
@@ -13,8 +15,9 @@ import dev.anvil.cli.output.CommandOutputMixin;
 import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.cli.output.Table;
 import dev.anvil.cli.output.TextStyle;
-import dev.anvil.client.BucketEntry;
 import dev.anvil.client.GatewayConnection;
+import dev.anvil.client.Listings;
+import dev.anvil.client.MessageTimes;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine;
@@ -79,16 +82,16 @@ public final class BucketCommands {
                             defaultValue = "",
                             description = "List only names with this prefix.")
                     String prefix) {
-        List<BucketEntry> buckets;
+        List<Bucket> buckets;
         try (GatewayConnection server = connection.open()) {
-            buckets = server.buckets().list(prefix);
+            buckets = Listings.ownBuckets(server.buckets(), prefix).toList();
         }
         output.show(buckets, () -> {
             Table table = new Table("NAME", "REGION", "CREATED");
             buckets.forEach(bucket -> table.row(
-                    TextStyle.FOLDER.cell(bucket.name()),
-                    bucket.region(),
-                    HumanReadableText.localTime(bucket.created())));
+                    TextStyle.FOLDER.cell(bucket.getName()),
+                    bucket.getRegion(),
+                    HumanReadableText.localTime(MessageTimes.instant(bucket.getCreated()))));
             return buckets.isEmpty() ? "no buckets; create one with `anvil mb NAME`" : table.render();
         });
         return 0;
@@ -109,7 +112,11 @@ public final class BucketCommands {
             @Option(names = "--off", description = "Remove all statements for everyone from the bucket policy.")
                     boolean off) {
         try (GatewayConnection server = connection.open()) {
-            server.buckets().setPublic(bucket, !off);
+            var _ = server.buckets()
+                    .setPublicAccess(SetPublicAccessRequest.newBuilder()
+                            .setBucketName(bucket)
+                            .setPublic(!off)
+                            .build());
         }
         output.show(
                 Map.of("bucket", bucket, "public", !off),

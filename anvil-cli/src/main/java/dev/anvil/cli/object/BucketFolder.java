@@ -1,7 +1,7 @@
 package dev.anvil.cli.object;
 
-import dev.anvil.client.ObjectEntry;
-import dev.anvil.client.ObjectEntryPage;
+import dev.anvil.api.v1.ListObjectsResponse;
+import dev.anvil.api.v1.ObjectSummary;
 import dev.anvil.client.ObjectServiceClient;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -20,15 +20,18 @@ record BucketFolder(ObjectServiceClient objects, TransferLocation.Remote locatio
             @Override
             public @Nullable Entry next() throws InterruptedException {
                 while (entries.isEmpty() && more) {
-                    ObjectEntryPage page =
+                    ListObjectsResponse page =
                             SlowDownRetry.call(() -> objects.list(location.bucket(), location.key(), "", token));
-                    for (ObjectEntry object : page.objects()) {
-                        String name = object.key().substring(location.key().length());
+                    for (ObjectSummary object : page.getObjectsList()) {
+                        String name = object.getKey().substring(location.key().length());
                         if (!excluded.test(name)) {
-                            entries.add(new Entry(name, new TransferItem.StoredObject(location.bucket(), object, "")));
+                            entries.add(new Entry(
+                                    name,
+                                    new TransferItem.StoredObject(
+                                            location.bucket(), ObjectServiceClient.info(object), "")));
                         }
                     }
-                    token = page.nextToken();
+                    token = page.getNextPageToken();
                     more = !token.isEmpty();
                 }
                 return entries.poll();

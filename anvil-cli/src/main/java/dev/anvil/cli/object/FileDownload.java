@@ -1,9 +1,10 @@
 package dev.anvil.cli.object;
 
+import dev.anvil.api.v1.ObjectInfo;
 import dev.anvil.cli.output.ErrorMessageFormatter;
 import dev.anvil.cli.output.HumanReadableBytes;
 import dev.anvil.cli.output.ProgressBar;
-import dev.anvil.client.ObjectEntry;
+import dev.anvil.client.MessageTimes;
 import dev.anvil.client.ObjectServiceClient;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -48,7 +49,7 @@ final class FileDownload {
         this.file = file;
         this.folder = Objects.requireNonNull(file.toAbsolutePath().getParent());
         // Objects that are downloaded at the same time need different partial files on every file system.
-        String identity = file.getFileName() + "/" + source.entry().etag();
+        String identity = file.getFileName() + "/" + source.entry().getEtag();
         this.partial = file.resolveSibling(
                 PARTIAL_PREFIX + UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8)) + PARTIAL_SUFFIX);
     }
@@ -82,7 +83,8 @@ final class FileDownload {
             complete(channel, deletesSource);
         }
         // Not earlier, because this may open and close the file, which releases the locks of this process.
-        Files.setLastModifiedTime(file, FileTime.from(source.entry().lastModified()));
+        Files.setLastModifiedTime(
+                file, FileTime.from(MessageTimes.instant(source.entry().getLastModified())));
     }
 
     /**
@@ -162,15 +164,15 @@ final class FileDownload {
         if (offset == source.size() && offset > 0) {
             return;
         }
-        ObjectEntry fetched;
+        ObjectInfo fetched;
         // Closing this stream would release the lock.
         OutputStream out = new BufferedOutputStream(Channels.newOutputStream(channel.position(offset)), BUFFER_BYTES);
         try {
             fetched = objects.get(
                     source.bucket(),
-                    source.entry().key(),
+                    source.entry().getKey(),
                     source.versionId(),
-                    source.entry().etag(),
+                    source.entry().getEtag(),
                     offset,
                     out,
                     progress);
@@ -182,7 +184,7 @@ final class FileDownload {
                 Files.deleteIfExists(partial);
             }
         }
-        if (!fetched.etag().equals(source.entry().etag())) {
+        if (!fetched.getEtag().equals(source.entry().getEtag())) {
             Files.deleteIfExists(partial);
             throw new IOException("the object was overwritten during the download: run the same command again");
         }

@@ -1,11 +1,12 @@
 package dev.anvil.cli.object;
 
+import dev.anvil.api.v1.ObjectInfo;
 import dev.anvil.cli.argument.ObjectReference;
 import dev.anvil.cli.connection.ConnectionOptions;
 import dev.anvil.cli.output.CommandOutputMixin;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.GatewayConnection;
-import dev.anvil.client.ObjectEntry;
+import dev.anvil.client.MessageTimes;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,20 +31,20 @@ final class HeadObjectCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        ObjectEntry entry;
+        ObjectInfo entry;
         try (GatewayConnection server = connection.open()) {
             entry = new ObjectFinder(server.objects())
                     .find(TransferLocation.Remote.of(object), version.id())
                     .entry();
         }
         output.show(entry, () -> {
-            Table table = new Table("key", entry.key())
-                    .row("size", entry.size())
-                    .row("type", entry.contentType())
-                    .row("etag", entry.etag())
-                    .row("version", entry.versionId())
-                    .row("modified", entry.lastModified());
-            entry.metadata().forEach((name, value) -> table.row("meta " + name, value));
+            Table table = new Table("key", entry.getKey())
+                    .row("size", entry.getContentLength())
+                    .row("type", entry.getContentType())
+                    .row("etag", entry.getEtag())
+                    .row("version", entry.getVersionId())
+                    .row("modified", MessageTimes.instant(entry.getLastModified()));
+            entry.getUserMetadataMap().forEach((name, value) -> table.row("meta " + name, value));
             return table.render();
         });
         return 0;

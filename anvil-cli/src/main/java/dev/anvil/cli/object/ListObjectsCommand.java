@@ -1,5 +1,9 @@
 package dev.anvil.cli.object;
 
+import dev.anvil.api.v1.ListObjectVersionsResponse;
+import dev.anvil.api.v1.ListObjectsResponse;
+import dev.anvil.api.v1.ObjectSummary;
+import dev.anvil.api.v1.ObjectVersionSummary;
 import dev.anvil.cli.argument.ObjectReference;
 import dev.anvil.cli.connection.ConnectionOptions;
 import dev.anvil.cli.output.CommandOutputMixin;
@@ -9,11 +13,8 @@ import dev.anvil.cli.output.StandardStream;
 import dev.anvil.cli.output.Table;
 import dev.anvil.cli.output.TextStyle;
 import dev.anvil.client.GatewayConnection;
-import dev.anvil.client.ObjectEntry;
-import dev.anvil.client.ObjectEntryPage;
+import dev.anvil.client.MessageTimes;
 import dev.anvil.client.ObjectServiceClient;
-import dev.anvil.client.ObjectVersionEntry;
-import dev.anvil.client.ObjectVersionEntryPage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -83,11 +84,11 @@ public final class ListObjectsCommand implements Callable<Integer> {
         }
         try (GatewayConnection server = connection.open()) {
             if (versions) {
-                Listing<ObjectVersionEntry> listing =
+                Listing<ObjectVersionSummary> listing =
                         list(prefix, key -> versions(server.objects(), prefix.bucket(), key));
                 output.show(listing, () -> versionText(listing));
             } else {
-                Listing<ObjectEntry> listing = list(prefix, key -> objects(server.objects(), prefix.bucket(), key));
+                Listing<ObjectSummary> listing = list(prefix, key -> objects(server.objects(), prefix.bucket(), key));
                 output.show(listing, () -> text(listing));
             }
         }
@@ -101,58 +102,63 @@ public final class ListObjectsCommand implements Callable<Integer> {
         return (listing.isOnly(folder) ? request.apply(folder) : listing).first(Math.max(1, limit));
     }
 
-    private Listing<ObjectEntry> objects(ObjectServiceClient server, String bucket, String prefix) {
+    private Listing<ObjectSummary> objects(ObjectServiceClient server, String bucket, String prefix) {
         List<String> folders = new ArrayList<>();
-        List<ObjectEntry> objects = new ArrayList<>();
+        List<ObjectSummary> objects = new ArrayList<>();
         String token = "";
         do {
-            ObjectEntryPage page = server.list(bucket, prefix, recursive ? "" : "/", token);
-            folders.addAll(page.prefixes());
-            objects.addAll(page.objects());
-            token = page.nextToken();
+            ListObjectsResponse page = server.list(bucket, prefix, recursive ? "" : "/", token);
+            folders.addAll(page.getCommonPrefixesList());
+            objects.addAll(page.getObjectsList());
+            token = page.getNextPageToken();
         } while (!token.isEmpty() && folders.size() + objects.size() < limit);
         return new Listing<>(folders, objects, token.isEmpty());
     }
 
-    private Listing<ObjectVersionEntry> versions(ObjectServiceClient server, String bucket, String prefix) {
+    private Listing<ObjectVersionSummary> versions(ObjectServiceClient server, String bucket, String prefix) {
         List<String> folders = new ArrayList<>();
-        List<ObjectVersionEntry> entries = new ArrayList<>();
-        ObjectVersionEntryPage page = new ObjectVersionEntryPage(List.of(), List.of(), true, "", "");
+        List<ObjectVersionSummary> entries = new ArrayList<>();
+        ListObjectVersionsResponse page = ListObjectVersionsResponse.getDefaultInstance();
         do {
-            page = server.versions(bucket, prefix, recursive ? "" : "/", page.keyMarker(), page.versionMarker());
-            folders.addAll(page.prefixes());
-            entries.addAll(page.versions());
-        } while (page.more() && folders.size() + entries.size() < limit);
-        return new Listing<>(folders, entries, !page.more());
+            page = server.versions(
+                    bucket, prefix, recursive ? "" : "/", page.getNextKeyMarker(), page.getNextVersionMarker());
+            folders.addAll(page.getCommonPrefixesList());
+            entries.addAll(page.getVersionsList());
+        } while (page.getMore() && folders.size() + entries.size() < limit);
+        return new Listing<>(folders, entries, !page.getMore());
     }
 
-    private static String text(Listing<ObjectEntry> listing) {
+    private static String text(Listing<ObjectSummary> listing) {
         Table table = new Table("SIZE", "LAST MODIFIED", "KEY");
         listing.folders().forEach(folder -> table.row("-", "-", TextStyle.FOLDER.cell(folder)));
         long bytes = 0;
-        for (ObjectEntry object : listing.objects()) {
+        for (ObjectSummary object : listing.objects()) {
             table.row(
-                    new HumanReadableBytes(object.size()),
-                    HumanReadableText.localTime(object.lastModified()),
-                    object.key());
-            bytes += object.size();
+                    new HumanReadableBytes(object.getSize()),
+                    HumanReadableText.localTime(MessageTimes.instant(object.getLastModified())),
+                    object.getKey());
+            bytes += object.getSize();
         }
         return withTotals(table, listing, "object", bytes);
     }
 
-    private static String versionText(Listing<ObjectVersionEntry> listing) {
+    private static String versionText(Listing<ObjectVersionSummary> listing) {
         Table table = new Table("SIZE", "LAST MODIFIED", "VERSION", "STATE", "KEY");
         listing.folders().forEach(folder -> table.row("-", "-", "-", "-", TextStyle.FOLDER.cell(folder)));
         long bytes = 0;
-        for (ObjectVersionEntry version : listing.objects()) {
-            TextStyle.Cell state = version.latest() ? TextStyle.GOOD.cell("current") : TextStyle.FAINT.cell("earlier");
+        for (ObjectVersionSummary version : listing.objects()) {
+            TextStyle.Cell state =
+                    version.getLatest() ? TextStyle.GOOD.cell("current") : TextStyle.FAINT.cell("earlier");
             table.row(
-                    version.deleteMarker() ? "-" : new HumanReadableBytes(version.size()),
-                    HumanReadableText.localTime(version.lastModified()),
-                    version.versionId(),
-                    version.deleteMarker() ? TextStyle.WARNING.cell("deleted") : state,
-                    version.key());
-            bytes += version.size();
+                    version.getDeleteMarker()
+                            ? "-"
+                            : new HumanReadableBytes(version.getObject().getSize()),
+                    HumanReadableText.localTime(
+                            MessageTimes.instant(version.getObject().getLastModified())),
+                    version.getVersionId(),
+                    version.getDeleteMarker() ? TextStyle.WARNING.cell("deleted") : state,
+                    version.getObject().getKey());
+            bytes += version.getObject().getSize();
         }
         return withTotals(table, listing, "version", bytes);
     }

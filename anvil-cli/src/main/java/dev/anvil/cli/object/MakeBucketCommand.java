@@ -1,5 +1,6 @@
 package dev.anvil.cli.object;
 
+import dev.anvil.api.v1.CreateBucketRequest;
 import dev.anvil.cli.argument.BucketNameConverter;
 import dev.anvil.cli.connection.ConnectionOptions;
 import dev.anvil.cli.output.CommandOutputMixin;
@@ -33,7 +34,11 @@ public class MakeBucketCommand implements Runnable {
     @Override
     public void run() {
         try (GatewayConnection server = connection.open()) {
-            server.buckets().create(bucket, region);
+            var _ = server.buckets()
+                    .createBucket(CreateBucketRequest.newBuilder()
+                            .setBucketName(bucket)
+                            .setRegion(region)
+                            .build());
         }
         output.show(Map.of("bucket", bucket), () -> "bucket " + bucket + " created");
     }

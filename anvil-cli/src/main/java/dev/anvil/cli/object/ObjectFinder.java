@@ -1,8 +1,8 @@
 package dev.anvil.cli.object;
 
+import dev.anvil.api.v1.ListObjectsResponse;
 import dev.anvil.cli.output.ErrorMessageFormatter;
 import dev.anvil.client.ClientFailure;
-import dev.anvil.client.ObjectEntryPage;
 import dev.anvil.client.ObjectServiceClient;
 import dev.anvil.client.RefusalReasonTrailer;
 import dev.anvil.client.ShellArgumentQuoter;
@@ -42,8 +42,9 @@ record ObjectFinder(ObjectServiceClient objects) {
 
     private boolean hasContent(TransferLocation.Remote folder) {
         try {
-            ObjectEntryPage page = objects.list(folder.bucket(), folder.key(), "/", "");
-            return !page.objects().isEmpty() || !page.prefixes().isEmpty();
+            ListObjectsResponse page = objects.list(folder.bucket(), folder.key(), "/", "");
+            return !page.getObjectsList().isEmpty()
+                    || !page.getCommonPrefixesList().isEmpty();
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() == Status.Code.PERMISSION_DENIED) {
                 return false;

@@ -1,9 +1,9 @@
 package dev.anvil.cli.object;
 
+import dev.anvil.api.v1.UploadedPart;
 import dev.anvil.cli.output.ProgressBar;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.ObjectServiceClient;
-import dev.anvil.client.UploadedPartSummary;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -63,7 +63,7 @@ final class ObjectTransfer {
         return switch (item) {
             case TransferItem.StoredObject object ->
                 SlowDownRetry.call(() -> objects.deleteIfMatch(
-                        object.bucket(), object.entry().key(), object.entry().etag()));
+                        object.bucket(), object.entry().getKey(), object.entry().getEtag()));
             case TransferItem.LocalFile file -> file.isUnchanged() && Files.deleteIfExists(file.path());
             case TransferItem.StandardInput _, TransferItem.Unusable _ ->
                 throw new IllegalArgumentException(item + " cannot be deleted");
@@ -92,7 +92,7 @@ final class ObjectTransfer {
 
     private String copyObject(TransferItem.StoredObject source, TransferLocation target, boolean deletesSource)
             throws IOException, InterruptedException {
-        String key = source.entry().key();
+        String key = source.entry().getKey();
         switch (target) {
             case TransferLocation.Remote remote -> {
                 // The marker of a folder has no counterpart if the target is a whole bucket.
@@ -117,7 +117,7 @@ final class ObjectTransfer {
                 out.flush();
             }
         }
-        return source.entry().etag();
+        return source.entry().getEtag();
     }
 
     /** A file that changes while it is read is not stored, because the object could be a mixture of its states. */
@@ -151,7 +151,7 @@ final class ObjectTransfer {
         ParallelUpload upload =
                 new ParallelUpload(objects, target, file, sizes, settings.parallel(), partStreams, progress);
         Optional<String> savedId = resumableUploads.find(entry);
-        Optional<Map<Integer, UploadedPartSummary>> uploadedParts = savedId.flatMap(upload::uploadedParts);
+        Optional<Map<Integer, UploadedPart>> uploadedParts = savedId.flatMap(upload::uploadedParts);
         String uploadId = uploadedParts.isPresent()
                 ? savedId.orElseThrow()
                 : objects.beginUpload(target.bucket(), target.key(), type);

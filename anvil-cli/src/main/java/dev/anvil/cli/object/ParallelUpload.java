@@ -1,10 +1,10 @@
 package dev.anvil.cli.object;
 
+import dev.anvil.api.v1.UploadedPart;
 import dev.anvil.cli.output.ErrorMessageFormatter;
 import dev.anvil.cli.output.ProgressBar;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.ObjectServiceClient;
-import dev.anvil.client.UploadedPartSummary;
 import dev.anvil.model.io.BulkInputStream;
 import io.github.resilience4j.core.IntervalFunction;
 import io.github.resilience4j.retry.Retry;
@@ -68,7 +68,7 @@ final class ParallelUpload {
     }
 
     /** Returns the parts that the server has, or empty if it does not know the upload. */
-    Optional<Map<Integer, UploadedPartSummary>> uploadedParts(String uploadId) {
+    Optional<Map<Integer, UploadedPart>> uploadedParts(String uploadId) {
         try {
             return Optional.of(objects.parts(target.bucket(), target.key(), uploadId));
         } catch (StatusRuntimeException e) {
@@ -80,24 +80,23 @@ final class ParallelUpload {
     }
 
     /** Returns the entity tag of the object. */
-    String run(String uploadId, Map<Integer, UploadedPartSummary> uploadedParts)
-            throws IOException, InterruptedException {
-        List<UploadedPartSummary> completed = new ArrayList<>();
+    String run(String uploadId, Map<Integer, UploadedPart> uploadedParts) throws IOException, InterruptedException {
+        List<UploadedPart> completed = new ArrayList<>();
         try (FileChannel file = FileChannel.open(source.path(), StandardOpenOption.READ);
                 ExecutorService executor = Executors.newFixedThreadPool(parallelism)) {
-            List<Future<UploadedPartSummary>> parts = new ArrayList<>();
+            List<Future<UploadedPart>> parts = new ArrayList<>();
             for (int part = 1; part <= sizes.parts(); part++) {
                 int number = part;
-                UploadedPartSummary uploaded = uploadedParts.get(number);
-                if (uploaded != null && uploaded.size() == sizes.length(number)) {
-                    progress.resume(uploaded.size());
+                UploadedPart uploaded = uploadedParts.get(number);
+                if (uploaded != null && uploaded.getSize() == sizes.length(number)) {
+                    progress.resume(uploaded.getSize());
                     parts.add(CompletableFuture.completedFuture(uploaded));
                 } else {
                     parts.add(executor.submit(() -> put(file, uploadId, number)));
                 }
             }
             try {
-                for (Future<UploadedPartSummary> part : parts) {
+                for (Future<UploadedPart> part : parts) {
                     completed.add(part.get());
                 }
             } catch (ExecutionException e) {
@@ -111,8 +110,7 @@ final class ParallelUpload {
         return SlowDownRetry.call(() -> objects.completeUpload(target.bucket(), target.key(), uploadId, completed));
     }
 
-    private UploadedPartSummary put(FileChannel file, String uploadId, int number)
-            throws IOException, InterruptedException {
+    private UploadedPart put(FileChannel file, String uploadId, int number) throws IOException, InterruptedException {
         streams.acquire();
         try {
             return putWithRetries(file, uploadId, number);
@@ -121,7 +119,7 @@ final class ParallelUpload {
         }
     }
 
-    private UploadedPartSummary putWithRetries(FileChannel file, String uploadId, int number)
+    private UploadedPart putWithRetries(FileChannel file, String uploadId, int number)
             throws IOException, InterruptedException {
         return SlowDownRetry.call(PART_RETRY, () -> {
             AtomicLong attemptBytes = new AtomicLong();

@@ -1,5 +1,6 @@
 package dev.anvil.cli.object;
 
+import dev.anvil.api.v1.DeleteBucketRequest;
 import dev.anvil.cli.argument.BucketNameConverter;
 import dev.anvil.cli.connection.ConnectionOptions;
 import dev.anvil.cli.output.CommandOutputMixin;
@@ -26,7 +27,10 @@ public class RemoveBucketCommand implements Runnable {
     @Override
     public void run() {
         try (GatewayConnection server = connection.open()) {
-            server.buckets().delete(bucket);
+            var _ = server.buckets()
+                    .deleteBucket(DeleteBucketRequest.newBuilder()
+                            .setBucketName(bucket)
+                            .build());
         }
         output.show(Map.of("removed", bucket), () -> "bucket " + bucket + " deleted");
     }

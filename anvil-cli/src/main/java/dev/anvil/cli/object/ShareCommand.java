@@ -1,5 +1,6 @@
 package dev.anvil.cli.object;
 
+import dev.anvil.api.v1.ObjectInfo;
 import dev.anvil.cli.argument.DurationConverter;
 import dev.anvil.cli.argument.ObjectReference;
 import dev.anvil.cli.connection.ConnectionOptions;
@@ -7,7 +8,6 @@ import dev.anvil.cli.output.CommandOutputMixin;
 import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.GatewayConnection;
-import dev.anvil.client.ObjectEntry;
 import dev.anvil.s3.xml.UrlEncoding;
 import java.net.URI;
 import java.time.Duration;
@@ -85,13 +85,13 @@ public final class ShareCommand implements Callable<Integer> {
             throw new ClientFailure(
                     "'" + endpoint + "' is not an address of S3: write for example https://s3.example.com");
         }
-        ObjectEntry entry;
+        ObjectInfo entry;
         try (GatewayConnection server = connection.open()) {
             entry = new ObjectFinder(server.objects())
                     .find(TransferLocation.Remote.of(object), version.id())
                     .entry();
         }
-        Link link = new Link(presign(endpoint, entry.region()), Instant.now().plus(validity));
+        Link link = new Link(presign(endpoint, entry.getRegion()), Instant.now().plus(validity));
         output.show(link, link::url);
         output.remark("valid until " + HumanReadableText.localTime(link.expires())
                 + (LOOPBACK.contains(endpoint.getHost())

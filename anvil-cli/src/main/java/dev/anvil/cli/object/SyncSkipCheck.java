@@ -1,5 +1,6 @@
 package dev.anvil.cli.object;
 
+import dev.anvil.client.MessageTimes;
 import dev.anvil.model.crypto.Hashes;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,22 +30,24 @@ record SyncSkipCheck(boolean trustDownloads, boolean trustOlderFiles, long partB
         if (source instanceof TransferItem.StoredObject object) {
             return switch (target) {
                 case TransferItem.StoredObject copy ->
-                    object.entry().etag().equals(copy.entry().etag());
+                    object.entry().getEtag().equals(copy.entry().getEtag());
                 case TransferItem.LocalFile file ->
                     (trustDownloads && wasDownloaded(file, object))
-                            || hasEtag(file, object.entry().etag());
+                            || hasEtag(file, object.entry().getEtag());
                 default -> false;
             };
         }
         return source instanceof TransferItem.LocalFile file
                 && target instanceof TransferItem.StoredObject object
                 && ((trustOlderFiles && isOlder(file, object))
-                        || hasEtag(file, object.entry().etag()));
+                        || hasEtag(file, object.entry().getEtag()));
     }
 
     /** A download gives the file the time of the object. */
     private static boolean wasDownloaded(TransferItem.LocalFile file, TransferItem.StoredObject object) {
-        return file.modified().toInstant().equals(object.entry().lastModified());
+        return file.modified()
+                .toInstant()
+                .equals(MessageTimes.instant(object.entry().getLastModified()));
     }
 
     /** The time of the last status change also reveals a file that was replaced by an older one. */
@@ -52,7 +55,7 @@ record SyncSkipCheck(boolean trustDownloads, boolean trustOlderFiles, long partB
         return file.changed()
                 .toInstant()
                 .plus(CLOCK_TOLERANCE)
-                .isBefore(object.entry().lastModified());
+                .isBefore(MessageTimes.instant(object.entry().getLastModified()));
     }
 
     /** The ETag of a multipart object depends on the size of its parts: ours, or that of the AWS CLI or rclone. */

@@ -1,6 +1,6 @@
 package dev.anvil.cli.object;
 
-import dev.anvil.client.ObjectEntry;
+import dev.anvil.api.v1.ObjectInfo;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,20 +57,20 @@ sealed interface TransferItem {
     }
 
     /** An object. The version id is empty for the current version. */
-    record StoredObject(String bucket, ObjectEntry entry, String versionId) implements TransferItem {
+    record StoredObject(String bucket, ObjectInfo entry, String versionId) implements TransferItem {
         /** Consoles create an empty folder as an empty object whose key ends with a slash. */
         boolean isFolderMarker() {
-            return entry.key().endsWith("/") && entry.size() == 0;
+            return entry.getKey().endsWith("/") && entry.getContentLength() == 0;
         }
 
         @Override
         public TransferLocation location() {
-            return new TransferLocation.Remote(bucket, entry.key());
+            return new TransferLocation.Remote(bucket, entry.getKey());
         }
 
         @Override
         public long size() {
-            return entry.size();
+            return entry.getContentLength();
         }
     }
 

@@ -1,6 +1,6 @@
 package dev.anvil.cli.output;
 
-import dev.anvil.client.Rebalancing;
+import dev.anvil.admin.v1.RebalancingStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -9,39 +9,43 @@ import java.util.Optional;
 public final class RebalancingProgressFormatter {
     private RebalancingProgressFormatter() {}
 
-    public static String of(Rebalancing rebalancing) {
-        String progress = rebalancing.remainingBytes() == 0
+    public static String of(RebalancingStatus rebalancing) {
+        long total = rebalancing.getMovedBytes() + rebalancing.getRemainingBytes();
+        String progress = rebalancing.getRemainingBytes() == 0
                 ? ""
-                : ": " + new HumanReadableBytes(rebalancing.movedBytes()) + " of about "
-                        + new HumanReadableBytes(rebalancing.totalBytes()) + " ("
-                        + 100 * rebalancing.movedBytes() / rebalancing.totalBytes() + " %)";
-        String text = switch (rebalancing.state()) {
-            case IDLE -> idle(rebalancing);
-            case CHECKING -> "checking where objects are stored";
-            case MOVING -> "moving" + progress + end(Duration.ofSeconds(rebalancing.remainingSeconds()));
-            case WAITING -> "waiting for repairs or drains" + progress;
-            case PAUSED -> "paused" + progress + "; continue with `anvil admin rebalance resume`";
+                : ": " + new HumanReadableBytes(rebalancing.getMovedBytes()) + " of about "
+                        + new HumanReadableBytes(total) + " ("
+                        + 100 * rebalancing.getMovedBytes() / total + " %)";
+        String text = switch (rebalancing.getState()) {
+            case REBALANCING_STATE_IDLE -> idle(rebalancing);
+            case REBALANCING_STATE_CHECKING, REBALANCING_STATE_UNSPECIFIED, UNRECOGNIZED ->
+                "checking where objects are stored";
+            case REBALANCING_STATE_MOVING ->
+                "moving" + progress + end(Duration.ofSeconds(rebalancing.getRemainingSeconds()));
+            case REBALANCING_STATE_WAITING -> "waiting for repairs or drains" + progress;
+            case REBALANCING_STATE_PAUSED -> "paused" + progress + "; continue with `anvil admin rebalance resume`";
         };
-        return rebalancing.failedBlobs() == 0
+        return rebalancing.getFailedBlobs() == 0
                 ? text
-                : text + "; blobs that could not be moved: " + rebalancing.failedBlobs()
+                : text + "; blobs that could not be moved: " + rebalancing.getFailedBlobs()
                         + " (see the log of the workers)";
     }
 
     /** Explains why more space is used after shards have moved. */
-    public static Optional<String> oldShards(Rebalancing rebalancing) {
-        return rebalancing.keepsOldShards()
+    public static Optional<String> oldShards(RebalancingStatus rebalancing) {
+        return rebalancing.getKeepsOldShards()
                 ? Optional.of("the used space includes moved and deleted shards that backups refer to")
                 : Optional.empty();
     }
 
-    private static String idle(Rebalancing rebalancing) {
-        if (rebalancing.started().isEmpty()) {
+    private static String idle(RebalancingStatus rebalancing) {
+        if (rebalancing.getStartedMillis() == 0) {
             return "idle";
         }
-        return "idle; the last pass began " + HumanReadableText.ago(Instant.parse(rebalancing.started()))
+        return "idle; the last pass began "
+                + HumanReadableText.ago(Instant.ofEpochMilli(rebalancing.getStartedMillis()))
                 + " and moved "
-                + (rebalancing.movedBytes() == 0 ? "nothing" : new HumanReadableBytes(rebalancing.movedBytes()));
+                + (rebalancing.getMovedBytes() == 0 ? "nothing" : new HumanReadableBytes(rebalancing.getMovedBytes()));
     }
 
     private static String end(Duration remaining) {

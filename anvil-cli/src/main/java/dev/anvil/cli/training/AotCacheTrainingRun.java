@@ -21,6 +21,8 @@ public final class AotCacheTrainingRun {
             "status",
             "ls",
             "ls bucket",
+            "ls bucket --json",
+            "status --json",
             "ls --versions bucket --json",
             "cp s3://bucket/a FOLDER/",
             "cp FOLDER/a s3://bucket/",

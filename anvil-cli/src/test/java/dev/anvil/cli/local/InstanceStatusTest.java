@@ -2,7 +2,6 @@ package dev.anvil.cli.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.client.DriveSpace;
 import dev.anvil.model.RedundancyScheme;
 import dev.anvil.model.finding.Finding;
 import dev.anvil.model.finding.Finding.Kind;
@@ -14,6 +13,8 @@ import dev.anvil.model.redundancy.RedundancyReport;
 import dev.anvil.model.redundancy.RedundancyReport.Repair;
 import dev.anvil.model.redundancy.RedundancyReport.State;
 import dev.anvil.model.redundancy.RedundancyReport.StoredObjects;
+import dev.anvil.status.DriveSpace;
+import dev.anvil.status.NodeInfo;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -121,7 +122,7 @@ class InstanceStatusTest {
                 List.of(new InstanceStatus.Memory("grpc-calls", "heap", 1 << 10, 9 << 20)),
                 List.of(),
                 List.of(new InstanceStatus.Drive(
-                        "/data/drive-3", "first", "id", "down", "Input/output error", 0, 0, 0)),
+                        "/data/drive-3", "first", "id", NodeInfo.State.DOWN, "Input/output error", 0, 0, 0)),
                 new DriveSpace(1 << 10, 3 << 20, 4 << 20),
                 duringARepair(),
                 "ISA-L",

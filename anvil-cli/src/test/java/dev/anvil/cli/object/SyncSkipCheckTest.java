@@ -2,13 +2,13 @@ package dev.anvil.cli.object;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.client.ObjectEntry;
+import dev.anvil.api.v1.ObjectInfo;
+import dev.anvil.client.MessageTimes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,7 +28,12 @@ class SyncSkipCheckTest {
             String content, String arguments, boolean skipped, @TempDir Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve("a"), content);
         Instant uploaded = Files.getLastModifiedTime(file).toInstant().plus(Duration.ofDays(1));
-        ObjectEntry object = new ObjectEntry("a", 3, MD5_OF_NEW, uploaded, "", Map.of(), "", "");
+        ObjectInfo object = ObjectInfo.newBuilder()
+                .setKey("a")
+                .setContentLength(3)
+                .setEtag(MD5_OF_NEW)
+                .setLastModified(MessageTimes.message(uploaded))
+                .build();
         SyncSkipCheck skipCheck = CommandLine.populateCommand(new SyncCommand(), arguments.split(" "))
                 .skipCheck();
         assertThat(skipCheck.isSame(TransferItem.LocalFile.read(file), new TransferItem.StoredObject("b", object, "")))

@@ -1,13 +1,15 @@
 package dev.anvil.console.admin;
 
-import dev.anvil.client.AdminServiceClient;
-import dev.anvil.client.BucketEntry;
-import dev.anvil.client.BucketServiceClient;
+import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
+import dev.anvil.admin.v1.ClusterView;
+import dev.anvil.admin.v1.GetViewRequest;
+import dev.anvil.api.v1.Bucket;
+import dev.anvil.api.v1.BucketServiceGrpc.BucketServiceBlockingStub;
+import dev.anvil.api.v1.History;
 import dev.anvil.client.BucketUsageAndPermissions;
-import dev.anvil.client.ClusterInfo;
-import dev.anvil.client.DriveSpace;
-import dev.anvil.client.NodeInfo;
-import dev.anvil.client.history.BucketHistory;
+import dev.anvil.client.Listings;
+import dev.anvil.client.MessageTimes;
+import dev.anvil.client.StoreHealth;
 import dev.anvil.console.limit.ReservesMemory;
 import dev.anvil.console.peer.EmptyIfAccessDenied;
 import dev.anvil.console.peer.GatewaySettings;
@@ -15,6 +17,8 @@ import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.session.ConsoleSession;
 import dev.anvil.model.finding.Finding;
 import dev.anvil.model.redundancy.RedundancyReport;
+import dev.anvil.status.DriveSpace;
+import dev.anvil.status.NodeInfo;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -56,14 +60,14 @@ final class AdminHomeController {
         if (!client.isAdministrator(session)) {
             return "redirect:/buckets";
         }
-        AdminServiceClient server = client.administration(session);
-        List<Finding> findings = server.findings();
+        AdminServiceBlockingStub server = client.administration(session);
+        List<Finding> findings = StoreHealth.findings(server);
         if (findings.stream().anyMatch(finding -> finding.kind() == Finding.Kind.CATALOGUE_UNREACHABLE)) {
             // Only that page can show the findings and the nodes without the catalogue.
             return "redirect:" + Finding.CLUSTER_PAGE;
         }
         DriveSpace space = addStatus(server, findings, model);
-        model.addAttribute("forecast", SpaceForecast.text(server.traffic(Instant.EPOCH), space.freeBytes()));
+        model.addAttribute("forecast", SpaceForecast.text(Listings.traffic(server, Instant.EPOCH), space.freeBytes()));
         model.addAttribute(
                 "changes", AuditSentence.newest(client, session, MAX_ROWS).toList());
         model.addAttribute("grafana", settings.grafana());
@@ -73,18 +77,19 @@ final class AdminHomeController {
     /** The part of the page that is refreshed. It does not read the traffic of the whole hour. */
     @GetMapping("/admin/home/status")
     String status(ConsoleSession session, Model model) {
-        AdminServiceClient server = client.administration(session);
-        DriveSpace _ = addStatus(server, server.findings(), model);
+        AdminServiceBlockingStub server = client.administration(session);
+        DriveSpace _ = addStatus(server, StoreHealth.findings(server), model);
         return "admin/home :: status";
     }
 
-    private DriveSpace addStatus(AdminServiceClient server, List<Finding> findings, Model model) {
-        ClusterInfo cluster = server.clusterView();
-        List<NodeInfo> nodes = cluster.activeNodes();
-        TrafficTotals traffic = TrafficTotals.of(server.traffic(clock.instant().minus(RECENT)));
+    private DriveSpace addStatus(AdminServiceBlockingStub server, List<Finding> findings, Model model) {
+        ClusterView cluster = server.getClusterView(GetViewRequest.getDefaultInstance());
+        List<NodeInfo> nodes = NodeInfo.active(cluster);
+        TrafficTotals traffic =
+                TrafficTotals.of(Listings.traffic(server, clock.instant().minus(RECENT)));
         DriveSpace space = DriveSpace.of(nodes);
-        RedundancyReport redundancy = server.redundancy();
-        model.addAttribute("region", cluster.region());
+        RedundancyReport redundancy = StoreHealth.redundancy(server);
+        model.addAttribute("region", cluster.getRegion());
         model.addAttribute("nodeCount", nodes.size());
         model.addAttribute(
                 "driveCount",
@@ -100,26 +105,27 @@ final class AdminHomeController {
     @GetMapping("/admin/home/buckets")
     @ReservesMemory
     String recentBuckets(@RequestParam(defaultValue = "") List<String> opened, ConsoleSession session, Model model) {
-        BucketServiceClient buckets = client.buckets(session);
+        BucketServiceBlockingStub buckets = client.buckets(session);
         List<String> first = opened.stream().limit(MAX_ROWS).toList();
         model.addAttribute(
                 "buckets",
-                EmptyIfAccessDenied.get(() -> buckets.list("")).orElse(List.of()).stream()
-                        .sorted(Comparator.comparingInt((BucketEntry bucket) ->
-                                        first.contains(bucket.name()) ? first.indexOf(bucket.name()) : MAX_ROWS)
-                                .thenComparing(BucketEntry::created, Comparator.reverseOrder()))
+                EmptyIfAccessDenied.get(() -> Listings.ownBuckets(buckets, "").toList()).orElse(List.of()).stream()
+                        .sorted(Comparator.comparingInt((Bucket bucket) ->
+                                        first.contains(bucket.getName()) ? first.indexOf(bucket.getName()) : MAX_ROWS)
+                                .thenComparing(
+                                        each -> MessageTimes.instant(each.getCreated()), Comparator.reverseOrder()))
                         .limit(MAX_ROWS)
-                        .map(bucket -> recentBucket(session, bucket.name()))
+                        .map(bucket -> recentBucket(session, bucket.getName()))
                         .toList());
         return "admin/home-buckets :: buckets";
     }
 
     private RecentBucket recentBucket(ConsoleSession session, String name) {
         Optional<BucketUsageAndPermissions> usage = EmptyIfAccessDenied.get(
-                        () -> client.buckets(session).describe(name, ""))
+                        () -> BucketUsageAndPermissions.of(client.buckets(session), name, ""))
                 .filter(access -> access.allows("object:list"));
         boolean isBranch = usage.flatMap(access -> client.historyOf(session, name, access))
-                .map(BucketHistory::branch)
+                .filter(History::hasBranch)
                 .isPresent();
         return new RecentBucket(name, usage.orElse(null), isBranch);
     }
@@ -128,9 +134,8 @@ final class AdminHomeController {
     @GetMapping("/admin/home/traffic")
     @ResponseBody
     List<TrafficChartPoint> traffic(ConsoleSession session, @RequestParam(defaultValue = "0") long after) {
-        return client
-                .administration(session)
-                .traffic(Instant.ofEpochSecond(Math.clamp(after, 0, Integer.MAX_VALUE)))
+        return Listings.traffic(
+                        client.administration(session), Instant.ofEpochSecond(Math.clamp(after, 0, Integer.MAX_VALUE)))
                 .stream()
                 .map(TrafficChartPoint::of)
                 .toList();

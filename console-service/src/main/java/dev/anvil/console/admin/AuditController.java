@@ -1,6 +1,6 @@
 package dev.anvil.console.admin;
 
-import dev.anvil.client.AuditEntryInfo;
+import dev.anvil.admin.v1.AuditEntry;
 import dev.anvil.console.limit.ReservesMemory;
 import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.session.ConsoleSession;
@@ -39,8 +39,9 @@ final class AuditController {
 
     /** Returns whether the line contains all words. */
     private static boolean matches(AuditSentence sentence, String words) {
-        AuditEntryInfo line = sentence.entry();
-        String text = String.join(" ", sentence.text(), line.actor(), line.action(), line.subject(), line.detail())
+        AuditEntry line = sentence.entry();
+        String text = String.join(
+                        " ", sentence.text(), line.getActor(), line.getAction(), line.getSubject(), line.getDetail())
                 .toLowerCase(Locale.ROOT);
         return Stream.of(words.split(" ")).allMatch(text::contains);
     }

@@ -1,8 +1,10 @@
 package dev.anvil.console.admin;
 
-import dev.anvil.client.AdminServiceClient;
-import dev.anvil.client.AuditEntryInfo;
-import dev.anvil.client.TenantInfo;
+import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
+import dev.anvil.admin.v1.AuditEntry;
+import dev.anvil.admin.v1.GetTenantRequest;
+import dev.anvil.admin.v1.Tenant;
+import dev.anvil.client.Listings;
 import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.session.ConsoleSession;
 import java.util.ArrayList;
@@ -20,7 +22,7 @@ import java.util.stream.Stream;
  *
  * @param parts the words after the actor
  */
-public record AuditSentence(String actor, List<Fragment> parts, AuditEntryInfo entry) {
+public record AuditSentence(String actor, List<Fragment> parts, AuditEntry entry) {
     private static final String UNKNOWN_RESULT = " (result unknown)";
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
     private static final Pattern IAM_IDENTIFIER =
@@ -138,28 +140,30 @@ public record AuditSentence(String actor, List<Fragment> parts, AuditEntryInfo e
 
     /** Returns the newest entries. */
     static Stream<AuditSentence> newest(SignedInGatewayClient client, ConsoleSession session, int limit) {
-        AdminServiceClient server = client.administration(session);
-        Stream<AuditEntryInfo> entries = server.audit(limit);
-        TenantInfo own = server.tenant(client.profile(session).tenant());
-        return entries.map(entry -> of(entry, own.name(), own.accountId()));
+        AdminServiceBlockingStub server = client.administration(session);
+        Stream<AuditEntry> entries = Listings.audit(server, limit);
+        Tenant own = server.getTenant(GetTenantRequest.newBuilder()
+                .setName(client.profile(session).tenant())
+                .build());
+        return entries.map(entry -> of(entry, own.getName(), own.getAccountId()));
     }
 
     /** Names in the reader's tenant are short. Others keep their tenant or account, since each can have an "admin". */
-    static AuditSentence of(AuditEntryInfo entry, String tenant, String account) {
-        boolean unknown = entry.detail().endsWith(UNKNOWN_RESULT);
+    static AuditSentence of(AuditEntry entry, String tenant, String account) {
+        boolean unknown = entry.getDetail().endsWith(UNKNOWN_RESULT);
         String detail = unknown
-                ? entry.detail().substring(0, entry.detail().length() - UNKNOWN_RESULT.length())
-                : entry.detail();
-        Map<String, String> values = entry.action().startsWith("iam:") ? iamNames(detail) : new HashMap<>();
-        values.put("subject", shortName(entry.subject(), tenant));
+                ? entry.getDetail().substring(0, entry.getDetail().length() - UNKNOWN_RESULT.length())
+                : entry.getDetail();
+        Map<String, String> values = entry.getAction().startsWith("iam:") ? iamNames(detail) : new HashMap<>();
+        values.put("subject", shortName(entry.getSubject(), tenant));
         values.put("detail", detail);
-        values.put("action", entry.action());
-        String sentence = sentence(entry.action(), detail);
+        values.put("action", entry.getAction());
+        String sentence = sentence(entry.getAction(), detail);
         if (PLACEHOLDER.matcher(sentence).results().anyMatch(found -> !values.containsKey(found.group(1)))) {
             sentence = sentence("", "");
         }
         return new AuditSentence(
-                actor(entry.actor(), tenant, account),
+                actor(entry.getActor(), tenant, account),
                 parts(sentence + (unknown ? UNKNOWN_RESULT : ""), values),
                 entry);
     }

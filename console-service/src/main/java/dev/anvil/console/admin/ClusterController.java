@@ -1,18 +1,35 @@
 package dev.anvil.console.admin;
 
-import dev.anvil.client.AdminServiceClient;
-import dev.anvil.client.ClusterInfo;
-import dev.anvil.client.DriveShardCount;
-import dev.anvil.client.DriveSpace;
-import dev.anvil.client.NodeInfo;
-import dev.anvil.client.NodeInvitation;
-import dev.anvil.client.Rebalancing;
-import dev.anvil.client.TaskCounts;
+import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
+import dev.anvil.admin.v1.ClusterView;
+import dev.anvil.admin.v1.CountNodeShardsRequest;
+import dev.anvil.admin.v1.CountTasksRequest;
+import dev.anvil.admin.v1.CountTasksResponse;
+import dev.anvil.admin.v1.DriveShards;
+import dev.anvil.admin.v1.GetCallerRequest;
+import dev.anvil.admin.v1.GetDrainPreviewRequest;
+import dev.anvil.admin.v1.GetRebalancingRequest;
+import dev.anvil.admin.v1.GetViewRequest;
+import dev.anvil.admin.v1.InviteNodeRequest;
+import dev.anvil.admin.v1.InviteNodeResponse;
+import dev.anvil.admin.v1.NodeState;
+import dev.anvil.admin.v1.PauseRebalancingRequest;
+import dev.anvil.admin.v1.RebalancingStatus;
+import dev.anvil.admin.v1.SetNodeStateRequest;
+import dev.anvil.admin.v1.TaskState;
+import dev.anvil.admin.v1.TaskType;
+import dev.anvil.client.Listings;
+import dev.anvil.client.StoreHealth;
 import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.session.ConsoleSession;
 import dev.anvil.model.finding.Finding;
+import dev.anvil.status.DrainDelays;
+import dev.anvil.status.DriveSpace;
+import dev.anvil.status.EnumWords;
+import dev.anvil.status.NodeInfo;
+import dev.anvil.status.TaskMessages;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -29,7 +46,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 /** Nodes, drives and zones, and the repair of objects that lost some of their redundancy. */
 @Controller
 final class ClusterController {
-    private static final Set<String> WORKING = Set.of("up", "draining");
+    private static final Set<NodeInfo.State> WORKING = Set.of(NodeInfo.State.UP, NodeInfo.State.DRAINING);
 
     private final SignedInGatewayClient client;
     private final InstantSource clock;
@@ -41,20 +58,22 @@ final class ClusterController {
 
     @GetMapping("/admin/cluster")
     String cluster(ConsoleSession session, Model model) {
-        ClusterInfo cluster = client.administration(session).clusterView();
-        List<NodeInfo> nodes = cluster.activeNodes();
+        ClusterView cluster = client.administration(session).getClusterView(GetViewRequest.getDefaultInstance());
+        List<NodeInfo> nodes = NodeInfo.active(cluster);
         List<NodeInfo.Drive> drives =
                 nodes.stream().flatMap(node -> node.drives().stream()).toList();
-        model.addAttribute("region", cluster.region());
+        model.addAttribute("region", cluster.getRegion());
         model.addAttribute(
                 "problems",
-                client.administration(session).findings().stream()
+                StoreHealth.findings(client.administration(session)).stream()
                         .filter(finding -> finding.isProblem() && finding.page().startsWith(Finding.CLUSTER_PAGE))
                         .toList());
         model.addAttribute("zones", Zone.of(nodes));
         model.addAttribute(
                 "retired",
-                cluster.nodes().stream().filter(NodeInfo::isDecommissioned).toList());
+                NodeInfo.all(cluster).stream()
+                        .filter(NodeInfo::isDecommissioned)
+                        .toList());
         model.addAttribute("nodeCount", nodes.size());
         model.addAttribute(
                 "nodesAway",
@@ -68,21 +87,26 @@ final class ClusterController {
         model.addAttribute(
                 "drivesDraining",
                 drives.stream()
-                        .filter(drive -> drive.state().equals("draining"))
+                        .filter(drive -> drive.state() == NodeInfo.State.DRAINING)
                         .count());
         model.addAttribute("space", DriveSpace.of(nodes));
-        model.addAttribute("redundancy", client.administration(session).redundancy());
-        model.addAttribute("loopback", cluster.clusterAddress().startsWith("/ip4/127."));
-        model.addAttribute("canInvite", client.administration(session).canInviteNodes());
+        model.addAttribute("redundancy", StoreHealth.redundancy(client.administration(session)));
+        model.addAttribute("loopback", cluster.getClusterAddress().startsWith("/ip4/127."));
+        model.addAttribute(
+                "canInvite",
+                client.administration(session)
+                        .getCaller(GetCallerRequest.getDefaultInstance())
+                        .getCanInviteNodes());
         return "admin/cluster";
     }
 
     /** Returns the part of the dialog "Add a node" that contains the command for the other machine. */
     @PostMapping("/admin/cluster/invitations")
     String invite(ConsoleSession session, Model model) {
-        NodeInvitation invitation = client.administration(session).inviteNode();
-        model.addAttribute("invitation", invitation.command());
-        model.addAttribute("expires", clock.instant().plus(invitation.validity()));
+        InviteNodeResponse invitation =
+                client.administration(session).inviteNode(InviteNodeRequest.getDefaultInstance());
+        model.addAttribute("invitation", invitation.getCommand());
+        model.addAttribute("expires", clock.instant().plus(Duration.ofSeconds(invitation.getValidSeconds())));
         return "admin/node :: invitation";
     }
 
@@ -90,7 +114,12 @@ final class ClusterController {
     @GetMapping("/admin/cluster/nodes/{id}/drain")
     String drainDialog(@PathVariable String id, ConsoleSession session, Model model) {
         addNode(id, session, model);
-        model.addAttribute("plan", client.administration(session).previewDrain(id));
+        model.addAttribute(
+                "plan",
+                client.administration(session)
+                        .getDrainPreview(GetDrainPreviewRequest.newBuilder()
+                                .setNodeId(id)
+                                .build()));
         return "admin/node :: drain";
     }
 
@@ -102,11 +131,11 @@ final class ClusterController {
     }
 
     private void addNode(String id, ConsoleSession session, Model model) {
-        List<NodeInfo> nodes = client.administration(session).clusterView().nodes();
+        List<NodeInfo> nodes = Listings.nodes(client.administration(session));
         NodeInfo chosen = find(nodes, id);
         model.addAttribute("node", chosen);
 
-        model.addAttribute("redundancy", client.administration(session).redundancy());
+        model.addAttribute("redundancy", StoreHealth.redundancy(client.administration(session)));
     }
 
     private static NodeInfo find(List<NodeInfo> nodes, String id) {
@@ -119,23 +148,27 @@ final class ClusterController {
 
     @GetMapping("/admin/cluster/repairs")
     String failedRepairs(ConsoleSession session, Model model) {
-        TaskCounts tasks = client.administration(session).countTasks();
-        model.addAttribute("failed", tasks.count("repair-blob", "dead-letter"));
+        CountTasksResponse tasks = client.administration(session).countTasks(CountTasksRequest.getDefaultInstance());
+        model.addAttribute(
+                "failed", TaskMessages.count(tasks, TaskType.TASK_TYPE_REPAIR_BLOB, TaskState.TASK_STATE_DEAD_LETTER));
         return "admin/progress :: failedRepairs";
     }
 
     @GetMapping("/admin/cluster/rebalancing")
     String rebalancing(ConsoleSession session, Model model) {
-        Rebalancing rebalancing = client.administration(session).rebalancing();
+        RebalancingStatus rebalancing =
+                client.administration(session).getRebalancing(GetRebalancingRequest.getDefaultInstance());
         model.addAttribute("rebalancing", rebalancing);
-        model.addAttribute("remaining", Duration.ofSeconds(rebalancing.remainingSeconds()));
-        model.addAttribute("keepsOldShards", rebalancing.keepsOldShards());
+        model.addAttribute("remaining", Duration.ofSeconds(rebalancing.getRemainingSeconds()));
+        model.addAttribute("keepsOldShards", rebalancing.getKeepsOldShards());
         return "admin/progress :: rebalancing";
     }
 
     @PostMapping("/admin/cluster/rebalancing")
     String pauseRebalancing(@RequestParam boolean paused, ConsoleSession session, HttpServletResponse response) {
-        Rebalancing _ = client.administration(session).pauseRebalancing(paused);
+        var _ = client.administration(session)
+                .pauseRebalancing(
+                        PauseRebalancingRequest.newBuilder().setPaused(paused).build());
         FlashMessage.success(response, paused ? "Rebalancing was paused" : "Rebalancing was resumed");
         return "redirect:/admin/cluster";
     }
@@ -148,15 +181,17 @@ final class ClusterController {
             @RequestParam(defaultValue = "0") long first,
             ConsoleSession session,
             Model model) {
-        AdminServiceClient server = client.administration(session);
+        AdminServiceBlockingStub server = client.administration(session);
         model.addAttribute(
                 "isDrive",
-                server.clusterView().nodes().stream()
-                        .noneMatch(any -> any.nodeId().equals(node)));
-        List<DriveShardCount> counts = server.nodeShards(node);
-        List<String> drives = counts.stream().map(DriveShardCount::driveId).toList();
-        model.addAttribute("obstacle", server.drainDelays().ofAny(drives).orElse(null));
-        long left = counts.stream().mapToLong(DriveShardCount::shards).sum();
+                Listings.nodes(server).stream().noneMatch(any -> any.nodeId().equals(node)));
+        List<DriveShards> counts = server.countNodeShards(
+                        CountNodeShardsRequest.newBuilder().setNodeId(node).build())
+                .getDrivesList();
+        List<String> drives = counts.stream().map(DriveShards::getDriveId).toList();
+        model.addAttribute(
+                "obstacle", DrainDelays.read(server::listTasks).ofAny(drives).orElse(null));
+        long left = counts.stream().mapToLong(DriveShards::getShards).sum();
         model.addAttribute("node", node);
         model.addAttribute("shards", ProgressEstimate.of(clock.instant(), since, first, left));
         return "admin/progress :: drain";
@@ -177,7 +212,12 @@ final class ClusterController {
                 throw new ProblemException(
                         HttpStatus.BAD_REQUEST, "Unknown state '" + state + "'", "Use the buttons of the page.");
         };
-        ClusterInfo _ = client.administration(session).setNodeState(node, state, acceptLoss, "");
+        var _ = client.administration(session)
+                .setNodeState(SetNodeStateRequest.newBuilder()
+                        .setNodeId(node)
+                        .setState(EnumWords.parse(NodeState.class, state).orElseThrow())
+                        .setAcceptLoss(acceptLoss)
+                        .build());
         FlashMessage.success(response, done);
         return "redirect:/admin/cluster";
     }

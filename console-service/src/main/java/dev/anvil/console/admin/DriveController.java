@@ -1,13 +1,22 @@
 package dev.anvil.console.admin;
 
-import dev.anvil.client.AdminServiceClient;
-import dev.anvil.client.DriveShardCount;
-import dev.anvil.client.NodeInfo;
+import dev.anvil.admin.v1.AddDriveRequest;
+import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
+import dev.anvil.admin.v1.CountNodeShardsRequest;
+import dev.anvil.admin.v1.DriveShards;
+import dev.anvil.admin.v1.GetDrainPreviewRequest;
+import dev.anvil.admin.v1.NodeState;
+import dev.anvil.admin.v1.ReleaseDriveRequest;
+import dev.anvil.admin.v1.SetNodeStateRequest;
+import dev.anvil.client.Listings;
+import dev.anvil.client.StoreHealth;
 import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.session.ConsoleSession;
 import dev.anvil.model.RedundancyScheme;
+import dev.anvil.status.EnumWords;
+import dev.anvil.status.NodeInfo;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.InstantSource;
 import java.util.List;
@@ -35,7 +44,7 @@ final class DriveController {
 
     @GetMapping("/admin/cluster/drives/{id}")
     String drive(@PathVariable String id, ConsoleSession session, Model model) {
-        List<NodeInfo> nodes = client.administration(session).clusterView().activeNodes();
+        List<NodeInfo> nodes = Listings.activeNodes(client.administration(session));
         DriveOfNode found = find(nodes, id)
                 .orElseThrow(() -> new ProblemException(
                         HttpStatus.NOT_FOUND,
@@ -51,7 +60,7 @@ final class DriveController {
                         .filter(other -> other.disk().equals(found.drive().disk())
                                 && !other.driveId().equals(id))
                         .count());
-        model.addAttribute("redundancy", client.administration(session).redundancy());
+        model.addAttribute("redundancy", StoreHealth.redundancy(client.administration(session)));
         return "admin/drive";
     }
 
@@ -66,16 +75,21 @@ final class DriveController {
             @RequestParam(defaultValue = "0") long first,
             ConsoleSession session,
             Model model) {
-        AdminServiceClient server = client.administration(session);
-        List<NodeInfo> nodes = server.clusterView().activeNodes();
+        AdminServiceBlockingStub server = client.administration(session);
+        List<NodeInfo> nodes = Listings.activeNodes(server);
         Optional<DriveOfNode> missing =
                 find(nodes, id).filter(found -> !found.drive().isReadable());
         if (missing.isEmpty()) {
             return "admin/progress :: driveChanged";
         }
-        long left = server.nodeShards(missing.get().node().nodeId()).stream()
-                .filter(count -> count.driveId().equals(id))
-                .mapToLong(DriveShardCount::shards)
+        long left = server
+                .countNodeShards(CountNodeShardsRequest.newBuilder()
+                        .setNodeId(missing.get().node().nodeId())
+                        .build())
+                .getDrivesList()
+                .stream()
+                .filter(count -> count.getDriveId().equals(id))
+                .mapToLong(DriveShards::getShards)
                 .sum();
         long writable = nodes.stream()
                 .flatMap(node -> node.drives().stream())
@@ -86,7 +100,7 @@ final class DriveController {
         model.addAttribute("writable", writable);
         model.addAttribute(
                 "needed",
-                Optional.ofNullable(server.redundancy().scheme())
+                Optional.ofNullable(StoreHealth.redundancy(server).scheme())
                         .map(RedundancyScheme::shards)
                         .orElse(1));
         return "admin/progress :: driveRepair";
@@ -98,14 +112,20 @@ final class DriveController {
             @RequestParam String path,
             ConsoleSession session,
             HttpServletResponse response) {
-        String _ = client.administration(session).addDrive(node, path.strip(), "");
+        String _ = client.administration(session)
+                .addDrive(AddDriveRequest.newBuilder()
+                        .setNodeId(node)
+                        .setPath(path.strip())
+                        .build())
+                .getDriveId();
         FlashMessage.success(response, "The drive is in service, and is listed in a few seconds");
         return "redirect:/admin/cluster";
     }
 
     @PostMapping("/admin/cluster/drives/{id}/release")
     String release(@PathVariable String id, ConsoleSession session, HttpServletResponse response) {
-        client.administration(session).releaseDrive(id);
+        var _ = client.administration(session)
+                .releaseDrive(ReleaseDriveRequest.newBuilder().setDriveId(id).build());
         FlashMessage.success(response, "The drive was released: unmount it, and mount an empty disk");
         return "redirect:/admin/cluster";
     }
@@ -113,9 +133,20 @@ final class DriveController {
     /** Returns the content of the dialog that says what a drain costs, or that removes a drive without shards. */
     @GetMapping("/admin/cluster/drives/{id}/remove")
     String removeDialog(@PathVariable String id, ConsoleSession session, Model model) {
-        AdminServiceClient server = client.administration(session);
-        model.addAttribute("plan", server.previewDrain(id));
-        model.addAttribute("drained", server.nodeShards(id).stream().allMatch(count -> count.shards() == 0));
+        AdminServiceBlockingStub server = client.administration(session);
+        model.addAttribute(
+                "plan",
+                server.getDrainPreview(
+                        GetDrainPreviewRequest.newBuilder().setNodeId(id).build()));
+        model.addAttribute(
+                "drained",
+                server
+                        .countNodeShards(CountNodeShardsRequest.newBuilder()
+                                .setNodeId(id)
+                                .build())
+                        .getDrivesList()
+                        .stream()
+                        .allMatch(count -> count.getShards() == 0));
         return "admin/node :: removeDrive";
     }
 
@@ -130,7 +161,11 @@ final class DriveController {
                 throw new ProblemException(
                         HttpStatus.BAD_REQUEST, "Unknown state '" + state + "'", "Use the buttons of the page.");
         };
-        var _ = client.administration(session).setNodeState(id, state, false, "");
+        var _ = client.administration(session)
+                .setNodeState(SetNodeStateRequest.newBuilder()
+                        .setNodeId(id)
+                        .setState(EnumWords.parse(NodeState.class, state).orElseThrow())
+                        .build());
         FlashMessage.success(response, done);
         return state.equals("decommissioned") ? "redirect:/admin/cluster" : "redirect:/admin/cluster/drives/{id}";
     }

@@ -1,18 +1,21 @@
 package dev.anvil.console.admin;
 
-import dev.anvil.client.AdminServiceClient;
-import dev.anvil.client.BucketDetail;
-import dev.anvil.client.QuotaUpdate;
-import dev.anvil.client.RetentionLimitsUpdate;
+import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
+import dev.anvil.admin.v1.GetBucketUsageRequest;
+import dev.anvil.admin.v1.LookUpBucketRequest;
+import dev.anvil.admin.v1.QuotaChange;
+import dev.anvil.admin.v1.RetentionLimits;
+import dev.anvil.admin.v1.UpdateBucketRequest;
+import dev.anvil.admin.v1.UpdateTenantRequest;
+import dev.anvil.client.RetentionLimitParser;
 import dev.anvil.client.SizeLimitParser;
-import dev.anvil.client.TenantInfo;
 import dev.anvil.console.bucket.SettingsOverview;
 import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.session.ConsoleSession;
+import dev.anvil.status.QuotaProtoConverter;
 import jakarta.servlet.http.HttpServletResponse;
-import java.util.OptionalLong;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -34,10 +37,16 @@ final class QuotaController {
 
     @GetMapping("/buckets/{bucket}/settings/quota")
     String ofBucket(@PathVariable String bucket, ConsoleSession session, Model model) {
-        AdminServiceClient server = client.administration(session);
+        AdminServiceBlockingStub server = client.administration(session);
         overview.add(bucket, session, model);
-        model.addAttribute("detail", server.bucket(bucket));
-        model.addAttribute("usage", server.bucketUsage(bucket));
+        model.addAttribute(
+                "detail",
+                server.getBucket(
+                        LookUpBucketRequest.newBuilder().setName(bucket).build()));
+        model.addAttribute(
+                "usage",
+                server.getBucketUsage(
+                        GetBucketUsageRequest.newBuilder().setBucket(bucket).build()));
         return "admin/bucket-quota";
     }
 
@@ -48,8 +57,14 @@ final class QuotaController {
             @RequestParam(defaultValue = "") String objects,
             ConsoleSession session,
             HttpServletResponse response) {
-        BucketDetail _ =
-                client.administration(session).updateBucket(bucket, new QuotaUpdate(limit(size), limit(objects)));
+        var _ = client.administration(session)
+                .updateBucket(UpdateBucketRequest.newBuilder()
+                        .setName(bucket)
+                        .setQuota(QuotaChange.newBuilder()
+                                .setBytes(limit(size))
+                                .setObjects(limit(objects))
+                                .build())
+                        .build());
         FlashMessage.success(response, "Changed the quota");
         return "redirect:/buckets/{bucket}/settings/quota";
     }
@@ -63,24 +78,30 @@ final class QuotaController {
             @RequestParam(defaultValue = "unlimited") String maxLock,
             ConsoleSession session,
             HttpServletResponse response) {
-        TenantInfo _ = client.administration(session)
-                .updateTenant(
-                        tenant, null, null, new QuotaUpdate(limit(size), limit(objects)), limits(maxHistory, maxLock));
+        var _ = client.administration(session)
+                .updateTenant(UpdateTenantRequest.newBuilder()
+                        .setName(tenant)
+                        .setQuota(QuotaChange.newBuilder()
+                                .setBytes(limit(size))
+                                .setObjects(limit(objects))
+                                .build())
+                        .setRetentionLimits(limits(maxHistory, maxLock))
+                        .build());
         FlashMessage.success(response, "Changed the quota");
         return "redirect:/access/tenants";
     }
 
-    private static RetentionLimitsUpdate limits(String history, String lock) {
+    private static RetentionLimits limits(String history, String lock) {
         try {
-            return RetentionLimitsUpdate.parse(history, lock);
+            return RetentionLimitParser.change(history, lock);
         } catch (IllegalArgumentException e) {
             throw new ProblemException(HttpStatus.BAD_REQUEST, "The limit is not valid", e.getMessage() + ".");
         }
     }
 
-    private static OptionalLong limit(String text) {
+    private static long limit(String text) {
         try {
-            return SizeLimitParser.parse(text.isBlank() ? "none" : text);
+            return SizeLimitParser.parse(text.isBlank() ? "none" : text).orElse(QuotaProtoConverter.NO_LIMIT);
         } catch (IllegalArgumentException _) {
             throw new ProblemException(
                     HttpStatus.BAD_REQUEST,

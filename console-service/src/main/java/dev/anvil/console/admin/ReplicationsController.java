@@ -1,9 +1,15 @@
 package dev.anvil.console.admin;
 
-import dev.anvil.client.AdminServiceClient;
-import dev.anvil.client.BucketEntry;
-import dev.anvil.client.ReplicationInfo;
-import dev.anvil.client.ReplicationTargetInfo;
+import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
+import dev.anvil.admin.v1.DeleteReplicationRequest;
+import dev.anvil.admin.v1.DeleteReplicationTargetRequest;
+import dev.anvil.admin.v1.GetCallerRequest;
+import dev.anvil.admin.v1.PutReplicationRequest;
+import dev.anvil.admin.v1.Replication;
+import dev.anvil.admin.v1.TenantReplicationTarget;
+import dev.anvil.api.v1.Bucket;
+import dev.anvil.client.Listings;
+import dev.anvil.client.Replications;
 import dev.anvil.console.bucket.SettingsOverview;
 import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.ProblemException;
@@ -37,13 +43,16 @@ final class ReplicationsController {
 
     @GetMapping("/admin/replications")
     String replications(ConsoleSession session, Model model) {
-        model.addAttribute("replications", client.administration(session).replications());
-        model.addAttribute("targets", client.administration(session).replicationTargets());
+        model.addAttribute("replications", Listings.replications(client.administration(session)));
+        model.addAttribute("targets", Listings.replicationTargets(client.administration(session)));
         // Buckets of other tenants can be typed.
         model.addAttribute(
                 "buckets",
-                EmptyIfAccessDenied.get(() -> client.buckets(session).list("")).orElse(List.of()).stream()
-                        .map(BucketEntry::name)
+                EmptyIfAccessDenied.get(() ->
+                                Listings.ownBuckets(client.buckets(session), "").toList())
+                        .orElse(List.of())
+                        .stream()
+                        .map(Bucket::getName)
                         .limit(MAX_SUGGESTIONS)
                         .toList());
         return "admin/replications";
@@ -69,17 +78,18 @@ final class ReplicationsController {
             @RequestParam(defaultValue = "false") boolean inSettings,
             ConsoleSession session,
             HttpServletResponse response) {
-        ReplicationInfo created = client.administration(session)
-                .putReplication(
-                        bucket.strip(),
-                        address(to.strip()),
-                        region.strip(),
-                        accessKey.strip(),
-                        secretKey,
-                        false,
-                        prefixes.lines().filter(line -> !line.isBlank()).toList());
-        FlashMessage.success(response, "Bucket " + created.bucket() + " is replicated to " + created.target());
-        return page(created.bucket(), inSettings);
+        Replication created = client.administration(session)
+                .putReplication(PutReplicationRequest.newBuilder()
+                        .setBucket(bucket.strip())
+                        .setTarget(Replications.target(
+                                bucket.strip(), address(to.strip()), region.strip(), accessKey.strip(), secretKey))
+                        .addAllPrefixes(
+                                prefixes.lines().filter(line -> !line.isBlank()).toList())
+                        .build());
+        FlashMessage.success(
+                response,
+                "Bucket " + created.getBucket() + " is replicated to " + Replications.url(created.getTarget()));
+        return page(created.getBucket(), inSettings);
     }
 
     private static String page(String bucket, boolean inSettings) {
@@ -102,7 +112,11 @@ final class ReplicationsController {
             @RequestParam(defaultValue = "false") boolean inSettings,
             ConsoleSession session,
             HttpServletResponse response) {
-        client.administration(session).deleteReplication(bucket, to);
+        var _ = client.administration(session)
+                .deleteReplication(DeleteReplicationRequest.newBuilder()
+                        .setBucket(bucket)
+                        .setTarget(to)
+                        .build());
         FlashMessage.success(response, "Bucket " + bucket + " is no longer replicated to " + to);
         return page(bucket, inSettings);
     }
@@ -118,16 +132,20 @@ final class ReplicationsController {
             @RequestParam(defaultValue = "false") boolean objectLock,
             ConsoleSession session,
             HttpServletResponse response) {
-        AdminServiceClient admin = client.administration(session);
-        ReplicationTargetInfo created = admin.putReplicationTarget(
-                tenant.isBlank() ? admin.ownTenant() : tenant.strip(),
-                name.strip(),
-                address(to.strip()),
-                region.strip(),
-                accessKey.strip(),
-                secretKey,
-                objectLock);
-        FlashMessage.success(response, "Tenant " + created.tenant() + " can replicate to " + created.arn());
+        AdminServiceBlockingStub admin = client.administration(session);
+        TenantReplicationTarget created = admin.putReplicationTarget(TenantReplicationTarget.newBuilder()
+                .setTenant(
+                        tenant.isBlank()
+                                ? admin.getCaller(GetCallerRequest.getDefaultInstance())
+                                        .getTenant()
+                                : tenant.strip())
+                .setName(name.strip())
+                .setTarget(Replications.target(
+                        name.strip(), address(to.strip()), region.strip(), accessKey.strip(), secretKey))
+                .setObjectLock(objectLock)
+                .build());
+        FlashMessage.success(
+                response, "Tenant " + created.getTenant() + " can replicate to " + Replications.arn(created));
         return "redirect:/admin/replications";
     }
 
@@ -137,7 +155,11 @@ final class ReplicationsController {
             @RequestParam String name,
             ConsoleSession session,
             HttpServletResponse response) {
-        client.administration(session).deleteReplicationTarget(tenant, name);
+        var _ = client.administration(session)
+                .deleteReplicationTarget(DeleteReplicationTargetRequest.newBuilder()
+                        .setTenant(tenant)
+                        .setName(name)
+                        .build());
         FlashMessage.success(response, "Deleted the target " + name);
         return "redirect:/admin/replications";
     }

@@ -1,8 +1,8 @@
 package dev.anvil.console.admin;
 
-import dev.anvil.client.SpaceGrowth;
-import dev.anvil.client.TrafficStatistics;
 import dev.anvil.console.page.TemplateValueFormatter;
+import dev.anvil.status.SpaceGrowth;
+import dev.anvil.status.TrafficStatistics;
 import java.time.Duration;
 import java.util.List;
 

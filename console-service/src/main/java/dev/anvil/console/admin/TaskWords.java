@@ -1,9 +1,15 @@
 package dev.anvil.console.admin;
 
-import dev.anvil.client.TaskInfo;
+import dev.anvil.admin.v1.Task;
+import dev.anvil.admin.v1.TaskType;
+import dev.anvil.status.EnumWords;
+import java.util.List;
 
 /** The words of the console for the types and states of background tasks. */
 public final class TaskWords {
+    static final List<String> TYPES =
+            EnumWords.constants(TaskType.class).map(EnumWords::of).toList();
+
     /** Returns what a task of this type does, or the type itself if a later release has added it. */
     public String type(String type) {
         return switch (type) {
@@ -27,14 +33,14 @@ public final class TaskWords {
     }
 
     /** Returns the subject with its kind, such as "Bucket photos". */
-    public String subject(TaskInfo task) {
-        String kind = switch (task.type()) {
-            case "reclaim-blob", "repair-blob" -> "Blob ";
-            case "expire" -> "Bucket ";
-            case "drain", "sweep-drive" -> "Drive ";
-            case "rebalance" -> "Pass and range ";
-            default -> "";
+    public String subject(Task task) {
+        String kind = switch (task.getType()) {
+            case TASK_TYPE_RECLAIM_BLOB, TASK_TYPE_REPAIR_BLOB -> "Blob ";
+            case TASK_TYPE_EXPIRE -> "Bucket ";
+            case TASK_TYPE_DRAIN, TASK_TYPE_SWEEP_DRIVE -> "Drive ";
+            case TASK_TYPE_REBALANCE -> "Pass and range ";
+            case TASK_TYPE_UNSPECIFIED, UNRECOGNIZED -> "";
         };
-        return kind + task.subject();
+        return kind + task.getSubject();
     }
 }

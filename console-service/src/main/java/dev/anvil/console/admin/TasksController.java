@@ -1,14 +1,23 @@
 package dev.anvil.console.admin;
 
-import dev.anvil.client.AdminServiceClient;
-import dev.anvil.client.TaskInfo;
+import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
+import dev.anvil.admin.v1.CancelTaskRequest;
+import dev.anvil.admin.v1.CountTasksRequest;
+import dev.anvil.admin.v1.GetSweepStateRequest;
+import dev.anvil.admin.v1.ListTasksRequest;
+import dev.anvil.admin.v1.ResumeSweepRequest;
+import dev.anvil.admin.v1.RetryTaskRequest;
+import dev.anvil.admin.v1.Task;
+import dev.anvil.admin.v1.TaskState;
+import dev.anvil.admin.v1.TaskType;
+import dev.anvil.client.Listings;
 import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.session.ConsoleSession;
+import dev.anvil.status.EnumWords;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
-import java.util.Optional;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -35,26 +44,29 @@ final class TasksController {
             @RequestParam(defaultValue = "") String type,
             ConsoleSession session,
             Model model) {
-        if (!(state.isEmpty() || STATES.contains(state))
-                || !(type.isEmpty() || TaskInfo.types().contains(type))) {
-            throw new ProblemException(
-                    HttpStatus.BAD_REQUEST, "Unknown filter", "Choose a state and a type from the lists.");
-        }
-        AdminServiceClient server = client.administration(session);
-        model.addAttribute("counts", server.countTasks());
-        model.addAttribute("sweep", server.sweepState());
-        model.addAttribute("tasks", server.tasks(optional(state), optional(type), MAX_SHOWN));
+        AdminServiceBlockingStub server = client.administration(session);
+        model.addAttribute("counts", server.countTasks(CountTasksRequest.getDefaultInstance()));
+        model.addAttribute("sweep", server.getSweepState(GetSweepStateRequest.getDefaultInstance()));
+        model.addAttribute("tasks", Listings.tasks(server, filter(state, type)));
         model.addAttribute("words", new TaskWords());
         model.addAttribute("shown", MAX_SHOWN);
         model.addAttribute("state", state);
         model.addAttribute("type", type);
         model.addAttribute("states", STATES);
-        model.addAttribute("types", TaskInfo.types());
+        model.addAttribute("types", TaskWords.TYPES);
         return "admin/tasks";
     }
 
-    private static Optional<String> optional(String filter) {
-        return filter.isEmpty() ? Optional.empty() : Optional.of(filter);
+    /** An empty word selects all states or types. */
+    private static ListTasksRequest filter(String state, String type) {
+        if (!(state.isEmpty() || STATES.contains(state)) || !(type.isEmpty() || TaskWords.TYPES.contains(type))) {
+            throw new ProblemException(
+                    HttpStatus.BAD_REQUEST, "Unknown filter", "Choose a state and a type from the lists.");
+        }
+        var filter = ListTasksRequest.newBuilder().setLimit(MAX_SHOWN);
+        EnumWords.parse(TaskState.class, state).ifPresent(filter::setState);
+        EnumWords.parse(TaskType.class, type).ifPresent(filter::setType);
+        return filter.build();
     }
 
     @PostMapping("/admin/tasks/{task}")
@@ -63,12 +75,14 @@ final class TasksController {
             @RequestParam String action,
             ConsoleSession session,
             HttpServletResponse response) {
-        AdminServiceClient server = client.administration(session);
+        AdminServiceBlockingStub server = client.administration(session);
         if (action.equals("cancel")) {
-            TaskInfo _ = server.cancelTask(task);
+            var _ = server.cancelTask(
+                    CancelTaskRequest.newBuilder().setTaskId(task).build());
             FlashMessage.success(response, "Deleted task " + task);
         } else {
-            TaskInfo _ = server.retryTask(task);
+            var _ = server.retryTask(
+                    RetryTaskRequest.newBuilder().setTaskId(task).build());
             FlashMessage.success(response, "Task " + task + " runs again");
         }
         return "redirect:/admin/tasks";
@@ -78,10 +92,11 @@ final class TasksController {
     @PostMapping("/admin/tasks")
     String retryAll(
             @RequestParam(defaultValue = "") String type, ConsoleSession session, HttpServletResponse response) {
-        AdminServiceClient server = client.administration(session);
-        List<TaskInfo> failed = server.tasks(Optional.of("dead-letter"), optional(type), MAX_SHOWN);
-        for (TaskInfo task : failed) {
-            TaskInfo _ = server.retryTask(task.taskId());
+        AdminServiceBlockingStub server = client.administration(session);
+        List<Task> failed = Listings.tasks(server, filter("dead-letter", type));
+        for (Task task : failed) {
+            var _ = server.retryTask(
+                    RetryTaskRequest.newBuilder().setTaskId(task.getTaskId()).build());
         }
         FlashMessage.success(response, failed.size() == 1 ? "1 task runs again" : failed.size() + " tasks run again");
         return "redirect:/admin/tasks";
@@ -89,7 +104,7 @@ final class TasksController {
 
     @PostMapping("/admin/tasks/sweep")
     String resumeSweep(ConsoleSession session, HttpServletResponse response) {
-        var _ = client.administration(session).resumeSweep("");
+        var _ = client.administration(session).resumeSweep(ResumeSweepRequest.getDefaultInstance());
         FlashMessage.success(response, "Deletion of unused data was resumed");
         return "redirect:/admin/tasks";
     }

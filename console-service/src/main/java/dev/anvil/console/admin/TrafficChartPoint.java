@@ -1,6 +1,6 @@
 package dev.anvil.console.admin;
 
-import dev.anvil.client.TrafficStatistics;
+import dev.anvil.status.TrafficStatistics;
 
 /**
  * The values of all charts at one time, per second. The names are those that the page uses.

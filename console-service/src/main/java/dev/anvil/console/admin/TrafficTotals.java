@@ -1,6 +1,6 @@
 package dev.anvil.console.admin;
 
-import dev.anvil.client.TrafficStatistics;
+import dev.anvil.status.TrafficStatistics;
 import java.util.List;
 
 /** The sums of several samples of the traffic. Failures are responses with a status from 500. */

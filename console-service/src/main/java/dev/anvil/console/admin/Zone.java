@@ -1,7 +1,7 @@
 package dev.anvil.console.admin;
 
-import dev.anvil.client.DriveSpace;
-import dev.anvil.client.NodeInfo;
+import dev.anvil.status.DriveSpace;
+import dev.anvil.status.NodeInfo;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +13,7 @@ public record Zone(String name, List<NodeInfo> nodes) {
     /** Returns the zones by name, each with the nodes first that need attention. */
     static List<Zone> of(List<NodeInfo> nodes) {
         Map<String, List<NodeInfo>> zones = nodes.stream()
-                .sorted(Comparator.comparing(node -> node.state().equals("up")))
+                .sorted(Comparator.comparing(node -> node.state() == NodeInfo.State.UP))
                 .collect(Collectors.groupingBy(NodeInfo::zone, TreeMap::new, Collectors.toList()));
         return zones.entrySet().stream()
                 .map(zone -> new Zone(zone.getKey(), zone.getValue()))

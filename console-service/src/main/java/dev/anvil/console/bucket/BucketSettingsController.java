@@ -1,5 +1,6 @@
 package dev.anvil.console.bucket;
 
+import dev.anvil.api.v1.SetPublicAccessRequest;
 import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.GatewaySettings;
@@ -94,7 +95,11 @@ final class BucketSettingsController {
             @RequestParam boolean open,
             ConsoleSession session,
             HttpServletResponse response) {
-        api.buckets(session).setPublic(bucket, open);
+        var _ = api.buckets(session)
+                .setPublicAccess(SetPublicAccessRequest.newBuilder()
+                        .setBucketName(bucket)
+                        .setPublic(open)
+                        .build());
         FlashMessage.success(response, open ? "Anyone can list and read the files now" : "The bucket is private");
         return "redirect:/buckets/{bucket}/settings/public-access";
     }

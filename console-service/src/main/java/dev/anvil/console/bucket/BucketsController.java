@@ -1,10 +1,14 @@
 package dev.anvil.console.bucket;
 
-import dev.anvil.client.BucketEntry;
-import dev.anvil.client.BucketServiceClient;
+import dev.anvil.api.v1.Bucket;
+import dev.anvil.api.v1.BucketServiceGrpc.BucketServiceBlockingStub;
+import dev.anvil.api.v1.DeletedBucket;
+import dev.anvil.api.v1.History;
+import dev.anvil.api.v1.ListAllowedFoldersRequest;
+import dev.anvil.api.v1.ListBucketsRequest;
+import dev.anvil.api.v1.ListDeletedBucketsRequest;
 import dev.anvil.client.BucketUsageAndPermissions;
-import dev.anvil.client.history.BucketHistory;
-import dev.anvil.client.history.DeletedBucketInfo;
+import dev.anvil.client.Listings;
 import dev.anvil.console.limit.ReservesMemory;
 import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.ProblemException;
@@ -49,35 +53,44 @@ final class BucketsController {
     @GetMapping("/buckets")
     @ReservesMemory
     String buckets(@RequestParam(defaultValue = "") String q, ConsoleSession session, Model model) {
-        BucketServiceClient buckets = api.buckets(session);
+        BucketServiceBlockingStub buckets = api.buckets(session);
         // Some people may only read objects whose names they know.
-        List<BucketEntry> all = EmptyIfAccessDenied.get(() -> buckets.list("")).orElse(List.of());
+        List<Bucket> all = EmptyIfAccessDenied.get(
+                        () -> Listings.ownBuckets(buckets, "").toList())
+                .orElse(List.of());
         String query = q.strip().toLowerCase(Locale.ROOT);
         model.addAttribute(
                 "buckets",
                 all.stream()
-                        .filter(bucket -> bucket.name().contains(query))
+                        .filter(bucket -> bucket.getName().contains(query))
                         .limit(MAX_SHOWN)
                         .toList());
-        Set<String> listed = all.stream().map(BucketEntry::name).collect(Collectors.toSet());
+        Set<String> listed = all.stream().map(Bucket::getName).collect(Collectors.toSet());
         model.addAttribute(
                 "folders",
-                buckets.allowedFolders().stream()
-                        .filter(folder -> !folder.prefix().isEmpty() || !listed.contains(folder.bucket()))
-                        .filter(folder -> folder.bucket().contains(query))
+                buckets.listAllowedFolders(ListAllowedFoldersRequest.getDefaultInstance()).getFoldersList().stream()
+                        .filter(folder -> !folder.getPrefix().isEmpty() || !listed.contains(folder.getBucketName()))
+                        .filter(folder -> folder.getBucketName().contains(query))
                         .toList());
         model.addAttribute("q", q);
         model.addAttribute("many", all.size() > MAX_WITHOUT_SEARCH);
         model.addAttribute("most", MAX_SHOWN);
-        boolean mayCreate = EmptyIfAccessDenied.get(buckets::mayCreate).orElse(false);
+        boolean mayCreate = EmptyIfAccessDenied.get(() -> buckets.listBuckets(
+                                ListBucketsRequest.newBuilder().setPageSize(1).build())
+                        .getMayCreate())
+                .orElse(false);
         model.addAttribute("mayCreate", mayCreate);
         model.addAttribute("deleted", mayCreate ? deleted(session, query) : List.of());
         return "buckets";
     }
 
-    private List<DeletedBucketInfo> deleted(ConsoleSession session, String query) {
-        return EmptyIfAccessDenied.get(api.history(session)::deletedBuckets).orElse(List.of()).stream()
-                .filter(bucket -> bucket.name().contains(query))
+    private List<DeletedBucket> deleted(ConsoleSession session, String query) {
+        return EmptyIfAccessDenied.get(() -> api.history(session)
+                        .listDeletedBuckets(ListDeletedBucketsRequest.getDefaultInstance())
+                        .getBucketsList())
+                .orElse(List.of())
+                .stream()
+                .filter(bucket -> bucket.getName().contains(query))
                 .limit(MAX_DELETED_SHOWN)
                 .toList();
     }
@@ -86,12 +99,13 @@ final class BucketsController {
     @GetMapping("/buckets/{bucket}/summary")
     String summary(@PathVariable String bucket, ConsoleSession session, Model model) {
         Optional<BucketUsageAndPermissions> usage =
-                EmptyIfAccessDenied.get(() -> api.buckets(session).describe(bucket, ""));
+                EmptyIfAccessDenied.get(() -> BucketUsageAndPermissions.of(api.buckets(session), bucket, ""));
         model.addAttribute("bucket", usage.orElse(null));
         model.addAttribute(
                 "branch",
                 usage.flatMap(access -> api.historyOf(session, bucket, access))
-                        .map(BucketHistory::branch)
+                        .filter(History::hasBranch)
+                        .map(History::getBranch)
                         .orElse(null));
         return "buckets :: summary";
     }

@@ -1,5 +1,6 @@
 package dev.anvil.console.bucket;
 
+import dev.anvil.client.Listings;
 import dev.anvil.console.limit.ReservesMemory;
 import dev.anvil.console.peer.EmptyIfAccessDenied;
 import dev.anvil.console.peer.IamClientFactory;
@@ -46,7 +47,10 @@ final class CommandPaletteController {
             settings.put("quota", "Quota");
         }
         return new PaletteNames(
-                EmptyIfAccessDenied.get(() -> api.buckets(session).names(MAX_NAMES))
+                EmptyIfAccessDenied.get(() -> Listings.ownBuckets(api.buckets(session), "")
+                                .limit(MAX_NAMES)
+                                .map(bucket -> bucket.getName())
+                                .toList())
                         .orElse(List.of()),
                 identities("User", session),
                 identities("Group", session),

@@ -2,14 +2,20 @@ package dev.anvil.console.bucket;
 
 import static dev.anvil.console.bucket.SettingSummaries.OFF;
 
+import dev.anvil.admin.v1.LookUpBucketRequest;
+import dev.anvil.admin.v1.Replication;
+import dev.anvil.api.v1.History;
 import dev.anvil.client.BucketUsageAndPermissions;
-import dev.anvil.client.ReplicationInfo;
-import dev.anvil.client.history.BucketHistory;
+import dev.anvil.client.Listings;
+import dev.anvil.client.MessageTimes;
+import dev.anvil.client.Replications;
+import dev.anvil.client.history.HistoryMessages;
 import dev.anvil.console.page.TemplateValueFormatter;
 import dev.anvil.console.peer.S3ClientFactory;
 import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.session.ConsoleSession;
 import dev.anvil.model.Quota;
+import dev.anvil.status.QuotaProtoConverter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,7 +41,7 @@ public final class SettingsOverview {
 
     /** Sets {@code sections} and {@code access}, and returns the latter. */
     public BucketUsageAndPermissions add(String bucket, ConsoleSession session, Model model) {
-        BucketUsageAndPermissions access = api.buckets(session).describe(bucket, "");
+        BucketUsageAndPermissions access = BucketUsageAndPermissions.of(api.buckets(session), bucket, "");
         S3Client client = s3.as(session);
         BiFunction<BucketSettingDocument, String, SettingRow.Source> row = (setting, icon) -> new SettingRow.Source(
                 setting.path(),
@@ -64,14 +70,18 @@ public final class SettingsOverview {
                     "Replication",
                     "server",
                     () -> replicationsOf(bucket, session).stream()
-                            .map(each -> "To " + each.target() + ": " + each.state())
+                            .map(each -> "To " + Replications.url(each.getTarget()) + ": " + Replications.state(each))
                             .reduce((first, second) -> first + "; " + second)
                             .orElse(OFF)));
             management.add(new SettingRow.Source(
                     "quota",
                     "Quota",
                     "drive",
-                    () -> summary(api.administration(session).bucket(bucket).quota())));
+                    () -> summary(QuotaProtoConverter.quota(api.administration(session)
+                            .getBucket(LookUpBucketRequest.newBuilder()
+                                    .setName(bucket)
+                                    .build())
+                            .getQuota()))));
         }
         Map<String, List<SettingRow.Source>> sections = new LinkedHashMap<>();
         sections.put("Protection", protection);
@@ -89,14 +99,16 @@ public final class SettingsOverview {
     }
 
     /** Needs an admin role. */
-    public List<ReplicationInfo> replicationsOf(String bucket, ConsoleSession session) {
-        return api.administration(session).replications().stream()
-                .filter(each -> each.bucket().equals(bucket))
+    public List<Replication> replicationsOf(String bucket, ConsoleSession session) {
+        return Listings.replications(api.administration(session)).stream()
+                .filter(each -> each.getBucket().equals(bucket))
                 .toList();
     }
 
-    private static String summary(BucketHistory history) {
-        return history.isOn() ? "Changes can be undone for " + FORMAT.exactDuration(history.retention()) : OFF;
+    private static String summary(History history) {
+        return HistoryMessages.isOn(history)
+                ? "Changes can be undone for " + FORMAT.exactDuration(MessageTimes.duration(history.getRetention()))
+                : OFF;
     }
 
     private static String summary(Quota quota) {

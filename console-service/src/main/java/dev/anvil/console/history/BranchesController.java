@@ -1,14 +1,21 @@
 package dev.anvil.console.history;
 
-import dev.anvil.client.BucketServiceClient;
+import dev.anvil.api.v1.Branch;
+import dev.anvil.api.v1.BucketChange;
+import dev.anvil.api.v1.BucketServiceGrpc.BucketServiceBlockingStub;
+import dev.anvil.api.v1.CreateBranchRequest;
+import dev.anvil.api.v1.CreateBranchResponse;
+import dev.anvil.api.v1.DeleteBranchRequest;
+import dev.anvil.api.v1.GetHistoryRequest;
+import dev.anvil.api.v1.History;
+import dev.anvil.api.v1.HistoryServiceGrpc.HistoryServiceBlockingStub;
+import dev.anvil.api.v1.ListBranchesRequest;
+import dev.anvil.api.v1.ListBucketsRequest;
 import dev.anvil.client.BucketUsageAndPermissions;
+import dev.anvil.client.MessageTimes;
 import dev.anvil.client.SizeLimitParser;
-import dev.anvil.client.history.Branch;
-import dev.anvil.client.history.BranchOptions;
-import dev.anvil.client.history.BucketChangeInfo;
-import dev.anvil.client.history.BucketHistory;
-import dev.anvil.client.history.CreatedBranch;
-import dev.anvil.client.history.HistoryServiceClient;
+import dev.anvil.client.history.HistoryMessages;
+import dev.anvil.client.history.PendingBucketChange;
 import dev.anvil.console.limit.ReservesMemory;
 import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.ProblemException;
@@ -45,12 +52,22 @@ final class BranchesController {
 
     @GetMapping("/buckets/{bucket}/branches")
     String branches(@PathVariable String bucket, ConsoleSession session, Model model) {
-        BucketServiceClient buckets = api.buckets(session);
-        model.addAttribute("branches", api.history(session).branches(bucket));
+        BucketServiceBlockingStub buckets = api.buckets(session);
+        model.addAttribute(
+                "branches",
+                api.history(session)
+                        .listBranches(ListBranchesRequest.newBuilder()
+                                .setBucket(bucket)
+                                .build())
+                        .getBranchesList());
         model.addAttribute(
                 "mayCreate",
-                buckets.describe(bucket, "").allows("bucket:branch")
-                        && EmptyIfAccessDenied.get(buckets::mayCreate).orElse(false));
+                BucketUsageAndPermissions.of(buckets, bucket, "").allows("bucket:branch")
+                        && EmptyIfAccessDenied.get(() -> buckets.listBuckets(ListBucketsRequest.newBuilder()
+                                                .setPageSize(1)
+                                                .build())
+                                        .getMayCreate())
+                                .orElse(false));
         return "history/branches";
     }
 
@@ -71,18 +88,22 @@ final class BranchesController {
                     "An access key needs a branch that expires",
                     "Choose when the branch is deleted.");
         }
-        CreatedBranch created = api.history(session)
-                .createBranch(
-                        bucket,
-                        name.strip(),
-                        new BranchOptions(
-                                "", hours == null ? null : Duration.ofHours(hours), sizeLimit(limit), credentials));
-        if (created.credentials() != null) {
+        var request = CreateBranchRequest.newBuilder()
+                .setBucket(bucket)
+                .setBranch(name.strip())
+                .setCredentials(credentials);
+        if (hours != null) {
+            request.setExpiresAfter(MessageTimes.message(Duration.ofHours(hours)));
+        }
+        sizeLimit(limit).ifPresent(request::setQuotaBytes);
+        CreateBranchResponse created = api.history(session).createBranch(request.build());
+        if (created.hasCredentials()) {
             model.addAttribute("created", created);
             return "history/branch-key";
         }
-        FlashMessage.success(response, "Created the branch " + created.branch().name());
-        return "redirect:/buckets/" + created.branch().name();
+        FlashMessage.success(
+                response, "Created the branch " + created.getBranch().getName());
+        return "redirect:/buckets/" + created.getBranch().getName();
     }
 
     private static OptionalLong sizeLimit(String text) {
@@ -97,21 +118,23 @@ final class BranchesController {
     @GetMapping("/buckets/{bucket}/merge")
     @ReservesMemory
     String review(@PathVariable String bucket, ConsoleSession session, Model model) {
-        HistoryServiceClient history = api.history(session);
+        HistoryServiceBlockingStub history = api.history(session);
         Branch branch = branch(history, bucket);
         model.addAttribute("branch", branch);
         model.addAttribute(
-                "summary", TimeLimitedRestoreAndMergeRunner.preview(history.merge(branch, false), MAX_LISTED));
-        BucketUsageAndPermissions own = api.buckets(session).describe(bucket, "");
-        BucketUsageAndPermissions base = api.buckets(session).describe(branch.baseBucket(), "");
+                "summary",
+                TimeLimitedRestoreAndMergeRunner.preview(
+                        PendingBucketChange.merge(history, branch, false), MAX_LISTED));
+        BucketUsageAndPermissions own = BucketUsageAndPermissions.of(api.buckets(session), bucket, "");
+        BucketUsageAndPermissions base = BucketUsageAndPermissions.of(api.buckets(session), branch.getBaseBucket(), "");
         model.addAttribute("mayDelete", own.allows("bucket:branch") && own.allows("bucket:delete"));
         model.addAttribute(
                 "mayMerge", base.allows("bucket:merge") && base.allows("object:write") && base.allows("object:delete"));
         model.addAttribute(
                 "undoable",
                 base.allowsRestores()
-                        && api.historyOf(session, branch.baseBucket(), base)
-                                .filter(BucketHistory::isOn)
+                        && api.historyOf(session, branch.getBaseBucket(), base)
+                                .filter(HistoryMessages::isOn)
                                 .isPresent());
         return "history/merge";
     }
@@ -123,31 +146,35 @@ final class BranchesController {
             @RequestParam(defaultValue = "false") boolean keepEncryption,
             @RequestBody MergeOptions options,
             ConsoleSession session) {
-        HistoryServiceClient history = api.history(session);
+        HistoryServiceBlockingStub history = api.history(session);
         Branch branch = branch(history, bucket);
-        BucketChangeInfo merged = TimeLimitedRestoreAndMergeRunner.run(
-                history.merge(branch, options.overwrite()).keepingEncryption(keepEncryption));
-        if (merged.state() == BucketChangeInfo.State.CONFLICT) {
+        BucketChange merged = TimeLimitedRestoreAndMergeRunner.run(
+                PendingBucketChange.merge(history, branch, options.overwrite()).keepingEncryption(keepEncryption));
+        if (merged.getState() == BucketChange.State.CONFLICT) {
             throw new ProblemException(
                     HttpStatus.CONFLICT,
                     "Nothing was merged",
-                    "Some of the files were also changed in " + branch.baseBucket() + ". Reload the page to see them.");
+                    "Some of the files were also changed in " + branch.getBaseBucket()
+                            + ". Reload the page to see them.");
         }
         return RestoreOrMergeResult.of(List.of(merged), List.of());
     }
 
     @PostMapping("/buckets/{bucket}/delete-branch")
     String delete(@PathVariable String bucket, ConsoleSession session, HttpServletResponse response) {
-        HistoryServiceClient history = api.history(session);
+        HistoryServiceBlockingStub history = api.history(session);
         Branch branch = branch(history, bucket);
-        history.deleteBranch(bucket);
+        var _ = history.deleteBranch(
+                DeleteBranchRequest.newBuilder().setBucket(bucket).build());
         FlashMessage.success(response, "Deleted the branch " + bucket);
-        return "redirect:/buckets/" + branch.baseBucket() + "/branches";
+        return "redirect:/buckets/" + branch.getBaseBucket() + "/branches";
     }
 
-    private static Branch branch(HistoryServiceClient history, String bucket) {
-        Branch branch = history.describe(bucket).branch();
-        if (branch == null) {
+    private static Branch branch(HistoryServiceBlockingStub history, String bucket) {
+        History state = history.getHistory(
+                GetHistoryRequest.newBuilder().setBucket(bucket).build());
+        Branch branch = state.getBranch();
+        if (!state.hasBranch()) {
             throw new ProblemException(
                     HttpStatus.NOT_FOUND, "The bucket " + bucket + " is not a branch", "Choose one of its branches.");
         }

@@ -1,7 +1,10 @@
 package dev.anvil.console.history;
 
-import dev.anvil.client.history.BucketHistory;
-import dev.anvil.client.history.HistoryServiceClient;
+import dev.anvil.api.v1.History;
+import dev.anvil.api.v1.HistoryServiceGrpc.HistoryServiceBlockingStub;
+import dev.anvil.api.v1.PutHistorySettingsRequest;
+import dev.anvil.client.MessageTimes;
+import dev.anvil.client.history.HistoryMessages;
 import dev.anvil.console.bucket.SettingsOverview;
 import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.peer.SignedInGatewayClient;
@@ -36,13 +39,16 @@ final class HistoryRetentionController {
 
     @GetMapping("/buckets/{bucket}/settings/history")
     String show(@PathVariable String bucket, ConsoleSession session, Model model) {
-        Optional<BucketHistory> history = api.historyOf(session, bucket, overview.add(bucket, session, model));
+        Optional<History> history = api.historyOf(session, bucket, overview.add(bucket, session, model));
         model.addAttribute("history", history.orElse(null));
         model.addAttribute(
                 "retentions",
                 Stream.concat(
                                 USUAL.stream(),
-                                history.filter(BucketHistory::isOn).map(BucketHistory::retention).stream())
+                                history
+                                        .filter(HistoryMessages::isOn)
+                                        .map(each -> MessageTimes.duration(each.getRetention()))
+                                        .stream())
                         .distinct()
                         .sorted()
                         .toList());
@@ -56,10 +62,16 @@ final class HistoryRetentionController {
             @RequestParam(required = false) @Nullable Integer seconds,
             ConsoleSession session,
             HttpServletResponse response) {
-        HistoryServiceClient history = api.history(session);
+        HistoryServiceBlockingStub history = api.history(session);
         var _ = seconds == null
-                ? history.useDefaultRetention(bucket)
-                : history.setRetention(bucket, Duration.ofSeconds(seconds));
+                ? history.putHistorySettings(PutHistorySettingsRequest.newBuilder()
+                        .setBucket(bucket)
+                        .setDefaultRetention(true)
+                        .build())
+                : history.putHistorySettings(PutHistorySettingsRequest.newBuilder()
+                        .setBucket(bucket)
+                        .setRetention(MessageTimes.message(Duration.ofSeconds(seconds)))
+                        .build());
         FlashMessage.success(response, "Saved");
         return "redirect:/buckets/{bucket}/settings/history";
     }

@@ -1,10 +1,14 @@
 package dev.anvil.console.history;
 
+import dev.anvil.api.v1.BucketChange;
+import dev.anvil.api.v1.Difference;
+import dev.anvil.api.v1.GetHistoryRequest;
+import dev.anvil.api.v1.HistoryServiceGrpc.HistoryServiceBlockingStub;
+import dev.anvil.api.v1.UndeleteBucketRequest;
+import dev.anvil.client.MessageTimes;
 import dev.anvil.client.RefusalReasonTrailer;
-import dev.anvil.client.history.BucketChangeInfo;
-import dev.anvil.client.history.Difference;
 import dev.anvil.client.history.DifferencePages;
-import dev.anvil.client.history.HistoryServiceClient;
+import dev.anvil.client.history.HistoryMessages;
 import dev.anvil.client.history.ObjectSelection;
 import dev.anvil.client.history.PendingBucketChange;
 import dev.anvil.console.limit.ReservesMemory;
@@ -69,15 +73,24 @@ final class RestoreController {
             @RequestParam(defaultValue = "false") boolean keepNew,
             ConsoleSession session,
             Model model) {
-        HistoryServiceClient history = api.history(session);
+        HistoryServiceBlockingStub history = api.history(session);
         ObjectSelection objects = new ObjectSelection(bucket, prefix, false);
         model.addAttribute("objects", objects);
         model.addAttribute("at", at);
         model.addAttribute("keepNew", keepNew);
-        model.addAttribute("undoable", history.describe(bucket).isOn());
+        model.addAttribute(
+                "undoable",
+                HistoryMessages.isOn(history.getHistory(
+                        GetHistoryRequest.newBuilder().setBucket(bucket).build())));
         model.addAttribute(
                 "summary",
-                TimeLimitedRestoreAndMergeRunner.preview(history.restore(objects, at.toString(), keepNew), MAX_LISTED));
+                TimeLimitedRestoreAndMergeRunner.preview(
+                        PendingBucketChange.restore(
+                                history,
+                                objects.restoreTo(at.toString())
+                                        .setKeepNew(keepNew)
+                                        .build()),
+                        MAX_LISTED));
         return "history/restore :: preview";
     }
 
@@ -85,7 +98,11 @@ final class RestoreController {
     @GetMapping("/buckets/{bucket}/history/now")
     @ResponseBody
     CatalogueTime now(@PathVariable String bucket, ConsoleSession session) {
-        return new CatalogueTime(api.history(session).describe(bucket).now().toString());
+        return new CatalogueTime(MessageTimes.instant(api.history(session)
+                        .getHistory(
+                                GetHistoryRequest.newBuilder().setBucket(bucket).build())
+                        .getNow())
+                .toString());
     }
 
     @PostMapping("/buckets/{bucket}/history/restore")
@@ -100,8 +117,11 @@ final class RestoreController {
         return change(
                 bucket,
                 selection,
-                objects -> api.history(session)
-                        .restore(objects, selection.at(), keepNew)
+                objects -> PendingBucketChange.restore(
+                                api.history(session),
+                                objects.restoreTo(selection.at())
+                                        .setKeepNew(keepNew)
+                                        .build())
                         .keepingEncryption(keepEncryption));
     }
 
@@ -116,8 +136,8 @@ final class RestoreController {
         return change(
                 bucket,
                 selection,
-                objects ->
-                        api.history(session).undelete(objects, selection.at()).keepingEncryption(keepEncryption));
+                objects -> PendingBucketChange.undelete(api.history(session), objects, selection.at())
+                        .keepingEncryption(keepEncryption));
     }
 
     private static RestoreOrMergeResult change(
@@ -127,10 +147,10 @@ final class RestoreController {
         if (keys.isEmpty() || (keys.size() > MAX_CHANGES && changesOnlySelected(wholeFolder, selection))) {
             return RestoreOrMergeResult.of(List.of(TimeLimitedRestoreAndMergeRunner.run(wholeFolder)), List.of());
         }
-        List<BucketChangeInfo> changes = new ArrayList<>();
+        List<BucketChange> changes = new ArrayList<>();
         // A bucket has one change at a time, so the next one cannot start before a large one has ended.
         while (changes.size() < Math.min(keys.size(), MAX_CHANGES)
-                && (changes.isEmpty() || changes.getLast().hasEnded())) {
+                && (changes.isEmpty() || HistoryMessages.hasEnded(changes.getLast()))) {
             String key = keys.get(changes.size());
             changes.add(TimeLimitedRestoreAndMergeRunner.run(
                     plan.apply(new ObjectSelection(bucket, key, !key.endsWith("/")))));
@@ -144,7 +164,7 @@ final class RestoreController {
         DifferencePages.Summary summary = TimeLimitedRestoreAndMergeRunner.preview(wholeFolder, MAX_COMPARED);
         return summary.complete()
                 && summary.omitted() == 0
-                && summary.differences().stream().map(Difference::key).allMatch(key -> {
+                && summary.differences().stream().map(Difference::getKey).allMatch(key -> {
                     int slash = key.indexOf('/', selection.prefix().length());
                     return selected.contains(key) || selected.contains(key.substring(0, slash + 1));
                 });
@@ -153,11 +173,13 @@ final class RestoreController {
     /** Brings a deleted bucket back with the files that its history still has. */
     @PostMapping("/buckets/{bucket}/history/undelete-bucket")
     String undeleteBucket(@PathVariable String bucket, ConsoleSession session, HttpServletResponse response) {
-        HistoryServiceClient history = api.history(session);
-        var _ = history.undeleteBucket(bucket);
-        BucketChangeInfo files;
+        HistoryServiceBlockingStub history = api.history(session);
+        var _ = history.undeleteBucket(
+                UndeleteBucketRequest.newBuilder().setBucket(bucket).build());
+        BucketChange files;
         try {
-            files = TimeLimitedRestoreAndMergeRunner.run(history.undelete(ObjectSelection.wholeBucket(bucket), ""));
+            files = TimeLimitedRestoreAndMergeRunner.run(
+                    PendingBucketChange.undelete(history, ObjectSelection.wholeBucket(bucket), ""));
         } catch (StatusRuntimeException e) {
             if (!RefusalReasonTrailer.isEncryptionRefused(e)) {
                 throw e;
@@ -171,7 +193,7 @@ final class RestoreController {
         FlashMessage.success(
                 response,
                 "Restored the bucket " + bucket + ", without replication and snapshot schedules"
-                        + (files.isVisible() ? "" : ". Its files appear in a moment"));
+                        + (HistoryMessages.isVisible(files) ? "" : ". Its files appear in a moment"));
         return "redirect:/buckets/{bucket}";
     }
 }

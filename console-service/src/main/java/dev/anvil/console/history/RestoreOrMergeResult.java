@@ -1,6 +1,7 @@
 package dev.anvil.console.history;
 
-import dev.anvil.client.history.BucketChangeInfo;
+import dev.anvil.api.v1.BucketChange;
+import dev.anvil.client.history.HistoryMessages;
 import java.util.List;
 
 /**
@@ -11,15 +12,15 @@ import java.util.List;
  * @param remaining the selected keys that the next request must contain
  */
 record RestoreOrMergeResult(long objects, String undoAt, boolean pending, List<String> remaining) {
-    static RestoreOrMergeResult of(List<BucketChangeInfo> changes, List<String> remaining) {
+    static RestoreOrMergeResult of(List<BucketChange> changes, List<String> remaining) {
         return new RestoreOrMergeResult(
-                changes.stream().mapToLong(BucketChangeInfo::objects).sum(),
+                changes.stream().mapToLong(HistoryMessages::objects).sum(),
                 changes.stream()
-                        .filter(change -> change.objects() > 0)
-                        .map(BucketChangeInfo::undoAt)
+                        .filter(change -> HistoryMessages.objects(change) > 0)
+                        .map(BucketChange::getUndoAt)
                         .findFirst()
                         .orElse(""),
-                changes.stream().anyMatch(change -> !change.isVisible()),
+                changes.stream().anyMatch(change -> !HistoryMessages.isVisible(change)),
                 remaining);
     }
 }

@@ -1,8 +1,16 @@
 package dev.anvil.console.history;
 
-import dev.anvil.client.history.BucketHistory;
-import dev.anvil.client.history.HistoryServiceClient;
-import dev.anvil.client.history.Snapshot;
+import dev.anvil.api.v1.CreateSnapshotRequest;
+import dev.anvil.api.v1.DeleteSnapshotRequest;
+import dev.anvil.api.v1.GetHistoryRequest;
+import dev.anvil.api.v1.History;
+import dev.anvil.api.v1.HistoryServiceGrpc.HistoryServiceBlockingStub;
+import dev.anvil.api.v1.ListSnapshotsRequest;
+import dev.anvil.api.v1.LockSnapshotRequest;
+import dev.anvil.api.v1.PutHistorySettingsRequest;
+import dev.anvil.api.v1.Snapshot;
+import dev.anvil.client.BucketUsageAndPermissions;
+import dev.anvil.client.MessageTimes;
 import dev.anvil.client.history.SnapshotSchedule;
 import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.ProblemException;
@@ -35,13 +43,20 @@ final class SnapshotsController {
 
     @GetMapping("/buckets/{bucket}/snapshots")
     String snapshots(@PathVariable String bucket, ConsoleSession session, Model model) {
-        HistoryServiceClient client = api.history(session);
-        BucketHistory history = client.describe(bucket);
-        model.addAttribute("access", api.buckets(session).describe(bucket, ""));
+        HistoryServiceBlockingStub client = api.history(session);
+        History history = client.getHistory(
+                GetHistoryRequest.newBuilder().setBucket(bucket).build());
+        model.addAttribute("access", BucketUsageAndPermissions.of(api.buckets(session), bucket, ""));
         model.addAttribute("history", history);
         model.addAttribute(
-                "schedule", history.schedules().isEmpty() ? "" : SnapshotSchedule.format(history.schedules()));
-        model.addAttribute("snapshots", client.snapshots(bucket));
+                "schedule",
+                SnapshotSchedule.of(history).isEmpty() ? "" : SnapshotSchedule.format(SnapshotSchedule.of(history)));
+        model.addAttribute(
+                "snapshots",
+                client.listSnapshots(ListSnapshotsRequest.newBuilder()
+                                .setBucket(bucket)
+                                .build())
+                        .getSnapshotsList());
         return "history/snapshots";
     }
 
@@ -51,8 +66,12 @@ final class SnapshotsController {
             @RequestParam(defaultValue = "") String name,
             ConsoleSession session,
             HttpServletResponse response) {
-        Snapshot created = api.history(session).createSnapshot(bucket, name.strip(), null);
-        FlashMessage.success(response, "Created the snapshot " + created.name());
+        Snapshot created = api.history(session)
+                .createSnapshot(CreateSnapshotRequest.newBuilder()
+                        .setBucket(bucket)
+                        .setName(name.strip())
+                        .build());
+        FlashMessage.success(response, "Created the snapshot " + created.getName());
         return LIST;
     }
 
@@ -79,7 +98,12 @@ final class SnapshotsController {
             throw new ProblemException(
                     HttpStatus.BAD_REQUEST, "The date is not valid", "Choose a date and a time in the future.");
         }
-        var _ = api.history(session).lockSnapshot(bucket, name, end);
+        var _ = api.history(session)
+                .lockSnapshot(LockSnapshotRequest.newBuilder()
+                        .setBucket(bucket)
+                        .setName(name)
+                        .setLockedUntil(MessageTimes.message(end))
+                        .build());
         FlashMessage.success(response, "Locked the snapshot " + name);
         return LIST;
     }
@@ -90,7 +114,11 @@ final class SnapshotsController {
             @PathVariable String name,
             ConsoleSession session,
             HttpServletResponse response) {
-        api.history(session).deleteSnapshot(bucket, name);
+        var _ = api.history(session)
+                .deleteSnapshot(DeleteSnapshotRequest.newBuilder()
+                        .setBucket(bucket)
+                        .setName(name)
+                        .build());
         FlashMessage.success(response, "Deleted the snapshot " + name);
         return LIST;
     }
@@ -107,7 +135,11 @@ final class SnapshotsController {
         } catch (IllegalArgumentException e) {
             throw new ProblemException(HttpStatus.BAD_REQUEST, "The schedule is not valid", e.getMessage() + ".");
         }
-        var _ = api.history(session).setSchedules(bucket, schedules);
+        var _ = api.history(session)
+                .putHistorySettings(PutHistorySettingsRequest.newBuilder()
+                        .setBucket(bucket)
+                        .setSchedules(SnapshotSchedule.message(schedules))
+                        .build());
         FlashMessage.success(response, "Saved the schedule");
         return LIST;
     }

@@ -1,6 +1,6 @@
 package dev.anvil.console.history;
 
-import dev.anvil.client.history.BucketChangeInfo;
+import dev.anvil.api.v1.BucketChange;
 import dev.anvil.client.history.DifferencePages;
 import dev.anvil.client.history.PendingBucketChange;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -22,7 +22,7 @@ public final class TimeLimitedRestoreAndMergeRunner {
     }
 
     /** Starts a change and waits for its end. A large one may still be prepared, or be visible already. */
-    static BucketChangeInfo run(PendingBucketChange change) {
+    static BucketChange run(PendingBucketChange change) {
         AtomicInteger polls = new AtomicInteger();
         return change.await(change.start(), _ -> polls.incrementAndGet() <= MAX_POLLS);
     }

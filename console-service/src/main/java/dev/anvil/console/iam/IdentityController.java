@@ -1,5 +1,6 @@
 package dev.anvil.console.iam;
 
+import dev.anvil.admin.v1.GetAppRequest;
 import dev.anvil.console.limit.ReservesMemory;
 import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.ProblemException;
@@ -139,7 +140,13 @@ final class IdentityController {
             model.addAttribute("keys", keys);
             // The administration API knows only users with an access key.
             if (!account.tenant().isEmpty() && !keys.isEmpty()) {
-                model.addAttribute("app", account.administration().app(account.tenant(), name));
+                model.addAttribute(
+                        "app",
+                        account.administration()
+                                .getApp(GetAppRequest.newBuilder()
+                                        .setTenant(account.tenant())
+                                        .setName(name)
+                                        .build()));
             }
         }
         return "access/identity";

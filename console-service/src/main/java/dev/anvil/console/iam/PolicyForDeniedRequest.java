@@ -1,7 +1,7 @@
 package dev.anvil.console.iam;
 
+import dev.anvil.api.v1.Denial;
 import dev.anvil.client.AllowPolicyBuilder;
-import dev.anvil.client.RequestInfo.DenialInfo;
 import dev.anvil.model.AppPolicy;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,39 +29,39 @@ public record PolicyForDeniedRequest(String label, String document) {
      * Returns what the proposals allow beyond the request that is shown. The client chooses its request, and may do so
      * to mislead.
      */
-    static List<String> warnings(DenialInfo denial, boolean ofRole) {
+    static List<String> warnings(Denial denial, boolean ofRole) {
         List<String> warnings = new ArrayList<>();
         if (ofRole) {
             warnings.add("The policy is added to the role, so it applies to all of its sessions.");
         }
-        if (CONTROLS_OBJECTS.contains(denial.action())) {
+        if (CONTROLS_OBJECTS.contains(denial.getAction())) {
             warnings.add("This permission can be used to expose or delete all files of the bucket.");
         }
         return warnings;
     }
 
     /** Returns the smallest policy, and if there is one, the same for the whole folder. */
-    static List<PolicyForDeniedRequest> of(DenialInfo denial) {
-        if (!denial.allowable()) {
+    static List<PolicyForDeniedRequest> of(Denial denial) {
+        if (!denial.getAllowable()) {
             return List.of();
         }
-        List<String> action = List.of(denial.action());
-        String arn = denial.resource();
+        List<String> action = List.of(denial.getAction());
+        String arn = denial.getResource();
         String path = arn.substring(AllowPolicyBuilder.ARN.length());
         if (path.equals("*")) {
             return List.of(of("In the whole account", new AllowPolicyBuilder().allow(action, arn)));
         }
-        if (denial.resourceIsPrefix()) {
+        if (denial.getResourceIsPrefix()) {
             return List.of(forFolder(action, path));
         }
         AllowPolicyBuilder exact = new AllowPolicyBuilder().allow(action, AppPolicy.literal(arn));
         if (path.contains("/")) {
             return List.of(of("Only " + path, exact), forFolder(action, folderOf(path)));
         }
-        if (!LISTINGS.contains(denial.action())) {
+        if (!LISTINGS.contains(denial.getAction())) {
             return List.of(of("Only the bucket " + path, exact));
         }
-        String prefix = denial.listedPrefix();
+        String prefix = denial.getListedPrefix();
         String folder = folderOf(prefix);
         // A request without the parameter lists the empty prefix.
         exact.ifPrefix(prefix.isEmpty() ? "StringEqualsIfExists" : "StringEquals", AppPolicy.literal(prefix));
@@ -75,9 +75,9 @@ public record PolicyForDeniedRequest(String label, String document) {
     }
 
     /** Returns the name for the proposals, of which one is chosen. */
-    static String name(DenialInfo denial) {
-        return AllowPolicyBuilder.name("allow " + denial.action().replace("s3:", "") + " "
-                + denial.resource().replace(AllowPolicyBuilder.ARN, "") + " " + denial.listedPrefix());
+    static String name(Denial denial) {
+        return AllowPolicyBuilder.name("allow " + denial.getAction().replace("s3:", "") + " "
+                + denial.getResource().replace(AllowPolicyBuilder.ARN, "") + " " + denial.getListedPrefix());
     }
 
     private static PolicyForDeniedRequest forFolder(List<String> action, String path) {

@@ -1,7 +1,10 @@
 package dev.anvil.console.iam;
 
-import dev.anvil.client.RequestFilter;
-import dev.anvil.client.RequestInfo;
+import dev.anvil.admin.v1.ListTenantRequestsRequest;
+import dev.anvil.api.v1.Denial;
+import dev.anvil.api.v1.ListRequestsRequest;
+import dev.anvil.api.v1.RecentRequest;
+import dev.anvil.client.Listings;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.session.ConsoleSession;
@@ -58,7 +61,13 @@ final class RecentRequestsController {
             @RequestParam(defaultValue = "false") boolean paused,
             ConsoleSession session,
             Model model) {
-        RequestFilter filter = new RequestFilter(id.strip(), user.strip(), bucket.strip(), status.min, status.max);
+        ListRequestsRequest filter = ListRequestsRequest.newBuilder()
+                .setRequestId(id.strip())
+                .setUser(user.strip())
+                .setBucket(bucket.strip())
+                .setMinStatus(status.min)
+                .setMaxStatus(status.max)
+                .build();
         model.addAttribute("requests", find(session, tenant, filter));
         model.addAttribute("filter", filter);
         model.addAttribute("filtered", status != StatusRange.ALL || !(id + user + bucket).isBlank());
@@ -68,26 +77,35 @@ final class RecentRequestsController {
         model.addAttribute("tenant", tenant);
         model.addAttribute(
                 "tenants",
-                api.isAdministrator(session) ? api.administration(session).tenantNames(MAX_TENANTS) : List.of());
+                api.isAdministrator(session)
+                        ? Listings.tenantNames(api.administration(session), MAX_TENANTS)
+                        : List.of());
         return "access/requests";
     }
 
     /** The content of the dialog about one request. Administrators send its tenant, in which a policy may be added. */
     @GetMapping("/requests/{id}")
     String explain(@PathVariable String id, ConsoleSession session, SelectedAccount account, Model model) {
-        RequestInfo request = find(session, "", RequestFilter.ofId(id)).stream()
+        RecentRequest request = find(
+                        session,
+                        "",
+                        ListRequestsRequest.newBuilder()
+                                .setRequestId(id)
+                                .setMaxStatus(Integer.MAX_VALUE)
+                                .build())
+                .stream()
                 .findFirst()
                 .orElseThrow(() -> new ProblemException(
                         HttpStatus.NOT_FOUND, "The request is no longer kept", "Newer requests have replaced it."));
-        IamIdentityType kind = request.session().isEmpty() ? IamIdentityType.USER : IamIdentityType.ROLE;
+        IamIdentityType kind = request.getSession().isEmpty() ? IamIdentityType.USER : IamIdentityType.ROLE;
         model.addAttribute("shown", request);
         model.addAttribute("kind", kind);
         model.addAttribute("advice", advice(request));
-        RequestInfo.DenialInfo denial = request.denial();
-        if (denial != null) {
+        Denial denial = request.getDenial();
+        if (request.hasDenial()) {
             boolean ofThisAccount =
-                    !api.isAdministrator(session) || account.tenant().equals(request.tenant());
-            model.addAttribute("statement", formatted(denial.statement()));
+                    !api.isAdministrator(session) || account.tenant().equals(request.getTenant());
+            model.addAttribute("statement", formatted(denial.getStatement()));
             model.addAttribute("proposals", PolicyForDeniedRequest.of(denial));
             model.addAttribute("warnings", PolicyForDeniedRequest.warnings(denial, kind == IamIdentityType.ROLE));
             model.addAttribute("policy", PolicyForDeniedRequest.name(denial));
@@ -104,15 +122,15 @@ final class RecentRequestsController {
         return statement.endsWith("}") ? PolicyFormatter.format(statement) : statement;
     }
 
-    private static String advice(RequestInfo request) {
-        RequestInfo.DenialInfo denial = request.denial();
-        if (denial != null && !denial.statement().isEmpty()) {
+    private static String advice(RecentRequest request) {
+        Denial denial = request.getDenial();
+        if (request.hasDenial() && !denial.getStatement().isEmpty()) {
             return "A denial always wins, so no further policy can allow this. Change or remove the statement.";
         }
-        if (denial != null && request.user().isEmpty()) {
+        if (request.hasDenial() && request.getUser().isEmpty()) {
             return "Give the client an access key, share a link to the file, or make the bucket public.";
         }
-        return switch (request.errorCode()) {
+        return switch (request.getErrorCode()) {
             case "SignatureDoesNotMatch" ->
                 "The client has a wrong secret key, or a proxy has changed the request, for example its header Host.";
             case "InvalidAccessKeyId", "InvalidClientTokenId" ->
@@ -123,9 +141,14 @@ final class RecentRequestsController {
         };
     }
 
-    private List<RequestInfo> find(ConsoleSession session, String tenant, RequestFilter filter) {
+    private List<RecentRequest> find(ConsoleSession session, String tenant, ListRequestsRequest filter) {
         return api.isAdministrator(session)
-                ? api.administration(session).requests(tenant, filter)
+                ? api.administration(session)
+                        .listRequests(ListTenantRequestsRequest.newBuilder()
+                                .setTenant(tenant)
+                                .setFilter(filter)
+                                .build())
+                        .getRequestsList()
                 : api.requests(session, filter);
     }
 }

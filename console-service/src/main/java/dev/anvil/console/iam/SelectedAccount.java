@@ -1,7 +1,10 @@
 package dev.anvil.console.iam;
 
-import dev.anvil.client.AdminServiceClient;
-import dev.anvil.client.AppAdminRole;
+import dev.anvil.admin.v1.AdminRole;
+import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
+import dev.anvil.admin.v1.GetCallerRequest;
+import dev.anvil.admin.v1.ListAllBucketsRequest;
+import dev.anvil.client.Listings;
 import dev.anvil.console.peer.EmptyIfAccessDenied;
 import dev.anvil.console.peer.IamClient;
 import dev.anvil.console.peer.IamClientFactory;
@@ -23,7 +26,7 @@ public final class SelectedAccount {
 
     private final ConsoleSession session;
     private final SignedInGatewayClient api;
-    private final AppAdminRole role;
+    private final AdminRole role;
     private final String tenant;
     /** Whether the admin role decides what is allowed, and not the person's policies. */
     private final boolean byAdminRole;
@@ -35,12 +38,16 @@ public final class SelectedAccount {
         this.session = session;
         this.api = api;
         this.role = api.role(session);
-        String own = api.isAdministrator(session) ? api.administration(session).ownTenant() : "";
+        String own = api.isAdministrator(session)
+                ? api.administration(session)
+                        .getCaller(GetCallerRequest.getDefaultInstance())
+                        .getTenant()
+                : "";
         this.tenant = chosen.isEmpty() ? own : chosen;
         // A viewer keeps what its policies allow in its own account.
         this.byAdminRole = !tenant.equals(own)
-                || role == AppAdminRole.SUPER_ADMIN
-                || (role == AppAdminRole.READ_ONLY_VIEWER
+                || role == AdminRole.ADMIN_ROLE_SUPER_ADMIN
+                || (role == AdminRole.ADMIN_ROLE_READ_ONLY_VIEWER
                         && api.allowed(session, List.of("iam:ListUsers"), ANY_RESOURCE)
                                 .isEmpty());
         this.iam = byAdminRole ? IamClientFactory.of(api.administration(session), tenant) : clients.as(session);
@@ -53,7 +60,7 @@ public final class SelectedAccount {
 
     /** Returns the first tenants that an administrator can choose. */
     public List<String> tenants() {
-        return api.isAdministrator(session) ? administration().tenantNames(MAX_CHOICES) : List.of();
+        return api.isAdministrator(session) ? Listings.tenantNames(administration(), MAX_CHOICES) : List.of();
     }
 
     /** Returns the actions that fields suggest. */
@@ -64,8 +71,19 @@ public final class SelectedAccount {
     /** Returns the first buckets, for suggestions; none if the person may not list them. */
     public List<String> buckets() {
         return byAdminRole
-                ? administration().bucketNames(tenant, MAX_CHOICES)
-                : EmptyIfAccessDenied.get(() -> api.buckets(session).names(MAX_CHOICES))
+                ? administration()
+                        .listBuckets(ListAllBucketsRequest.newBuilder()
+                                .setTenant(tenant)
+                                .setLimit(MAX_CHOICES)
+                                .build())
+                        .getBucketsList()
+                        .stream()
+                        .map(bucket -> bucket.getName())
+                        .toList()
+                : EmptyIfAccessDenied.get(() -> Listings.ownBuckets(api.buckets(session), "")
+                                .limit(MAX_CHOICES)
+                                .map(bucket -> bucket.getName())
+                                .toList())
                         .orElse(List.of());
     }
 
@@ -75,7 +93,8 @@ public final class SelectedAccount {
             return api.allowed(session, KnownPolicyActions.IAM, arn);
         }
         return KnownPolicyActions.IAM.stream()
-                .filter(action -> role == AppAdminRole.SUPER_ADMIN || action.matches("iam:(Get|List|Simulate).*"))
+                .filter(action ->
+                        role == AdminRole.ADMIN_ROLE_SUPER_ADMIN || action.matches("iam:(Get|List|Simulate).*"))
                 .collect(Collectors.toSet());
     }
 
@@ -91,7 +110,7 @@ public final class SelectedAccount {
         return new ManagedPolicyClient(iam);
     }
 
-    AdminServiceClient administration() {
+    AdminServiceBlockingStub administration() {
         return api.administration(session);
     }
 }

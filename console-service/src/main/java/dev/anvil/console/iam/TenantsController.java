@@ -1,10 +1,17 @@
 package dev.anvil.console.iam;
 
-import dev.anvil.client.TenantInfo;
+import dev.anvil.admin.v1.CreateTenantRequest;
+import dev.anvil.admin.v1.DeleteTenantRequest;
+import dev.anvil.admin.v1.GetCallerRequest;
+import dev.anvil.admin.v1.GetTenantRequest;
+import dev.anvil.admin.v1.GetTenantUsageRequest;
+import dev.anvil.admin.v1.Tenant;
+import dev.anvil.client.Listings;
 import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.session.ConsoleSession;
+import dev.anvil.status.QuotaProtoConverter;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.Locale;
 import org.springframework.http.HttpStatus;
@@ -32,8 +39,8 @@ final class TenantsController {
         String words = q.strip().toLowerCase(Locale.ROOT);
         model.addAttribute(
                 "tenants",
-                client.administration(session).tenants().stream()
-                        .filter(tenant -> (tenant.name() + " " + tenant.email())
+                Listings.tenants(client.administration(session)).stream()
+                        .filter(tenant -> (tenant.getName() + " " + tenant.getEmail())
                                 .toLowerCase(Locale.ROOT)
                                 .contains(words))
                         .limit(MAX_SHOWN)
@@ -49,34 +56,50 @@ final class TenantsController {
             @RequestParam(defaultValue = "") String email,
             ConsoleSession session,
             HttpServletResponse response) {
-        TenantInfo created = client.administration(session).createTenant(name.strip(), "", email.strip(), null);
-        FlashMessage.success(response, "Created the tenant " + created.name());
-        return "redirect:/access/users?tenant=" + created.name();
+        Tenant created = client.administration(session)
+                .createTenant(CreateTenantRequest.newBuilder()
+                        .setName(name.strip())
+                        .setEmail(email.strip())
+                        .build());
+        FlashMessage.success(response, "Created the tenant " + created.getName());
+        return "redirect:/access/users?tenant=" + created.getName();
     }
 
     /** The rest of a row, which is loaded when the row becomes visible. */
     @GetMapping("/access/tenants/{name}/summary")
     String summary(@PathVariable String name, ConsoleSession session, Model model) {
-        model.addAttribute("usage", client.administration(session).tenantUsage(name));
+        model.addAttribute(
+                "usage",
+                client.administration(session)
+                        .getTenantUsage(
+                                GetTenantUsageRequest.newBuilder().setName(name).build()));
         return "access/tenants :: usage";
     }
 
     @GetMapping("/access/tenants/{name}/quota")
     String quota(@PathVariable String name, ConsoleSession session, Model model) {
-        TenantInfo tenant = client.administration(session).tenant(name);
-        model.addAttribute("quota", tenant.quota());
-        model.addAttribute("limits", tenant.retentionLimits());
-        model.addAttribute("usage", client.administration(session).tenantUsage(name));
+        Tenant tenant = client.administration(session)
+                .getTenant(GetTenantRequest.newBuilder().setName(name).build());
+        model.addAttribute("quota", QuotaProtoConverter.quota(tenant.getQuota()));
+        model.addAttribute("limits", QuotaProtoConverter.limits(tenant.getRetentionLimits()));
+        model.addAttribute(
+                "usage",
+                client.administration(session)
+                        .getTenantUsage(
+                                GetTenantUsageRequest.newBuilder().setName(name).build()));
         return "access/tenants :: quota";
     }
 
     @PostMapping("/access/tenants/{tenant}/delete")
     String delete(@PathVariable String tenant, ConsoleSession session, HttpServletResponse response) {
-        if (tenant.equals(client.administration(session).ownTenant())) {
+        if (tenant.equals(client.administration(session)
+                .getCaller(GetCallerRequest.getDefaultInstance())
+                .getTenant())) {
             throw new ProblemException(
                     HttpStatus.CONFLICT, "You belong to this tenant", "Deleting it would delete your own access key.");
         }
-        client.administration(session).deleteTenant(tenant);
+        var _ = client.administration(session)
+                .deleteTenant(DeleteTenantRequest.newBuilder().setName(tenant).build());
         FlashMessage.success(response, "Deleted the tenant " + tenant);
         return "redirect:/access/tenants";
     }

@@ -1,8 +1,9 @@
 package dev.anvil.console.iam;
 
-import dev.anvil.client.AppAdminRole;
-import dev.anvil.client.AppCredentials;
-import dev.anvil.client.AppInfo;
+import dev.anvil.admin.v1.AdminRole;
+import dev.anvil.admin.v1.AppWithSecret;
+import dev.anvil.admin.v1.RotateSecretRequest;
+import dev.anvil.admin.v1.UpdateAppRequest;
 import dev.anvil.client.FolderPermission;
 import dev.anvil.client.XmlResponseElement;
 import dev.anvil.console.page.FlashMessage;
@@ -72,19 +73,29 @@ final class UserKeysAndAdminRoleController {
     /** Gives the oldest access key of the user a new secret. */
     @PostMapping("/access/users/{name}/secret")
     String rotateSecret(@PathVariable String name, SelectedAccount account, HttpServletResponse response, Model model) {
-        AppCredentials key = account.administration().rotateSecret(account.tenant(), name, SECRET_OVERLAP);
+        AppWithSecret key = account.administration()
+                .rotateSecret(RotateSecretRequest.newBuilder()
+                        .setTenant(account.tenant())
+                        .setName(name)
+                        .setOverlapSeconds((int) SECRET_OVERLAP.toSeconds())
+                        .build());
         model.addAttribute(
                 "note", "The earlier secret remains valid for a day, so that you can change it in your programs.");
-        return secret(name, key.clientId(), key.clientSecret(), response, model);
+        return secret(name, key.getApp().getClientId(), key.getClientSecret(), response, model);
     }
 
     @PostMapping("/access/users/{name}/admin-role")
     String setAdminRole(
             @PathVariable String name,
-            @RequestParam AppAdminRole role,
+            @RequestParam AdminRole role,
             SelectedAccount account,
             HttpServletResponse response) {
-        AppInfo _ = account.administration().updateApp(account.tenant(), name, null, role, null);
+        var _ = account.administration()
+                .updateApp(UpdateAppRequest.newBuilder()
+                        .setTenant(account.tenant())
+                        .setName(name)
+                        .setAdminRole(role)
+                        .build());
         FlashMessage.success(response, "Saved");
         return "redirect:/access/users/{name}";
     }

@@ -1,6 +1,6 @@
 package dev.anvil.console.object;
 
-import dev.anvil.client.BucketServiceClient;
+import dev.anvil.api.v1.BucketServiceGrpc.BucketServiceBlockingStub;
 import dev.anvil.client.BucketUsageAndPermissions;
 import dev.anvil.console.peer.EmptyIfAccessDenied;
 import java.util.List;
@@ -18,14 +18,15 @@ final class Breadcrumbs {
      *
      * @param access the permissions in this folder
      */
-    static void add(Folder folder, BucketUsageAndPermissions access, BucketServiceClient buckets, Model model) {
+    static void add(Folder folder, BucketUsageAndPermissions access, BucketServiceBlockingStub buckets, Model model) {
         model.addAttribute(
                 "closedCrumbs",
                 countClosed(
                         folder,
                         prefix -> prefix.equals(folder.prefix())
                                 ? opensFolder(access)
-                                : EmptyIfAccessDenied.get(() -> opensFolder(buckets.describe(folder.bucket(), prefix)))
+                                : EmptyIfAccessDenied.get(() -> opensFolder(
+                                                BucketUsageAndPermissions.of(buckets, folder.bucket(), prefix)))
                                         .orElse(false)));
     }
 

@@ -1,8 +1,9 @@
 package dev.anvil.console.object;
 
+import dev.anvil.api.v1.HistoryServiceGrpc.HistoryServiceBlockingStub;
 import dev.anvil.client.history.DifferencePages;
-import dev.anvil.client.history.HistoryServiceClient;
 import dev.anvil.client.history.ObjectSelection;
+import dev.anvil.client.history.PendingBucketChange;
 import dev.anvil.console.history.TimeLimitedRestoreAndMergeRunner;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,14 +85,15 @@ public record FolderListing(
     }
 
     /** Lists the first files in a folder and below it that an undeletion would bring back. */
-    static FolderListing deletedInHistory(FolderQuery query, HistoryServiceClient history) {
+    static FolderListing deletedInHistory(FolderQuery query, HistoryServiceBlockingStub history) {
         Folder folder = query.folder();
         DifferencePages.Summary deleted = TimeLimitedRestoreAndMergeRunner.preview(
-                history.undelete(new ObjectSelection(folder.bucket(), folder.prefix() + query.filter(), false), ""),
+                PendingBucketChange.undelete(
+                        history, new ObjectSelection(folder.bucket(), folder.prefix() + query.filter(), false), ""),
                 MAX_SORTED);
         return new FolderListing(
                 deleted.differences().stream()
-                        .filter(object -> !object.key().endsWith("/"))
+                        .filter(object -> !object.getKey().endsWith("/"))
                         .map(object -> ListingEntry.of(object, folder.prefix()))
                         .sorted(query.order().entries())
                         .toList(),

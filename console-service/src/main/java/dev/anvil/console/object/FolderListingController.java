@@ -64,8 +64,8 @@ final class FolderListingController {
             Model model) {
         FolderQuery query = new FolderQuery(new Folder(bucket, prefix, at), filter, order, deleted && at == null);
         list(query, "", session, request, model);
-        BucketUsageAndPermissions description =
-                api.buckets(session).describe(bucket, query.folder().prefix());
+        BucketUsageAndPermissions description = BucketUsageAndPermissions.of(
+                api.buckets(session), bucket, query.folder().prefix());
         model.addAttribute("bucket", at == null ? description : description.withoutObjectChanges());
         model.addAttribute(
                 "history", api.historyOf(session, bucket, description).orElse(null));
@@ -188,8 +188,8 @@ final class FolderListingController {
         return EmptyIfAccessDenied.get(() -> FolderListing.of(query, after, s3.at(session, folder.at())))
                 .orElseGet(() -> {
                     boolean mayUpload = !folder.isPast()
-                            && EmptyIfAccessDenied.get(
-                                            () -> api.buckets(session).describe(folder.bucket(), folder.prefix()))
+                            && EmptyIfAccessDenied.get(() -> BucketUsageAndPermissions.of(
+                                            api.buckets(session), folder.bucket(), folder.prefix()))
                                     .filter(access -> access.allows("object:write") && !access.allows("object:list"))
                                     .isPresent();
                     if (!mayUpload) {

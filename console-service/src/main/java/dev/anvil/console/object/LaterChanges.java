@@ -1,8 +1,9 @@
 package dev.anvil.console.object;
 
-import dev.anvil.client.history.Difference;
+import dev.anvil.api.v1.DiffRequest;
+import dev.anvil.api.v1.Difference;
+import dev.anvil.api.v1.HistoryServiceGrpc.HistoryServiceBlockingStub;
 import dev.anvil.client.history.DifferencePages;
-import dev.anvil.client.history.HistoryServiceClient;
 import dev.anvil.model.PointInTime;
 import java.util.Collections;
 import java.util.NavigableMap;
@@ -18,11 +19,17 @@ import org.jspecify.annotations.Nullable;
 public record LaterChanges(NavigableMap<String, Difference.Kind> kinds, boolean complete) {
     static final LaterChanges NONE = new LaterChanges(Collections.emptyNavigableMap(), true);
 
-    static LaterChanges of(Folder folder, PointInTime at, HistoryServiceClient history) {
-        DifferencePages.Summary page = history.diff(folder.bucket(), at.toString(), "", "", folder.prefix())
+    static LaterChanges of(Folder folder, PointInTime at, HistoryServiceBlockingStub history) {
+        DifferencePages.Summary page = DifferencePages.of(
+                        history,
+                        DiffRequest.newBuilder()
+                                .setBucket(folder.bucket())
+                                .setAt(at.toString())
+                                .setPrefix(folder.prefix())
+                                .build())
                 .summarize(Integer.MAX_VALUE, _ -> false);
         NavigableMap<String, Difference.Kind> kinds = new TreeMap<>();
-        page.differences().forEach(difference -> kinds.put(difference.key(), difference.kind()));
+        page.differences().forEach(difference -> kinds.put(difference.getKey(), difference.getKind()));
         return new LaterChanges(kinds, page.complete());
     }
 

@@ -1,6 +1,6 @@
 package dev.anvil.console.object;
 
-import dev.anvil.client.history.Difference;
+import dev.anvil.api.v1.Difference;
 import dev.anvil.console.preview.FileKind;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -45,12 +45,12 @@ public record ListingEntry(
 
     /** A deleted object in the history, which may be in a folder below the one with the prefix. */
     static ListingEntry of(Difference deleted, String prefix) {
-        String key = deleted.key();
+        String key = deleted.getKey();
         return new ListingEntry(
                 key,
                 key.substring(prefix.length()),
                 false,
-                deleted.size(),
+                deleted.getSize(),
                 null,
                 FileKind.of(key).icon(),
                 null);

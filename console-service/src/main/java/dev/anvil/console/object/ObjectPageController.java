@@ -68,7 +68,8 @@ final class ObjectPageController {
             throws IOException {
         S3Client client = s3.at(session, at);
         Folder folder = Folder.of(bucket, key).shownAt(at);
-        BucketUsageAndPermissions bucketAccess = api.buckets(session).describe(bucket, folder.prefix());
+        BucketUsageAndPermissions bucketAccess =
+                BucketUsageAndPermissions.of(api.buckets(session), bucket, folder.prefix());
         List<VersionEntry> versions = folder.isPast()
                 ? List.of()
                 : permitted(() -> VersionEntry.list(client, bucket, key)).orElse(List.of());

@@ -81,7 +81,7 @@ final class VersionController {
                         ? previews.compare(before.get(), after.get(), request)
                         : null);
         model.addAttribute("truncated", Math.max(earlier.size(), later.size()) > Preview.MAX_BYTES);
-        BucketUsageAndPermissions access = api.buckets(session).describe(bucket, folder.prefix());
+        BucketUsageAndPermissions access = BucketUsageAndPermissions.of(api.buckets(session), bucket, folder.prefix());
         model.addAttribute("bucket", access);
         Breadcrumbs.add(folder, access, api.buckets(session), model);
         return "compare";

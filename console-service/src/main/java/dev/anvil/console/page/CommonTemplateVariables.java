@@ -1,6 +1,6 @@
 package dev.anvil.console.page;
 
-import dev.anvil.client.AppAdminRole;
+import dev.anvil.admin.v1.AdminRole;
 import dev.anvil.console.peer.GatewaySettings;
 import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.session.ConsoleSession;
@@ -53,7 +53,7 @@ final class CommonTemplateVariables extends OncePerRequestFilter {
 
         /** Returns whether the person may change something on the administration pages. */
         public boolean superAdministrator() {
-            return client.getObject().role(session) == AppAdminRole.SUPER_ADMIN;
+            return client.getObject().role(session) == AdminRole.ADMIN_ROLE_SUPER_ADMIN;
         }
     }
 

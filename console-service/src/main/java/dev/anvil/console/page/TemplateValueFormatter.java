@@ -1,10 +1,25 @@
 package dev.anvil.console.page;
 
-import dev.anvil.client.DrainPreview;
-import dev.anvil.client.QuantityFormat;
+import com.google.protobuf.Timestamp;
+import dev.anvil.admin.v1.GetDrainPreviewResponse;
+import dev.anvil.admin.v1.Quota;
+import dev.anvil.admin.v1.Replication;
+import dev.anvil.admin.v1.ReplicationTarget;
+import dev.anvil.admin.v1.TenantReplicationTarget;
+import dev.anvil.admin.v1.Usage;
+import dev.anvil.api.v1.BucketChange;
+import dev.anvil.api.v1.History;
+import dev.anvil.api.v1.RecentRequest;
+import dev.anvil.client.DrainCosts;
+import dev.anvil.client.MessageTimes;
+import dev.anvil.client.Replications;
 import dev.anvil.client.ShellArgumentQuoter;
-import dev.anvil.client.history.HumanDurationFormat;
+import dev.anvil.client.history.HistoryMessages;
+import dev.anvil.model.HumanDurationFormat;
 import dev.anvil.model.PointInTime;
+import dev.anvil.model.QuantityFormat;
+import dev.anvil.status.EnumWords;
+import dev.anvil.status.QuotaProtoConverter;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -74,7 +89,67 @@ public final class TemplateValueFormatter {
         return seconds < 172_800 ? seconds / 3_600 + " h" : seconds / 86_400 + " days";
     }
 
-    public List<String> costs(DrainPreview preview) {
-        return preview.sentences(this::bytes);
+    public List<String> costs(GetDrainPreviewResponse preview) {
+        return DrainCosts.sentences(preview, this::bytes);
+    }
+
+    public Instant instant(long millis) {
+        return Instant.ofEpochMilli(millis);
+    }
+
+    public Instant instant(Timestamp time) {
+        return MessageTimes.instant(time);
+    }
+
+    public String word(Enum<?> constant) {
+        return EnumWords.of(constant);
+    }
+
+    public dev.anvil.model.Quota quota(Quota quota) {
+        return QuotaProtoConverter.quota(quota);
+    }
+
+    public long usedBytes(Usage usage) {
+        return QuotaProtoConverter.usedBytes(usage);
+    }
+
+    public String path(RecentRequest request) {
+        return request.getBucket() + (request.getKey().isEmpty() ? "" : "/" + request.getKey());
+    }
+
+    public boolean isOn(History history) {
+        return HistoryMessages.isOn(history);
+    }
+
+    public Duration retention(History history) {
+        return MessageTimes.duration(history.getRetention());
+    }
+
+    public boolean isVisible(BucketChange change) {
+        return HistoryMessages.isVisible(change);
+    }
+
+    public long objects(BucketChange change) {
+        return HistoryMessages.objects(change);
+    }
+
+    public String destination(Replication replication) {
+        return Replications.destination(replication);
+    }
+
+    public String state(Replication replication) {
+        return Replications.state(replication);
+    }
+
+    public String selector(Replication replication) {
+        return Replications.selector(replication);
+    }
+
+    public String arn(TenantReplicationTarget target) {
+        return Replications.arn(target);
+    }
+
+    public String url(ReplicationTarget target) {
+        return Replications.url(target);
     }
 }

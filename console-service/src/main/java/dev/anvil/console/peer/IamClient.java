@@ -1,6 +1,6 @@
 package dev.anvil.console.peer;
 
-import dev.anvil.client.LazyPages;
+import dev.anvil.client.IamCalls;
 import dev.anvil.client.XmlResponseElement;
 import java.util.HashMap;
 import java.util.Map;
@@ -20,11 +20,6 @@ public interface IamClient {
     default Stream<XmlResponseElement> list(String action, String element, Map<String, String> parameters) {
         Map<String, String> request = new HashMap<>(parameters);
         request.put("MaxItems", "1000");
-        return LazyPages.of(
-                        call(action, request), page -> page.text("IsTruncated").equals("true"), page -> {
-                            request.put("Marker", page.text("Marker"));
-                            return call(action, request);
-                        })
-                .flatMap(page -> page.members(element).stream());
+        return IamCalls.pages(request, page -> call(action, page)).flatMap(page -> page.members(element).stream());
     }
 }

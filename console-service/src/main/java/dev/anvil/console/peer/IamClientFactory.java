@@ -1,6 +1,8 @@
 package dev.anvil.console.peer;
 
-import dev.anvil.client.AdminServiceClient;
+import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
+import dev.anvil.admin.v1.GetTenantRequest;
+import dev.anvil.client.IamCalls;
 import dev.anvil.client.XmlResponseElement;
 import dev.anvil.console.session.ConsoleSession;
 import java.util.Map;
@@ -23,16 +25,18 @@ public final class IamClientFactory {
     }
 
     /** Returns IAM of any tenant, for administrators of the installation. */
-    public static IamClient of(AdminServiceClient administration, String tenant) {
+    public static IamClient of(AdminServiceBlockingStub administration, String tenant) {
         return new IamClient() {
             @Override
             public XmlResponseElement call(String action, Map<String, String> parameters) {
-                return administration.callIam(tenant, action, parameters);
+                return IamCalls.call(administration, tenant, action, parameters);
             }
 
             @Override
             public String accountId() {
-                return administration.tenant(tenant).accountId();
+                return administration
+                        .getTenant(GetTenantRequest.newBuilder().setName(tenant).build())
+                        .getAccountId();
             }
         };
     }

@@ -1,15 +1,20 @@
 package dev.anvil.console.peer;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import dev.anvil.client.AdminServiceClient;
-import dev.anvil.client.AppAdminRole;
-import dev.anvil.client.BucketServiceClient;
+import dev.anvil.admin.v1.AdminRole;
+import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
+import dev.anvil.admin.v1.GetCallerRequest;
+import dev.anvil.api.v1.BucketServiceGrpc.BucketServiceBlockingStub;
+import dev.anvil.api.v1.GetHistoryRequest;
+import dev.anvil.api.v1.GetIdentityRequest;
+import dev.anvil.api.v1.GetIdentityResponse;
+import dev.anvil.api.v1.History;
+import dev.anvil.api.v1.HistoryServiceGrpc.HistoryServiceBlockingStub;
+import dev.anvil.api.v1.ListAllowedActionsRequest;
+import dev.anvil.api.v1.ListRequestsRequest;
+import dev.anvil.api.v1.RecentRequest;
 import dev.anvil.client.BucketUsageAndPermissions;
 import dev.anvil.client.GatewayConnection;
-import dev.anvil.client.RequestFilter;
-import dev.anvil.client.RequestInfo;
-import dev.anvil.client.history.BucketHistory;
-import dev.anvil.client.history.HistoryServiceClient;
 import dev.anvil.console.session.ConsoleSession;
 import dev.anvil.console.session.CredentialCheck;
 import dev.anvil.console.session.Credentials;
@@ -64,22 +69,24 @@ public final class SignedInGatewayClient implements CredentialCheck, UserNameLoo
     }
 
     /** The calls for administrators. They fail with PERMISSION_DENIED if the person has no admin role. */
-    public AdminServiceClient administration(ConsoleSession session) {
+    public AdminServiceBlockingStub administration(ConsoleSession session) {
         return connectionOf(session).administration();
     }
 
-    public BucketServiceClient buckets(ConsoleSession session) {
+    public BucketServiceBlockingStub buckets(ConsoleSession session) {
         return connectionOf(session).buckets();
     }
 
-    public HistoryServiceClient history(ConsoleSession session) {
+    public HistoryServiceBlockingStub history(ConsoleSession session) {
         return connectionOf(session).history();
     }
 
     /** Returns empty if the person may not see the history of the bucket. */
-    public Optional<BucketHistory> historyOf(ConsoleSession session, String bucket, BucketUsageAndPermissions access) {
+    public Optional<History> historyOf(ConsoleSession session, String bucket, BucketUsageAndPermissions access) {
         return access.allows("object:read-history")
-                ? EmptyIfAccessDenied.get(() -> history(session).describe(bucket))
+                ? EmptyIfAccessDenied.get(() -> history(session)
+                        .getHistory(
+                                GetHistoryRequest.newBuilder().setBucket(bucket).build()))
                 : Optional.empty();
     }
 
@@ -89,12 +96,18 @@ public final class SignedInGatewayClient implements CredentialCheck, UserNameLoo
      * @param resource an ARN; with an asterisk at the end, any resource with this prefix
      */
     public Set<String> allowed(ConsoleSession session, Collection<String> actions, String resource) {
-        return connectionOf(session).allowed(actions, resource);
+        return Set.copyOf(connectionOf(session)
+                .auth()
+                .listAllowedActions(ListAllowedActionsRequest.newBuilder()
+                        .addAllActions(actions)
+                        .setResource(resource)
+                        .build())
+                .getAllowedList());
     }
 
     /** Returns the recent requests of the person's own tenant. */
-    public List<RequestInfo> requests(ConsoleSession session, RequestFilter filter) {
-        return connectionOf(session).requests(filter);
+    public List<RecentRequest> requests(ConsoleSession session, ListRequestsRequest filter) {
+        return connectionOf(session).requests().listRequests(filter).getRequestsList();
     }
 
     /** Returns which of the pages "access" and "requests" the person can use. */
@@ -118,7 +131,7 @@ public final class SignedInGatewayClient implements CredentialCheck, UserNameLoo
      * @param name the access key ID while no gateway answers
      * @param role what the person may do on the administration pages
      */
-    public record Profile(String name, String tenant, AppAdminRole role) {
+    public record Profile(String name, String tenant, AdminRole role) {
         /** Sessions outlive their access keys. Those of deleted keys have one name, and so one share of the memory. */
         String qualifiedName() {
             return tenant.isEmpty() ? "" : tenant + "/" + name;
@@ -129,10 +142,10 @@ public final class SignedInGatewayClient implements CredentialCheck, UserNameLoo
         return profiles.get(session.credentials(), credentials -> {
             GatewayConnection gateway = connectionOf(session);
             try {
-                GatewayConnection.CallerName caller = gateway.callerName();
-                return new Profile(caller.name(), caller.tenant(), roleOf(gateway));
+                GetIdentityResponse caller = gateway.auth().getIdentity(GetIdentityRequest.getDefaultInstance());
+                return new Profile(caller.getName(), caller.getTenant(), roleOf(gateway));
             } catch (StatusRuntimeException _) {
-                return new Profile(credentials.accessKeyId(), "", AppAdminRole.NONE);
+                return new Profile(credentials.accessKeyId(), "", AdminRole.ADMIN_ROLE_NONE);
             }
         });
     }
@@ -143,20 +156,22 @@ public final class SignedInGatewayClient implements CredentialCheck, UserNameLoo
     }
 
     /** Returns what the person may do on the administration pages. */
-    public AppAdminRole role(ConsoleSession session) {
+    public AdminRole role(ConsoleSession session) {
         return profile(session).role();
     }
 
     /** Returns whether the person has an admin role, which may be that of a viewer. */
     public boolean isAdministrator(ConsoleSession session) {
-        return role(session) != AppAdminRole.NONE;
+        return role(session) != AdminRole.ADMIN_ROLE_NONE;
     }
 
-    private static AppAdminRole roleOf(GatewayConnection gateway) {
+    private static AdminRole roleOf(GatewayConnection gateway) {
         try {
-            return gateway.administration().role();
+            return gateway.administration()
+                    .getCaller(GetCallerRequest.getDefaultInstance())
+                    .getAdminRole();
         } catch (StatusRuntimeException _) {
-            return AppAdminRole.NONE;
+            return AdminRole.ADMIN_ROLE_NONE;
         }
     }
 

@@ -2,15 +2,22 @@ package dev.anvil.console.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.client.AuditEntryInfo;
-import java.time.Instant;
+import dev.anvil.admin.v1.AuditEntry;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class AuditSentenceTest {
     private static String text(String actor, String action, String subject, String detail) {
         return AuditSentence.of(
-                        new AuditEntryInfo(1, Instant.EPOCH, actor, action, subject, detail), "default", "701093657997")
+                        AuditEntry.newBuilder()
+                                .setAuditId(1)
+                                .setActor(actor)
+                                .setAction(action)
+                                .setSubject(subject)
+                                .setDetail(detail)
+                                .build(),
+                        "default",
+                        "701093657997")
                 .text();
     }
 

@@ -2,7 +2,7 @@ package dev.anvil.console.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.client.TrafficStatistics;
+import dev.anvil.status.TrafficStatistics;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -3,8 +3,8 @@ package dev.anvil.console.iam;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anvil.api.v1.Denial;
 import dev.anvil.client.FolderPermission;
-import dev.anvil.client.RequestInfo.DenialInfo;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.model.AppPolicy;
 import java.util.List;
@@ -64,8 +64,17 @@ class FolderPermissionTest {
 
     @Test
     void proposalsTakeTheWildcardsOfAClientLiterally() {
-        DenialInfo read = new DenialInfo("s3:GetObject", "arn:aws:s3:::photos/*/*", false, "", "", "", true);
-        DenialInfo listing = new DenialInfo("s3:ListBucket", "arn:aws:s3:::photos", false, "?/a", "", "", true);
+        Denial read = Denial.newBuilder()
+                .setAction("s3:GetObject")
+                .setResource("arn:aws:s3:::photos/*/*")
+                .setAllowable(true)
+                .build();
+        Denial listing = Denial.newBuilder()
+                .setAction("s3:ListBucket")
+                .setResource("arn:aws:s3:::photos")
+                .setListedPrefix("?/a")
+                .setAllowable(true)
+                .build();
 
         assertThat(PolicyForDeniedRequest.of(read).getFirst().document()).contains("photos/${*}/${*}\"");
         assertThat(PolicyForDeniedRequest.of(read).getLast().document()).contains("photos/${*}/*\"");
@@ -77,8 +86,16 @@ class FolderPermissionTest {
 
     @Test
     void proposalsWarnIfTheyReachBeyondTheRequest() {
-        DenialInfo read = new DenialInfo("s3:GetObject", "arn:aws:s3:::photos/a", false, "", "", "", true);
-        DenialInfo policy = new DenialInfo("s3:PutBucketPolicy", "arn:aws:s3:::photos", false, "", "", "", true);
+        Denial read = Denial.newBuilder()
+                .setAction("s3:GetObject")
+                .setResource("arn:aws:s3:::photos/a")
+                .setAllowable(true)
+                .build();
+        Denial policy = Denial.newBuilder()
+                .setAction("s3:PutBucketPolicy")
+                .setResource("arn:aws:s3:::photos")
+                .setAllowable(true)
+                .build();
 
         assertThat(PolicyForDeniedRequest.warnings(read, false)).isEmpty();
         assertThat(PolicyForDeniedRequest.warnings(read, true))

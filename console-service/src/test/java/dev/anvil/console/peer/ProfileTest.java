@@ -2,7 +2,7 @@ package dev.anvil.console.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.client.AppAdminRole;
+import dev.anvil.admin.v1.AdminRole;
 import dev.anvil.console.peer.SignedInGatewayClient.Profile;
 import org.junit.jupiter.api.Test;
 
@@ -16,6 +16,6 @@ class ProfileTest {
     }
 
     private static String qualifiedName(String name, String tenant) {
-        return new Profile(name, tenant, AppAdminRole.NONE).qualifiedName();
+        return new Profile(name, tenant, AdminRole.ADMIN_ROLE_NONE).qualifiedName();
     }
 }

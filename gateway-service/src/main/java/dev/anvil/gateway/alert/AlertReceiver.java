@@ -1,8 +1,8 @@
 package dev.anvil.gateway.alert;
 
-import dev.anvil.client.history.HumanDurationFormat;
 import dev.anvil.gateway.setting.StoredSetting;
 import dev.anvil.gateway.setting.StoredSettingSchema;
+import dev.anvil.model.HumanDurationFormat;
 import dev.anvil.model.crypto.Hashes;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.runtime.setting.UrlValidator;

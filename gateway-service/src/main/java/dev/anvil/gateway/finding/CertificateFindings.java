@@ -1,6 +1,6 @@
 package dev.anvil.gateway.finding;
 
-import static dev.anvil.client.QuantityFormat.count;
+import static dev.anvil.model.QuantityFormat.count;
 
 import dev.anvil.model.finding.Finding;
 import dev.anvil.model.finding.Finding.Kind;

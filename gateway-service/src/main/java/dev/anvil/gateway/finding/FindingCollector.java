@@ -1,14 +1,13 @@
 package dev.anvil.gateway.finding;
 
-import static dev.anvil.client.QuantityFormat.count;
+import static dev.anvil.model.QuantityFormat.count;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
-import dev.anvil.client.ClusterInfo;
-import dev.anvil.client.DriveSpace;
-import dev.anvil.client.SpaceGrowth;
-import dev.anvil.client.TaskCounts;
-import dev.anvil.client.TrafficStatistics;
+import dev.anvil.admin.v1.ClusterView;
+import dev.anvil.admin.v1.CountTasksResponse;
+import dev.anvil.admin.v1.TaskState;
+import dev.anvil.admin.v1.TaskType;
 import dev.anvil.gateway.catalogue.CatalogueAvailability;
 import dev.anvil.model.finding.Finding;
 import dev.anvil.model.finding.Finding.Kind;
@@ -17,6 +16,11 @@ import dev.anvil.model.finding.FindingSource;
 import dev.anvil.model.redundancy.CatalogueServer;
 import dev.anvil.model.redundancy.RedundancyReport;
 import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.status.DriveSpace;
+import dev.anvil.status.NodeInfo;
+import dev.anvil.status.SpaceGrowth;
+import dev.anvil.status.TaskMessages;
+import dev.anvil.status.TrafficStatistics;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -46,7 +50,7 @@ public final class FindingCollector {
     private final Supplier<List<Mute>> storedMutes;
     private final InstantSource clock;
     private final Supplier<SpaceGrowth> growth;
-    private final Supplier<TaskCounts> taskCounts;
+    private final Supplier<CountTasksResponse> taskCounts;
     private volatile List<Mute> mutes = List.of();
     private volatile boolean hasShared;
 
@@ -135,12 +139,12 @@ public final class FindingCollector {
     }
 
     private void addCluster(RedundancyReport report, List<Finding> findings) {
-        ClusterInfo cluster = facts.cluster();
+        ClusterView cluster = facts.cluster();
         findings.addAll(NodeFindings.of(cluster, " " + report.summary() + "."));
         if (!report.isKnown()) {
             return;
         }
-        DriveSpace space = DriveSpace.of(cluster.nodes());
+        DriveSpace space = DriveSpace.of(NodeInfo.all(cluster));
         addMissingBackup(report, space, findings);
         SpaceFindings.ofDrives(space, growth).ifPresent(findings::add);
     }
@@ -199,8 +203,8 @@ public final class FindingCollector {
     }
 
     private void addTasks(List<Finding> findings) {
-        TaskCounts tasks = taskCounts.get();
-        long failed = tasks.count("", "dead-letter");
+        CountTasksResponse tasks = taskCounts.get();
+        long failed = TaskMessages.count(tasks, TaskState.TASK_STATE_DEAD_LETTER);
         if (failed > 0) {
             findings.add(new Finding(
                     Kind.TASKS_FAILED,
@@ -210,8 +214,8 @@ public final class FindingCollector {
                     "See the errors and retry the tasks, in the console or with `anvil admin tasks`.",
                     "/admin/tasks?state=dead-letter"));
         }
-        if (tasks.count("drain", "pending") > 0) {
-            findings.addAll(NodeFindings.ofDrains(facts.cluster().activeNodes(), facts.drainDelays()));
+        if (TaskMessages.count(tasks, TaskType.TASK_TYPE_DRAIN, TaskState.TASK_STATE_PENDING) > 0) {
+            findings.addAll(NodeFindings.ofDrains(NodeInfo.active(facts.cluster()), facts.drainDelays()));
         }
     }
 

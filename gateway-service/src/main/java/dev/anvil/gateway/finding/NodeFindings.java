@@ -1,27 +1,28 @@
 package dev.anvil.gateway.finding;
 
-import static dev.anvil.client.QuantityFormat.count;
+import static dev.anvil.model.QuantityFormat.count;
 
-import dev.anvil.client.ClusterInfo;
-import dev.anvil.client.DrainDelays;
-import dev.anvil.client.NodeInfo;
+import dev.anvil.admin.v1.ClusterView;
 import dev.anvil.model.finding.Finding;
 import dev.anvil.model.finding.Finding.Kind;
 import dev.anvil.model.finding.Finding.Severity;
+import dev.anvil.status.DrainDelays;
+import dev.anvil.status.NodeInfo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
 /** The findings about nodes and their drives. The subject of a drive is {@code NODE:FOLDER}. */
 final class NodeFindings {
-    private static final Set<String> UNREACHABLE_STATES = Set.of("suspect", "down", "lost");
+    private static final Set<NodeInfo.State> UNREACHABLE_STATES =
+            Set.of(NodeInfo.State.SUSPECT, NodeInfo.State.DOWN, NodeInfo.State.LOST);
 
     private NodeFindings() {}
 
     /** @param risk a space and a sentence about what the store survives now, or an empty text */
-    static List<Finding> of(ClusterInfo cluster, String risk) {
+    static List<Finding> of(ClusterView cluster, String risk) {
         List<Finding> findings = new ArrayList<>();
-        List<NodeInfo> nodes = cluster.activeNodes();
+        List<NodeInfo> nodes = NodeInfo.active(cluster);
         for (NodeInfo node : nodes) {
             String subject = subjectOf(node, nodes);
             if (UNREACHABLE_STATES.contains(node.state())) {
@@ -37,7 +38,7 @@ final class NodeFindings {
                 addDrives(node, subject, risk, findings);
             }
         }
-        cluster.warnings()
+        cluster.getWarningsList()
                 .forEach(warning -> findings.add(
                         new Finding(Kind.MEMBERSHIP, Severity.WARN, "Nodes cannot reach each other", warning)));
         return findings;
@@ -48,7 +49,7 @@ final class NodeFindings {
         for (NodeInfo node : nodes) {
             delays.ofAny(node.drives().stream()
                             // The task of a cancelled drain remains until its next attempt.
-                            .filter(drive -> !drive.state().equals("up"))
+                            .filter(drive -> drive.state() != NodeInfo.State.UP)
                             .map(NodeInfo.Drive::driveId)
                             .toList())
                     .ifPresent(reason -> findings.add(new Finding(
@@ -83,7 +84,7 @@ final class NodeFindings {
                             "They add no redundancy. Open the port that `anvil status` names on this node, or correct its address."));
         }
         node.drives().stream()
-                .filter(drive -> drive.state().equals("down"))
+                .filter(drive -> drive.state() == NodeInfo.State.DOWN)
                 .forEach(drive -> findings.add(new Finding(
                         Kind.DRIVE_FAILED,
                         subject + ":" + drive.location(),
@@ -96,7 +97,7 @@ final class NodeFindings {
                                 + risk,
                         "/admin/cluster/drives/" + drive.driveId())));
         List<NodeInfo.Drive> full = node.drives().stream()
-                .filter(drive -> drive.state().equals("read-only"))
+                .filter(drive -> drive.state() == NodeInfo.State.READ_ONLY)
                 .toList();
         if (!full.isEmpty()) {
             findings.add(new Finding(

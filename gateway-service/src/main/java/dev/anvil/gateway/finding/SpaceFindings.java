@@ -1,14 +1,14 @@
 package dev.anvil.gateway.finding;
 
-import static dev.anvil.client.QuantityFormat.bytes;
-import static dev.anvil.client.QuantityFormat.count;
+import static dev.anvil.model.QuantityFormat.bytes;
+import static dev.anvil.model.QuantityFormat.count;
 
-import dev.anvil.client.DriveSpace;
-import dev.anvil.client.SpaceGrowth;
 import dev.anvil.model.finding.Finding;
 import dev.anvil.model.finding.Finding.Kind;
 import dev.anvil.model.finding.Finding.Severity;
 import dev.anvil.model.redundancy.CatalogueServer;
+import dev.anvil.status.DriveSpace;
+import dev.anvil.status.SpaceGrowth;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -1,10 +1,10 @@
 package dev.anvil.gateway.finding;
 
-import dev.anvil.client.ClusterInfo;
-import dev.anvil.client.DrainDelays;
-import dev.anvil.client.TaskCounts;
-import dev.anvil.client.TrafficStatistics;
+import dev.anvil.admin.v1.ClusterView;
+import dev.anvil.admin.v1.CountTasksResponse;
 import dev.anvil.model.finding.Finding;
+import dev.anvil.status.DrainDelays;
+import dev.anvil.status.TrafficStatistics;
 import java.time.Instant;
 import java.util.List;
 
@@ -13,9 +13,9 @@ public interface StoreFacts {
     /** A restore to the point in time {@code undoAt} undoes the deletion. */
     record MassDeletion(String tenant, String bucket, String undoAt, long objects) {}
 
-    ClusterInfo cluster();
+    ClusterView cluster();
 
-    TaskCounts tasks();
+    CountTasksResponse tasks();
 
     DrainDelays drainDelays();
 

@@ -4,14 +4,12 @@ import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callIfImplemented;
 import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callWithRetries;
 
 import com.google.protobuf.ByteString;
+import dev.anvil.admin.v1.ClusterView;
 import dev.anvil.admin.v1.CountTasksRequest;
+import dev.anvil.admin.v1.CountTasksResponse;
 import dev.anvil.admin.v1.GetSweepStateRequest;
 import dev.anvil.admin.v1.GetTrafficRequest;
 import dev.anvil.admin.v1.GetViewRequest;
-import dev.anvil.client.ClusterInfo;
-import dev.anvil.client.DrainDelays;
-import dev.anvil.client.TaskCounts;
-import dev.anvil.client.TrafficStatistics;
 import dev.anvil.gateway.alert.FindingJsonCodec;
 import dev.anvil.gateway.cluster.GatewayAnnouncementSource;
 import dev.anvil.gateway.finding.StoreFacts;
@@ -23,6 +21,8 @@ import dev.anvil.metadata.v1.ShareFindingsRequest;
 import dev.anvil.metadata.v1.TaskQueueGrpc;
 import dev.anvil.model.finding.Finding;
 import dev.anvil.runtime.message.UuidBytes;
+import dev.anvil.status.DrainDelays;
+import dev.anvil.status.TrafficStatistics;
 import io.grpc.Channel;
 import java.time.Instant;
 import java.util.List;
@@ -44,15 +44,14 @@ final class GrpcStoreFacts implements StoreFacts {
     }
 
     @Override
-    public ClusterInfo cluster() {
-        return ClusterInfo.of(
-                callWithRetries(() -> backends.membership().getView(GetViewRequest.getDefaultInstance())));
+    public ClusterView cluster() {
+        return callWithRetries(() -> backends.membership().getView(GetViewRequest.getDefaultInstance()));
     }
 
     @Override
-    public TaskCounts tasks() {
-        return TaskCounts.of(callWithRetries(
-                () -> TaskQueueGrpc.newBlockingStub(metadata).countTasks(CountTasksRequest.getDefaultInstance())));
+    public CountTasksResponse tasks() {
+        return callWithRetries(
+                () -> TaskQueueGrpc.newBlockingStub(metadata).countTasks(CountTasksRequest.getDefaultInstance()));
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.anvil.gateway.query.AwsQueryApi;
 import dev.anvil.gateway.query.AwsQueryConditionKeys;
 import dev.anvil.gateway.query.AwsQueryException;
 import dev.anvil.gateway.query.AwsQueryRequest;
+import dev.anvil.model.LazyPages;
 import dev.anvil.policy.ConditionContext;
 import dev.anvil.s3.xml.XmlElement;
 import dev.anvil.s3.xml.XmlReader;
@@ -205,15 +206,11 @@ final class MinioAdminCallContext {
     Stream<XmlElement> list(String action, String list, Map<String, String> parameters) {
         Map<String, String> first = new HashMap<>(parameters);
         first.put("MaxItems", PAGE);
-        return Stream.iterate(
-                        Optional.of(execute(action, first)),
-                        Optional::isPresent,
-                        page -> page.flatMap(result -> result.text("Marker")).map(marker -> {
-                            Map<String, String> next = new HashMap<>(first);
-                            next.put("Marker", marker);
-                            return execute(action, next);
-                        }))
-                .flatMap(page -> page.flatMap(result -> result.child(list)).stream())
+        return LazyPages.ofIam(
+                        first,
+                        next -> execute(action, next),
+                        (page, name) -> page.text(name).orElse(""))
+                .flatMap(page -> page.child(list).stream())
                 .flatMap(element -> element.children("member").stream());
     }
 

@@ -2,12 +2,15 @@ package dev.anvil.gateway.finding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.client.ClusterInfo;
-import dev.anvil.client.DrainDelays;
-import dev.anvil.client.NodeInfo;
-import dev.anvil.client.RegisteredService;
-import dev.anvil.client.TaskCounts;
-import dev.anvil.client.TrafficStatistics;
+import dev.anvil.admin.v1.ClusterView;
+import dev.anvil.admin.v1.CountTasksResponse;
+import dev.anvil.admin.v1.Drive;
+import dev.anvil.admin.v1.Node;
+import dev.anvil.admin.v1.NodeState;
+import dev.anvil.admin.v1.Role;
+import dev.anvil.admin.v1.TaskCount;
+import dev.anvil.admin.v1.TaskState;
+import dev.anvil.admin.v1.TaskType;
 import dev.anvil.gateway.catalogue.CatalogueAvailability;
 import dev.anvil.model.DriveList;
 import dev.anvil.model.RedundancyScheme;
@@ -20,6 +23,9 @@ import dev.anvil.model.redundancy.RedundancyReport.Repair;
 import dev.anvil.model.redundancy.RedundancyReport.State;
 import dev.anvil.model.redundancy.RedundancyReport.StoredObjects;
 import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.status.DrainDelays;
+import dev.anvil.status.EnumWords;
+import dev.anvil.status.TrafficStatistics;
 import dev.anvil.testkit.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,8 +43,9 @@ class FindingCollectorTest implements StoreFacts, CatalogueAvailability {
     private String driveProblem = "Input/output error";
     private Instant now = Instant.parse("2030-01-01T00:00:00Z");
     private RedundancyReport redundancy = report("One more failure loses data");
-    private List<RegisteredService> services = List.of(storage("up", "up", 50));
-    private final List<TaskCounts.Count> tasks = new ArrayList<>();
+    private final List<String> draining = new ArrayList<>();
+    private List<Node> services = List.of(storage("up", "up", 50));
+    private final List<TaskCount> tasks = new ArrayList<>();
     private final List<StoreFacts.MassDeletion> deletions = new ArrayList<>();
     private final List<TrafficStatistics> samples = new ArrayList<>();
     private final List<Finding> own = new ArrayList<>();
@@ -60,7 +67,11 @@ class FindingCollectorTest implements StoreFacts, CatalogueAvailability {
         halted = () -> {
             throw ServiceFailure.unavailable("no connection", new IOException());
         };
-        tasks.add(new TaskCounts.Count("expire", "dead-letter", 1));
+        tasks.add(TaskCount.newBuilder()
+                .setType(TaskType.TASK_TYPE_EXPIRE)
+                .setState(TaskState.TASK_STATE_DEAD_LETTER)
+                .setCount(1)
+                .build());
         deletions.add(new StoreFacts.MassDeletion("default", "photos", "THEN", 450));
         assertThat(kinds()).containsExactly(Kind.REDUNDANCY_UNKNOWN, Kind.MASS_DELETION, Kind.TASKS_FAILED);
         redundancy = RedundancyReport.unknown(null, "The store does not answer.");
@@ -78,7 +89,11 @@ class FindingCollectorTest implements StoreFacts, CatalogueAvailability {
     @Test
     void findingsAreSortedBySeverity() {
         redundancy = report("", new Finding(Kind.LIMITED_REDUNDANCY, Severity.INFO, "A single disk", ""));
-        tasks.add(new TaskCounts.Count("expire", "dead-letter", 1));
+        tasks.add(TaskCount.newBuilder()
+                .setType(TaskType.TASK_TYPE_EXPIRE)
+                .setState(TaskState.TASK_STATE_DEAD_LETTER)
+                .setCount(1)
+                .build());
         halted = () -> true;
         services = List.of(storage("up", "read-only", 90), storage("up", "unreachable", 90));
         assertThat(kinds())
@@ -103,8 +118,13 @@ class FindingCollectorTest implements StoreFacts, CatalogueAvailability {
 
     @Test
     void aDelayedDrainIsAFindingUntilItIsCancelled() {
-        tasks.add(new TaskCounts.Count("drain", "pending", 1));
-        services = List.of(storage("up", "draining", 50));
+        tasks.add(TaskCount.newBuilder()
+                .setType(TaskType.TASK_TYPE_DRAIN)
+                .setState(TaskState.TASK_STATE_PENDING)
+                .setCount(1)
+                .build());
+        services = List.of(storage("up", "up", 50));
+        draining.add(services.getFirst().getDrives(0).getDriveId());
         assertThat(collector.collect())
                 .filteredOn(finding -> finding.kind() == Kind.DRAIN_STUCK)
                 .singleElement()
@@ -224,41 +244,44 @@ class FindingCollectorTest implements StoreFacts, CatalogueAvailability {
                 List.of(findings));
     }
 
-    private RegisteredService storage(String state, String driveState, long used) {
-        return new RegisteredService(
-                UUID.randomUUID().toString(),
-                "",
-                "node-1",
-                "storage",
-                state,
-                "host:1",
-                "",
-                Instant.EPOCH,
-                List.of(new NodeInfo.Drive(
-                        UUID.randomUUID().toString(),
-                        "/data/drive-1",
-                        "/dev/sdc",
-                        UUID.randomUUID().toString(),
-                        driveState,
-                        driveState.equals("down") ? driveProblem : "",
-                        100,
-                        used,
-                        100 - used)));
+    private Node storage(String state, String driveState, long used) {
+        return Node.newBuilder()
+                .setNodeId(UUID.randomUUID().toString())
+                .setName("node-1")
+                .setRole(Role.ROLE_STORAGE)
+                .setState(EnumWords.parse(NodeState.class, state).orElseThrow())
+                .setGrpcAddress("host:1")
+                .setUnreachable(driveState.equals("unreachable"))
+                .addDrives(Drive.newBuilder()
+                        .setDriveId(UUID.randomUUID().toString())
+                        .setFolder("/data/drive-1")
+                        .setDevice("/dev/sdc")
+                        .setReadable(!driveState.equals("down"))
+                        .setWritable(!driveState.equals("read-only"))
+                        .setProblem(driveState.equals("down") ? driveProblem : "")
+                        .setCapacityBytes(100)
+                        .setUsedBytes(used)
+                        .setUsableBytes(100 - used))
+                .build();
     }
 
     @Override
-    public ClusterInfo cluster() {
-        return new ClusterInfo("", "r", services, List.of());
+    public ClusterView cluster() {
+        return ClusterView.newBuilder()
+                .setRegion("r")
+                .addAllNodes(services)
+                .addAllDrainingDrives(draining)
+                .build();
     }
 
     @Override
-    public TaskCounts tasks() {
-        return new TaskCounts(tasks, 0);
+    public CountTasksResponse tasks() {
+        return CountTasksResponse.newBuilder().addAllCounts(tasks).build();
     }
 
     @Override
     public DrainDelays drainDelays() {
-        return new DrainDelays(Map.of(services.getFirst().drives().getFirst().driveId(), "no drive has room"));
+        return new DrainDelays(Map.of(services.getFirst().getDrives(0).getDriveId(), "no drive has room"));
     }
 
     @Override

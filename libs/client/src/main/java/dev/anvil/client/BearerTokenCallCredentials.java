@@ -1,5 +1,6 @@
 package dev.anvil.client;
 
+import dev.anvil.api.v1.GetAccessTokenResponse;
 import io.grpc.CallCredentials;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
@@ -24,11 +25,11 @@ final class BearerTokenCallCredentials extends CallCredentials implements Client
     private static final Metadata.Key<String> AUTHORIZATION =
             Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
 
-    private final Supplier<GatewayConnection.Token> tokenSource;
-    private volatile GatewayConnection.@Nullable Token token;
+    private final Supplier<GetAccessTokenResponse> tokenSource;
+    private volatile @Nullable GetAccessTokenResponse token;
     private long fetchedNanos;
 
-    BearerTokenCallCredentials(Supplier<GatewayConnection.Token> tokenSource) {
+    BearerTokenCallCredentials(Supplier<GetAccessTokenResponse> tokenSource) {
         this.tokenSource = tokenSource;
     }
 
@@ -70,12 +71,13 @@ final class BearerTokenCallCredentials extends CallCredentials implements Client
     }
 
     private synchronized String token() {
-        GatewayConnection.Token current = token;
-        if (current == null || System.nanoTime() - fetchedNanos > TimeUnit.SECONDS.toNanos(current.seconds()) / 2) {
+        GetAccessTokenResponse current = token;
+        if (current == null
+                || System.nanoTime() - fetchedNanos > TimeUnit.SECONDS.toNanos(current.getExpiresIn()) / 2) {
             fetchedNanos = System.nanoTime();
             current = tokenSource.get();
             token = current;
         }
-        return current.value();
+        return current.getAccessToken();
     }
 }

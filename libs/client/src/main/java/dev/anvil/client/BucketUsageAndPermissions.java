@@ -1,5 +1,8 @@
 package dev.anvil.client;
 
+import dev.anvil.api.v1.BucketServiceGrpc.BucketServiceBlockingStub;
+import dev.anvil.api.v1.DescribeBucketRequest;
+import dev.anvil.api.v1.DescribeBucketResponse;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -12,6 +15,19 @@ import java.util.Set;
 public record BucketUsageAndPermissions(long objects, long bytes, boolean isPublic, Set<String> allowed) {
     public BucketUsageAndPermissions {
         allowed = Set.copyOf(allowed);
+    }
+
+    /** Returns the usage of a bucket, and what the caller may do with new keys that begin with the prefix. */
+    public static BucketUsageAndPermissions of(BucketServiceBlockingStub server, String name, String prefix) {
+        DescribeBucketResponse response = server.describeBucket(DescribeBucketRequest.newBuilder()
+                .setBucketName(name)
+                .setPrefix(prefix)
+                .build());
+        return new BucketUsageAndPermissions(
+                response.getObjects(),
+                response.getBytes(),
+                response.getPublic(),
+                Set.copyOf(response.getAllowedActionsList()));
     }
 
     public boolean allows(String action) {

@@ -3,12 +3,12 @@ package dev.anvil.client;
 import com.google.protobuf.ByteString;
 import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.admin.v1.DamagedBlob;
-import dev.anvil.admin.v1.GetViewRequest;
 import dev.anvil.admin.v1.OrphanedShard;
 import dev.anvil.admin.v1.VerifyBlobsRequest;
 import dev.anvil.admin.v1.VerifyBlobsResponse;
 import dev.anvil.admin.v1.VerifyDriveRequest;
 import dev.anvil.admin.v1.VerifyDriveResponse;
+import dev.anvil.status.NodeInfo;
 import io.grpc.StatusRuntimeException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -19,10 +19,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /** Scans the catalogue and then each drive page by page, so that calls and memory stay bounded. */
-final class CatalogueVerifier {
+public final class CatalogueVerifier {
     private static final int BLOB_PAGE_SIZE = 500;
     private static final int SHARD_PAGE_SIZE = 2_000;
 
@@ -31,7 +30,7 @@ final class CatalogueVerifier {
      */
     private static final Duration RECENT = Duration.ofMinutes(10);
 
-    private final Supplier<AdminServiceBlockingStub> stub;
+    private final AdminServiceBlockingStub stub;
     private final int limit;
     private final Consumer<String> progress;
     private final Map<String, String> silent = new LinkedHashMap<>();
@@ -43,18 +42,17 @@ final class CatalogueVerifier {
     private long lost;
     private boolean catalogueWentBack;
 
-    CatalogueVerifier(Supplier<AdminServiceBlockingStub> stub, int limit, Consumer<String> progress) {
+    public CatalogueVerifier(AdminServiceBlockingStub stub, int limit, Consumer<String> progress) {
         this.progress = progress;
         this.stub = stub;
         this.limit = limit;
     }
 
-    CatalogueVerificationResult run() {
+    public CatalogueVerificationResult run() {
         verifyBlobs();
         Map<ByteString, List<CatalogueVerificationResult.StoredObject>> objects =
                 new ObjectsByBlobLookup(stub).find(List.copyOf(damaged.keySet()));
-        for (NodeInfo node : ClusterInfo.of(stub.get().getClusterView(GetViewRequest.getDefaultInstance()))
-                .nodes()) {
+        for (NodeInfo node : Listings.nodes(stub)) {
             for (NodeInfo.Drive drive : node.drives()) {
                 if (!drive.isGone()) {
                     verifyDrive(drive.driveId(), node.nodeId());
@@ -87,11 +85,10 @@ final class CatalogueVerifier {
         ByteString after = ByteString.EMPTY;
         boolean more = true;
         while (more) {
-            VerifyBlobsResponse page = stub.get()
-                    .verifyBlobs(VerifyBlobsRequest.newBuilder()
-                            .setAfter(after)
-                            .setLimit(BLOB_PAGE_SIZE)
-                            .build());
+            VerifyBlobsResponse page = stub.verifyBlobs(VerifyBlobsRequest.newBuilder()
+                    .setAfter(after)
+                    .setLimit(BLOB_PAGE_SIZE)
+                    .build());
             page.getSilentList().forEach(drive -> silent.putIfAbsent(drive.getDriveId(), drive.getProblem()));
             page.getDamagedList().forEach(this::addDamaged);
             blobs += page.getBlobs();
@@ -149,12 +146,11 @@ final class CatalogueVerifier {
         boolean more = true;
         try {
             while (more) {
-                VerifyDriveResponse page = stub.get()
-                        .verifyDrive(VerifyDriveRequest.newBuilder()
-                                .setDriveId(driveId)
-                                .setAfter(after)
-                                .setLimit(SHARD_PAGE_SIZE)
-                                .build());
+                VerifyDriveResponse page = stub.verifyDrive(VerifyDriveRequest.newBuilder()
+                        .setDriveId(driveId)
+                        .setAfter(after)
+                        .setLimit(SHARD_PAGE_SIZE)
+                        .build());
                 for (OrphanedShard shard : page.getOrphanedList()) {
                     Instant created = Instant.ofEpochMilli(shard.getBornMillis());
                     orphaned++;

@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import com.google.gson.stream.JsonWriter;
+import com.google.protobuf.Message;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -15,8 +16,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes values as JSON: maps, iterables, records (by their components), strings, numbers, booleans, and enums in lower
- * case. A JSON library would take longer to load than most commands run, so only commands that read JSON use one.
+ * Writes values as JSON: maps, iterables, messages, records, strings, numbers, booleans, and enums in lower case. A
+ * JSON library would take longer to load than most commands run, so only commands that read JSON use one.
  */
 public final class Json {
 
@@ -67,6 +68,7 @@ public final class Json {
             }
             case Number _, Boolean _ -> json.jsonValue(value.toString());
             case Enum<?> constant -> json.value(constant.toString().toLowerCase(Locale.ROOT));
+            case Message message -> write(MessageFields.of(message), json);
             case Record record -> write(components(record), json);
             default -> json.value(value.toString());
         }

@@ -14,9 +14,11 @@ import dev.anvil.api.v1.ListObjectsRequest;
 import dev.anvil.api.v1.ListObjectsResponse;
 import dev.anvil.api.v1.ListPartsRequest;
 import dev.anvil.api.v1.ListPartsResponse;
+import dev.anvil.api.v1.ObjectInfo;
 import dev.anvil.api.v1.ObjectMetadata;
 import dev.anvil.api.v1.ObjectServiceGrpc.ObjectServiceBlockingStub;
 import dev.anvil.api.v1.ObjectServiceGrpc.ObjectServiceBlockingV2Stub;
+import dev.anvil.api.v1.ObjectSummary;
 import dev.anvil.api.v1.PutObjectRequest;
 import dev.anvil.api.v1.PutObjectResponse;
 import dev.anvil.api.v1.Range;
@@ -32,16 +34,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 
 /**
  * Calls for objects. Data is transferred in chunks, with flow control. An empty version id means the current version.
  */
 public final class ObjectServiceClient {
-    private static final long DEADLINE_SECONDS = 60;
     private static final int CHUNK_BYTES = 256 << 10;
-    private static final long COMPLETION_DEADLINE_SECONDS = 300;
     private static final int PAGE_SIZE = 1_000;
 
     private final ObjectServiceBlockingStub stub;
@@ -65,8 +64,7 @@ public final class ObjectServiceClient {
     }
 
     public String beginUpload(String bucket, String key, String contentType) {
-        return withDeadline()
-                .beginUpload(BeginUploadRequest.newBuilder()
+        return stub.beginUpload(BeginUploadRequest.newBuilder()
                         .setBucketName(bucket)
                         .setObjectKey(key)
                         .setContentType(contentType)
@@ -75,7 +73,7 @@ public final class ObjectServiceClient {
     }
 
     /** Returns the part with its entity tag. */
-    public UploadedPartSummary putPart(
+    public UploadedPart putPart(
             String bucket,
             String key,
             String uploadId,
@@ -93,42 +91,39 @@ public final class ObjectServiceClient {
                         .setContentLength(length),
                 body,
                 progress);
-        return new UploadedPartSummary(number, length, etag);
+        return UploadedPart.newBuilder()
+                .setPartNumber(number)
+                .setSize(length)
+                .setEtag(etag)
+                .build();
     }
 
     /** Returns the parts of an upload by number. */
-    public Map<Integer, UploadedPartSummary> parts(String bucket, String key, String uploadId) {
-        Map<Integer, UploadedPartSummary> parts = new HashMap<>();
+    public Map<Integer, UploadedPart> parts(String bucket, String key, String uploadId) {
+        Map<Integer, UploadedPart> parts = new HashMap<>();
         ListPartsResponse page;
         int after = 0;
         do {
-            page = withDeadline()
-                    .listParts(ListPartsRequest.newBuilder()
-                            .setBucketName(bucket)
-                            .setObjectKey(key)
-                            .setUploadId(uploadId)
-                            .setAfterPartNumber(after)
-                            .build());
+            page = stub.listParts(ListPartsRequest.newBuilder()
+                    .setBucketName(bucket)
+                    .setObjectKey(key)
+                    .setUploadId(uploadId)
+                    .setAfterPartNumber(after)
+                    .build());
             for (UploadedPart part : page.getPartsList()) {
                 after = part.getPartNumber();
-                parts.put(after, new UploadedPartSummary(after, part.getSize(), part.getEtag()));
+                parts.put(after, part);
             }
         } while (page.getMore() && page.getPartsCount() > 0);
         return parts;
     }
 
-    public String completeUpload(String bucket, String key, String uploadId, List<UploadedPartSummary> parts) {
-        return stub.withDeadlineAfter(COMPLETION_DEADLINE_SECONDS, TimeUnit.SECONDS)
-                .completeUpload(CompleteUploadRequest.newBuilder()
+    public String completeUpload(String bucket, String key, String uploadId, List<UploadedPart> parts) {
+        return stub.completeUpload(CompleteUploadRequest.newBuilder()
                         .setBucketName(bucket)
                         .setObjectKey(key)
                         .setUploadId(uploadId)
-                        .addAllParts(parts.stream()
-                                .map(part -> UploadedPart.newBuilder()
-                                        .setPartNumber(part.number())
-                                        .setEtag(part.etag())
-                                        .build())
-                                .toList())
+                        .addAllParts(parts)
                         .build())
                 .getEtag();
     }
@@ -143,9 +138,7 @@ public final class ObjectServiceClient {
         if (!sourceVersionId.isEmpty()) {
             request.setSourceVersionId(sourceVersionId);
         }
-        return stub.withDeadlineAfter(COMPLETION_DEADLINE_SECONDS, TimeUnit.SECONDS)
-                .copyObject(request.build())
-                .getEtag();
+        return stub.copyObject(request.build()).getEtag();
     }
 
     private String send(ObjectMetadata.Builder metadata, InputStream body, LongConsumer progress)
@@ -180,14 +173,14 @@ public final class ObjectServiceClient {
     }
 
     /** Downloads from an offset on, to resume an interrupted download. */
-    public ObjectEntry get(
+    public ObjectInfo get(
             String bucket, String key, String versionId, long offset, OutputStream target, LongConsumer progress)
             throws IOException, InterruptedException {
         return get(bucket, key, versionId, "", offset, target, progress);
     }
 
     /** Writes nothing, and only returns the entry, if {@code etag} is neither empty nor that of the object. */
-    public ObjectEntry get(
+    public ObjectInfo get(
             String bucket,
             String key,
             String versionId,
@@ -205,13 +198,13 @@ public final class ObjectServiceClient {
             request.setRange(Range.newBuilder().setOffset(offset));
         }
         BlockingClientCall<?, GetObjectResponse> call = streamingStub.getObject(request.build());
-        ObjectEntry entry = null;
+        ObjectInfo entry = null;
         long received = offset;
         try {
             for (GetObjectResponse next = call.read(); next != null; next = call.read()) {
                 if (next.hasMetadata()) {
-                    entry = ObjectEntry.of(next.getMetadata());
-                    if (!etag.isEmpty() && !etag.equals(entry.etag())) {
+                    entry = next.getMetadata();
+                    if (!etag.isEmpty() && !etag.equals(entry.getEtag())) {
                         call.cancel("the object has another content", null);
                         return entry;
                     }
@@ -227,22 +220,22 @@ public final class ObjectServiceClient {
             call.cancel("the download could not be written", e);
             throw e;
         }
-        if (entry == null || entry.size() != received) {
+        if (entry == null || entry.getContentLength() != received) {
             throw Status.DATA_LOSS
                     .withDescription("the download ended after " + received + " bytes"
-                            + (entry == null ? "" : " of " + entry.size()) + "; run the command again")
+                            + (entry == null ? "" : " of " + entry.getContentLength()) + "; run the command again")
                     .asRuntimeException();
         }
         return entry;
     }
 
-    public ObjectEntry head(String bucket, String key, String versionId) {
+    public ObjectInfo head(String bucket, String key, String versionId) {
         HeadObjectRequest.Builder request =
                 HeadObjectRequest.newBuilder().setBucketName(bucket).setObjectKey(key);
         if (!versionId.isEmpty()) {
             request.setVersionId(versionId);
         }
-        return ObjectEntry.of(withDeadline().headObject(request.build()));
+        return stub.headObject(request.build());
     }
 
     /**
@@ -265,46 +258,39 @@ public final class ObjectServiceClient {
     }
 
     private boolean delete(DeleteObjectRequest.Builder request, String bucket, String key) {
-        return withDeadline()
-                .deleteObject(request.setBucketName(bucket).setObjectKey(key).build())
+        return stub.deleteObject(request.setBucketName(bucket).setObjectKey(key).build())
                 .getExisted();
     }
 
     /** The markers are those of the previous page, or empty. */
-    public ObjectVersionEntryPage versions(
+    public ListObjectVersionsResponse versions(
             String bucket, String prefix, String delimiter, String keyMarker, String versionMarker) {
-        ListObjectVersionsResponse page = withDeadline()
-                .listObjectVersions(ListObjectVersionsRequest.newBuilder()
-                        .setBucketName(bucket)
-                        .setPrefix(prefix)
-                        .setDelimiter(delimiter)
-                        .setKeyMarker(keyMarker)
-                        .setVersionMarker(versionMarker)
-                        .build());
-        return new ObjectVersionEntryPage(
-                page.getVersionsList().stream().map(ObjectVersionEntry::of).toList(),
-                List.copyOf(page.getCommonPrefixesList()),
-                page.getMore(),
-                page.getNextKeyMarker(),
-                page.getNextVersionMarker());
+        return stub.listObjectVersions(ListObjectVersionsRequest.newBuilder()
+                .setBucketName(bucket)
+                .setPrefix(prefix)
+                .setDelimiter(delimiter)
+                .setKeyMarker(keyMarker)
+                .setVersionMarker(versionMarker)
+                .build());
     }
 
-    public ObjectEntryPage list(String bucket, String prefix, String delimiter, String token) {
-        ListObjectsResponse page = withDeadline()
-                .listObjects(ListObjectsRequest.newBuilder()
-                        .setBucketName(bucket)
-                        .setPrefix(prefix)
-                        .setDelimiter(delimiter)
-                        .setMaxKeys(PAGE_SIZE)
-                        .setPageToken(token)
-                        .build());
-        return new ObjectEntryPage(
-                page.getObjectsList().stream().map(ObjectEntry::of).toList(),
-                page.getCommonPrefixesList().stream().toList(),
-                page.getNextPageToken());
+    public ListObjectsResponse list(String bucket, String prefix, String delimiter, String token) {
+        return stub.listObjects(ListObjectsRequest.newBuilder()
+                .setBucketName(bucket)
+                .setPrefix(prefix)
+                .setDelimiter(delimiter)
+                .setMaxKeys(PAGE_SIZE)
+                .setPageToken(token)
+                .build());
     }
 
-    private ObjectServiceBlockingStub withDeadline() {
-        return stub.withDeadlineAfter(DEADLINE_SECONDS, TimeUnit.SECONDS);
+    /** Returns the properties of an object as far as a listing has them. */
+    public static ObjectInfo info(ObjectSummary listed) {
+        return ObjectInfo.newBuilder()
+                .setKey(listed.getKey())
+                .setContentLength(listed.getSize())
+                .setEtag(listed.getEtag())
+                .setLastModified(listed.getLastModified())
+                .build();
     }
 }

@@ -2,17 +2,13 @@ package dev.anvil.client;
 
 import com.google.protobuf.ByteString;
 import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
-import dev.anvil.admin.v1.Bucket;
 import dev.anvil.admin.v1.FindObjectsOfBlobsRequest;
 import dev.anvil.admin.v1.FindObjectsOfBlobsResponse;
-import dev.anvil.admin.v1.ListAllBucketsRequest;
-import dev.anvil.admin.v1.ListBucketsResponse;
 import dev.anvil.admin.v1.ObjectOfBlobs;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 
 /** Finds the objects that damaged blobs belong to, with one scan of the catalogue per thousand blobs. */
 final class ObjectsByBlobLookup {
@@ -21,9 +17,9 @@ final class ObjectsByBlobLookup {
     /** Copies of an object share a blob. */
     private static final int MAX_OBJECTS_PER_BLOB = 10;
 
-    private final Supplier<AdminServiceBlockingStub> stub;
+    private final AdminServiceBlockingStub stub;
 
-    ObjectsByBlobLookup(Supplier<AdminServiceBlockingStub> stub) {
+    ObjectsByBlobLookup(AdminServiceBlockingStub stub) {
         this.stub = stub;
     }
 
@@ -49,11 +45,10 @@ final class ObjectsByBlobLookup {
     private void scan(List<ByteString> blobs, Map<ByteString, List<ObjectOfBlobs>> found) {
         FindObjectsOfBlobsResponse page = FindObjectsOfBlobsResponse.getDefaultInstance();
         do {
-            page = stub.get()
-                    .findObjectsOfBlobs(FindObjectsOfBlobsRequest.newBuilder()
-                            .addAllBlobIds(blobs)
-                            .setAfter(page.getNext())
-                            .build());
+            page = stub.findObjectsOfBlobs(FindObjectsOfBlobsRequest.newBuilder()
+                    .addAllBlobIds(blobs)
+                    .setAfter(page.getNext())
+                    .build());
             for (ObjectOfBlobs object : page.getObjectsList()) {
                 for (ByteString blob : object.getBlobIdsList()) {
                     List<ObjectOfBlobs> objects = found.computeIfAbsent(blob, _ -> new ArrayList<>());
@@ -67,17 +62,7 @@ final class ObjectsByBlobLookup {
 
     private Map<ByteString, String> bucketNames() {
         Map<ByteString, String> names = new HashMap<>();
-        String last = "";
-        ListBucketsResponse page;
-        do {
-            page = stub.get()
-                    .listBuckets(
-                            ListAllBucketsRequest.newBuilder().setAfter(last).build());
-            for (Bucket bucket : page.getBucketsList()) {
-                names.put(bucket.getBucketId(), bucket.getName());
-                last = bucket.getName();
-            }
-        } while (page.getMore() && page.getBucketsCount() > 0);
+        Listings.buckets(stub, "", "").forEach(bucket -> names.put(bucket.getBucketId(), bucket.getName()));
         return names;
     }
 }

@@ -1,4 +1,4 @@
-/** The client of the gRPC API. It returns plain records; generated protobuf types are used in this package only. */
+/** The connection to a gateway with its generated stubs, and the logic that the command line and the console share. */
 @NullMarked
 package dev.anvil.client;
 

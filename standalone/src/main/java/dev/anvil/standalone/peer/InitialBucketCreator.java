@@ -1,6 +1,8 @@
 package dev.anvil.standalone.peer;
 
-import dev.anvil.client.BucketServiceClient;
+import dev.anvil.api.v1.BucketServiceGrpc.BucketServiceBlockingStub;
+import dev.anvil.api.v1.CreateBucketRequest;
+import dev.anvil.api.v1.SetPublicAccessRequest;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.runtime.failure.GrpcStatusConverter;
@@ -24,9 +26,12 @@ public record InitialBucketCreator(HostPort gateway, InitialTenantCreator.Initia
         }
     }
 
-    private static void create(BucketServiceClient server, InitialBucket bucket) {
+    private static void create(BucketServiceBlockingStub server, InitialBucket bucket) {
         try {
-            server.create(bucket.name(), REGION_OF_THE_GATEWAY);
+            var _ = server.createBucket(CreateBucketRequest.newBuilder()
+                    .setBucketName(bucket.name())
+                    .setRegion(REGION_OF_THE_GATEWAY)
+                    .build());
         } catch (StatusRuntimeException e) {
             if (GrpcStatusConverter.fromStatus(e).is(RefusalReason.BUCKET_ALREADY_OWNED)) {
                 return;
@@ -37,7 +42,10 @@ public record InitialBucketCreator(HostPort gateway, InitialTenantCreator.Initia
                     e);
         }
         if (bucket.publicRead()) {
-            server.setPublic(bucket.name(), true);
+            var _ = server.setPublicAccess(SetPublicAccessRequest.newBuilder()
+                    .setBucketName(bucket.name())
+                    .setPublic(true)
+                    .build());
         }
     }
 }

@@ -1,7 +1,7 @@
 package dev.anvil.standalone.peer;
 
+import dev.anvil.admin.v1.ClusterView;
 import dev.anvil.admin.v1.GetViewRequest;
-import dev.anvil.client.ClusterInfo;
 import dev.anvil.membership.v1.MembershipServiceGrpc;
 import dev.anvil.membership.v1.MembershipServiceGrpc.MembershipServiceBlockingStub;
 import io.grpc.ManagedChannel;
@@ -17,8 +17,8 @@ public final class MembershipClient implements AutoCloseable {
         this.stub = MembershipServiceGrpc.newBlockingStub(channel);
     }
 
-    public ClusterInfo get() {
-        return ClusterInfo.of(stub.getView(GetViewRequest.getDefaultInstance()));
+    public ClusterView get() {
+        return stub.getView(GetViewRequest.getDefaultInstance());
     }
 
     @Override

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.standalone.rotation;
 
+import dev.anvil.admin.v1.ClusterView;
+import dev.anvil.admin.v1.Node;
+import dev.anvil.admin.v1.Role;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.DataFolderOwner;
 import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.cli.instance.InstanceLock;
 import dev.anvil.cli.instance.ServiceAddresses;
 import dev.anvil.client.ClientFailure;
-import dev.anvil.client.ClusterInfo;
-import dev.anvil.client.NodeInfo;
-import dev.anvil.client.RegisteredService;
 import dev.anvil.libp2p.address.Multiaddr;
 import dev.anvil.membership.peer.KeyDerivedNodeId;
 import dev.anvil.runtime.channel.InProcessServerRegistry;
@@ -31,6 +31,7 @@ import dev.anvil.standalone.setting.PersistedStartOptions;
 import dev.anvil.standalone.setting.SecretKind;
 import dev.anvil.standalone.setting.SecretState;
 import dev.anvil.standalone.setting.Secrets;
+import dev.anvil.status.NodeInfo;
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import java.io.IOException;
@@ -48,7 +49,7 @@ import org.springframework.util.function.SingletonSupplier;
 
 /** The nodes that a command reaches with the secrets in the data folder of one of them. */
 final class RunningCluster implements AutoCloseable {
-    private static final Set<String> STOPPED = Set.of("down", "lost");
+    private static final Set<NodeInfo.State> STOPPED = Set.of(NodeInfo.State.DOWN, NodeInfo.State.LOST);
 
     private final DataFolder folder;
     private final Map<String, String> environment;
@@ -106,7 +107,7 @@ final class RunningCluster implements AutoCloseable {
 
     /** Returns all nodes, and fails unless exactly the named ones are stopped. */
     List<Rotation.Node> allExcept(List<String> without) throws IOException {
-        ClusterInfo view = view();
+        ClusterView view = view();
         List<List<String>> stopped = stopped(view);
         for (String name : without) {
             if (stopped.stream().noneMatch(names -> names.contains(name))) {
@@ -126,9 +127,9 @@ final class RunningCluster implements AutoCloseable {
     }
 
     /** Returns the names of each stopped node. After a restart, the view lacks those that were down before it. */
-    private List<List<String>> stopped(ClusterInfo view) throws IOException {
+    private List<List<String>> stopped(ClusterView view) throws IOException {
         List<List<String>> stopped = new ArrayList<>();
-        view.nodes().stream()
+        NodeInfo.all(view).stream()
                 .filter(node -> STOPPED.contains(node.state()))
                 .forEach(node -> stopped.add(List.of(node.label(), node.nodeId(), addressOf(node, view))));
         if (Files.notExists(folder.databases())) {
@@ -136,13 +137,13 @@ final class RunningCluster implements AutoCloseable {
                     .read().stream()
                             .flatMap(saved -> saved.roster().listed().stream())
                             .filter(member -> isInNetwork()
-                                    && view.services().stream()
-                                            .noneMatch(
-                                                    service -> service.address().equals(member.address())))
+                                    && view.getNodesList().stream()
+                                            .noneMatch(service ->
+                                                    service.getGrpcAddress().equals(member.address())))
                             .forEach(member -> stopped.add(List.of(member.name(), member.address())));
         }
         Path lastSeen = folder.membership().resolve("members");
-        if (stopped.isEmpty() && view.nodes().size() == 1 && Files.exists(lastSeen)) {
+        if (stopped.isEmpty() && NodeInfo.all(view).size() == 1 && Files.exists(lastSeen)) {
             Files.readAllLines(lastSeen).stream()
                     .flatMap(address -> Multiaddr.parse(address).expectedPeer().stream())
                     .forEach(peer ->
@@ -151,13 +152,13 @@ final class RunningCluster implements AutoCloseable {
         return stopped;
     }
 
-    private List<Rotation.Node> running(ClusterInfo view) throws IOException {
+    private List<Rotation.Node> running(ClusterView view) throws IOException {
         SecretHolder own = new RotationClient(() -> ownService("membership"));
         String ownId = own.describe(SecretKind.CLUSTER_SECRET).nodeId();
-        if (view.activeNodes().stream().noneMatch(node -> node.nodeId().equals(ownId))) {
+        if (NodeInfo.active(view).stream().noneMatch(node -> node.nodeId().equals(ownId))) {
             throw new ClientFailure("this node is not part of the cluster: run the command on another one");
         }
-        return view.activeNodes().stream()
+        return NodeInfo.active(view).stream()
                 .filter(node -> node.nodeId().equals(ownId) || !STOPPED.contains(node.state()))
                 .map(node -> new Rotation.Node(
                         node.nodeId(),
@@ -167,16 +168,16 @@ final class RunningCluster implements AutoCloseable {
     }
 
     /** The address of a gateway is that for clients, which may belong to a proxy. */
-    private static String addressOf(NodeInfo node, ClusterInfo view) {
-        return view.services().stream()
-                .filter(service -> service.host().equals(node.nodeId()))
-                .filter(service -> Set.of("storage", "metadata").contains(service.role()))
-                .map(RegisteredService::address)
+    private static String addressOf(NodeInfo node, ClusterView view) {
+        return view.getNodesList().stream()
+                .filter(service -> service.getProcessNodeId().equals(node.nodeId()))
+                .filter(service -> Set.of(Role.ROLE_STORAGE, Role.ROLE_METADATA).contains(service.getRole()))
+                .map(Node::getGrpcAddress)
                 .findFirst()
                 .orElse(node.address());
     }
 
-    private ClusterInfo view() {
+    private ClusterView view() {
         return new MembershipClient(ownService("membership")).get();
     }
 

@@ -1,6 +1,6 @@
 package dev.anvil.standalone.setting;
 
-import dev.anvil.client.history.HumanDurationFormat;
+import dev.anvil.model.HumanDurationFormat;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import java.nio.file.Path;
 import java.time.Duration;

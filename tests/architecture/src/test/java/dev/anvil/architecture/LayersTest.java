@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LayersTest {
     private static final DescribedPredicate<JavaClass> PUBLIC_CONTRACTS =
             JavaClass.Predicates.resideInAnyPackage("dev.anvil.api.v1", "dev.anvil.admin.v1");
+    private static final String[] WITH_GRPC = {"..rpc..", "..peer..", "dev.anvil.gateway.grpc.."};
     private static final String[] FRAMEWORKS = {
         "org.springframework..",
         "jakarta..",
@@ -107,16 +108,24 @@ class LayersTest {
     void protobufTypesStayInTheirPackages() {
         noClasses()
                 .that(AnvilClasses.HAND_WRITTEN)
+                .and(not(in(WITH_GRPC)))
+                .should()
+                .dependOnClassesThat(AnvilClasses.GENERATED_TYPES.and(not(PUBLIC_CONTRACTS)))
+                .because("a change of an internal contract must not affect the features")
+                .check(AnvilClasses.ALL);
+        noClasses()
+                .that(AnvilClasses.HAND_WRITTEN)
+                .and(not(in(WITH_GRPC)))
                 .and(not(in(
-                        "..rpc..",
-                        "..peer..",
-                        "dev.anvil.gateway.grpc..",
                         "dev.anvil.status",
                         "dev.anvil.client..",
-                        "dev.anvil.cli.training")))
+                        "dev.anvil.cli..",
+                        "dev.anvil.console..",
+                        "dev.anvil.gateway.finding",
+                        "dev.anvil.standalone..")))
                 .should()
-                .dependOnClassesThat(AnvilClasses.GENERATED_TYPES)
-                .because("a change of a contract must not affect the features")
+                .dependOnClassesThat(PUBLIC_CONTRACTS)
+                .because("only the clients of the public APIs read their messages everywhere")
                 .check(AnvilClasses.ALL);
     }
 

@@ -52,8 +52,7 @@ enum Module {
             case CATALOGUE -> EnumSet.of(MODEL, RUNTIME, S3, STATUS);
             case COPIER -> EnumSet.of(MODEL, RUNTIME, S3, CATALOGUE);
             // Services do not depend on each other.
-            case METADATA, STORAGE, GC -> LIBRARIES;
-            case GATEWAY -> EnumSet.of(CLIENT, LIBRARIES.toArray(Module[]::new));
+            case METADATA, STORAGE, GC, GATEWAY -> LIBRARIES;
             case MEMBERSHIP -> EnumSet.of(MODEL, RUNTIME, LIBP2P);
             case CLI -> EnumSet.of(MODEL, PLACEMENT, RUNTIME, CLIENT, S3, STATUS);
             case CONSOLE -> EnumSet.of(MODEL, RUNTIME, CLIENT, S3, STATUS);

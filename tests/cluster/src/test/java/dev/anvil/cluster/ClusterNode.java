@@ -1,11 +1,15 @@
 package dev.anvil.cluster;
 
-import dev.anvil.client.AdminServiceClient;
-import dev.anvil.client.ClusterInfo;
-import dev.anvil.client.DriveShardCount;
+import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
+import dev.anvil.admin.v1.ClusterView;
+import dev.anvil.admin.v1.CountNodeShardsRequest;
+import dev.anvil.admin.v1.DriveShards;
+import dev.anvil.admin.v1.GetRebalancingRequest;
+import dev.anvil.admin.v1.GetViewRequest;
+import dev.anvil.admin.v1.PauseRebalancingRequest;
+import dev.anvil.admin.v1.RebalancingStatus;
 import dev.anvil.client.GatewayConnection;
-import dev.anvil.client.NodeInfo;
-import dev.anvil.client.Rebalancing;
+import dev.anvil.status.NodeInfo;
 import dev.anvil.testkit.Checkout;
 import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Suite;
@@ -20,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A node of a cluster on this machine. It can be stopped and restarted with the same data. */
@@ -112,27 +117,34 @@ final class ClusterNode implements Suite {
     }
 
     /** Returns the view of this node. */
-    ClusterInfo view() {
-        return server().administration().clusterView();
+    ClusterView view() {
+        return server().administration().getClusterView(GetViewRequest.getDefaultInstance());
     }
 
     /** Returns how many objects have shards on the drives of a node, according to the catalogue. */
     long shardsOn(String nodeId) {
-        return server().administration().nodeShards(nodeId).stream()
-                .mapToLong(DriveShardCount::shards)
+        return server()
+                .administration()
+                .countNodeShards(
+                        CountNodeShardsRequest.newBuilder().setNodeId(nodeId).build())
+                .getDrivesList()
+                .stream()
+                .mapToLong(DriveShards::getShards)
                 .sum();
     }
 
-    AdminServiceClient administration() {
+    AdminServiceBlockingStub administration() {
         return server().administration();
     }
 
-    Rebalancing rebalancing() {
-        return server().administration().rebalancing();
+    RebalancingStatus rebalancing() {
+        return server().administration().getRebalancing(GetRebalancingRequest.getDefaultInstance());
     }
 
     void pauseRebalancing(boolean paused) {
-        var _ = server().administration().pauseRebalancing(paused);
+        var _ = server().administration()
+                .pauseRebalancing(
+                        PauseRebalancingRequest.newBuilder().setPaused(paused).build());
     }
 
     private synchronized GatewayConnection server() {
@@ -148,7 +160,8 @@ final class ClusterNode implements Suite {
 
     /** Returns the number of nodes by state in the view of this node. */
     Map<String, Long> counts() {
-        return NodeInfo.counts(view().nodes());
+        return NodeInfo.all(view()).stream()
+                .collect(Collectors.groupingBy(node -> node.state().toString(), Collectors.counting()));
     }
 
     @Override

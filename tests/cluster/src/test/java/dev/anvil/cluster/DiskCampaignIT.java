@@ -3,9 +3,18 @@ package dev.anvil.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.anvil.client.NodeInfo;
-import dev.anvil.client.Rebalancing;
+import dev.anvil.admin.v1.GetSweepStateRequest;
+import dev.anvil.admin.v1.ListTasksRequest;
+import dev.anvil.admin.v1.NodeState;
+import dev.anvil.admin.v1.RebalancingStatus;
+import dev.anvil.admin.v1.SetNodeStateRequest;
+import dev.anvil.admin.v1.TaskState;
+import dev.anvil.admin.v1.TaskType;
+import dev.anvil.client.Listings;
+import dev.anvil.client.StoreHealth;
 import dev.anvil.model.redundancy.RedundancyReport;
+import dev.anvil.status.EnumWords;
+import dev.anvil.status.NodeInfo;
 import dev.anvil.testkit.Checkout;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
@@ -23,7 +32,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -184,18 +192,23 @@ class DiskCampaignIT {
             case REBALANCING -> {
                 load.stop();
                 node().pauseRebalancing(true);
-                Rebalancing before = node().rebalancing();
+                RebalancingStatus before = node().rebalancing();
                 addSecondNode();
                 load.awaitChanges(4);
                 node().pauseRebalancing(false);
                 Waiting.until("shards are moved", LIMIT, () -> {
-                    Rebalancing now = node().rebalancing();
-                    return now.movedBytes() > (now.started().equals(before.started()) ? before.movedBytes() : 0);
+                    RebalancingStatus now = node().rebalancing();
+                    return now.getMovedBytes()
+                            > (now.getStartedMillis() == before.getStartedMillis() ? before.getMovedBytes() : 0);
                 });
             }
             case DRAIN -> {
                 String second = secondNodeId();
-                var _ = node().administration().setNodeState(second, "draining", false, "");
+                var _ = node().administration()
+                        .setNodeState(SetNodeStateRequest.newBuilder()
+                                .setNodeId(second)
+                                .setState(NodeState.NODE_STATE_DRAINING)
+                                .build());
                 Waiting.until("the drain has begun", LIMIT, () -> isRunning("drain") || node().shardsOn(second) == 0);
             }
         }
@@ -203,7 +216,11 @@ class DiskCampaignIT {
 
     /** Members store a request a moment after their answer, so the fault may have taken it. The next one must not. */
     private void repeatDrainRequest() {
-        var _ = node().administration().setNodeState(secondNodeId(), "draining", false, "");
+        var _ = node().administration()
+                .setNodeState(SetNodeStateRequest.newBuilder()
+                        .setNodeId(secondNodeId())
+                        .setState(NodeState.NODE_STATE_DRAINING)
+                        .build());
         Path requests = node().data().resolve("membership/intents");
         await().untilAsserted(() -> assertThat(requests).content().contains("DRAIN"));
     }
@@ -224,7 +241,11 @@ class DiskCampaignIT {
             machines.add(new Machine(folder, "second", 3, environment, "--roles", "storage,membership"));
             startMachines();
         } else {
-            var _ = node().administration().setNodeState(secondNodeId(), "up", false, "");
+            var _ = node().administration()
+                    .setNodeState(SetNodeStateRequest.newBuilder()
+                            .setNodeId(secondNodeId())
+                            .setState(NodeState.NODE_STATE_UP)
+                            .build());
         }
     }
 
@@ -288,7 +309,7 @@ class DiskCampaignIT {
         Waiting.until(
                 "all intact drives are in use",
                 LIMIT,
-                () -> node().view().nodes().stream()
+                () -> NodeInfo.all(node().view()).stream()
                         .flatMap(member -> member.drives().stream())
                         .filter(NodeInfo.Drive::isReadable)
                         .map(drive -> Path.of(drive.folder()))
@@ -300,7 +321,9 @@ class DiskCampaignIT {
 
     private void requireEverything(RecordedLoad load) {
         assertThat(load.violations()).isEmpty();
-        assertThat(node().administration().sweepState().halted())
+        assertThat(node().administration()
+                        .getSweepState(GetSweepStateRequest.getDefaultInstance())
+                        .getHalted())
                 .as("deletions are halted")
                 .isFalse();
         System.out.println("Everything was read: " + load);
@@ -318,7 +341,7 @@ class DiskCampaignIT {
     }
 
     private RedundancyReport redundancy() {
-        return node().administration().redundancy();
+        return StoreHealth.redundancy(node().administration());
     }
 
     private static boolean isComplete(RedundancyReport report) {
@@ -332,13 +355,19 @@ class DiskCampaignIT {
     }
 
     private boolean isRunning(String taskType) {
-        return !node().administration()
-                .tasks(Optional.of("running"), Optional.of(taskType), 1)
+        return !Listings.tasks(
+                        node().administration(),
+                        ListTasksRequest.newBuilder()
+                                .setState(TaskState.TASK_STATE_RUNNING)
+                                .setType(EnumWords.parse(TaskType.class, taskType)
+                                        .orElseThrow())
+                                .setLimit(1)
+                                .build())
                 .isEmpty();
     }
 
     private String secondNodeId() {
-        return node().view().nodes().stream()
+        return NodeInfo.all(node().view()).stream()
                 .filter(member -> !member.roles().contains("gateway"))
                 .findAny()
                 .orElseThrow()

@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.anvil.client.AdminServiceClient;
+import dev.anvil.admin.v1.AddDriveRequest;
+import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
+import dev.anvil.client.CatalogueVerifier;
 import dev.anvil.client.GatewayConnection;
+import dev.anvil.client.Listings;
+import dev.anvil.client.StoreHealth;
 import dev.anvil.testkit.Document;
 import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
@@ -123,8 +127,11 @@ class DriveCommandsIT {
 
     private void addDisk() throws IOException {
         Path letter = Files.createFile(folder.resolve("d7/letter.txt"));
-        assertThatThrownBy(() -> ask(admin ->
-                        admin.addDrive(admin.clusterView().nodes().getFirst().nodeId(), path(7), "")))
+        assertThatThrownBy(() -> ask(admin -> admin.addDrive(AddDriveRequest.newBuilder()
+                                .setNodeId(Listings.nodes(admin).getFirst().nodeId())
+                                .setPath(path(7))
+                                .build())
+                        .getDriveId()))
                 .as("a mount point needs no cluster secret")
                 .hasMessageContaining(path(7) + " is not empty");
         Files.delete(letter);
@@ -181,18 +188,18 @@ class DriveCommandsIT {
     private void awaitState(int number, String state) {
         await().atMost(LIMIT)
                 .pollInterval(Duration.ofSeconds(1))
-                .untilAsserted(() -> assertThat(ask(AdminServiceClient::clusterView)
-                                .nodes()
-                                .getFirst()
-                                .drives())
+                .untilAsserted(() -> assertThat(ask(Listings::nodes).getFirst().drives())
                         .anyMatch(drive -> drive.folder().equals(path(number))
-                                && drive.state().equals(state)));
+                                && drive.state().toString().equals(state)));
     }
 
     private void awaitRedundancy() {
         await().atMost(LIMIT).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
-            assertThat(ask(admin -> admin.verify(1, _ -> {})).blobs().damaged()).isEmpty();
-            assertThat(ask(AdminServiceClient::redundancy).summary()).contains("2 disks");
+            assertThat(ask(admin -> new CatalogueVerifier(admin, 1, _ -> {}).run())
+                            .blobs()
+                            .damaged())
+                    .isEmpty();
+            assertThat(ask(StoreHealth::redundancy).summary()).contains("2 disks");
         });
         try (S3Client s3 = up.client()) {
             objects.forEach((key, content) -> assertThat(
@@ -217,7 +224,7 @@ class DriveCommandsIT {
         }
     }
 
-    private <T> T ask(Function<AdminServiceClient, T> call) {
+    private <T> T ask(Function<AdminServiceBlockingStub, T> call) {
         try (GatewayConnection server = new GatewayConnection(
                 up.apiEndpoint().getHost(),
                 up.apiEndpoint().getPort(),

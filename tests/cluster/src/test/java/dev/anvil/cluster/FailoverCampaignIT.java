@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.anvil.admin.v1.GetSweepStateRequest;
 import dev.anvil.testkit.Checkout;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
@@ -186,8 +187,11 @@ class FailoverCampaignIT {
 
                 requireAllChanges(load);
             }
-            assertThat(cluster.ask("the sweep", node -> node.administration().sweepState())
-                            .halted())
+            assertThat(cluster.ask(
+                                    "the sweep",
+                                    node -> node.administration()
+                                            .getSweepState(GetSweepStateRequest.getDefaultInstance()))
+                            .getHalted())
                     .as("deletions are halted")
                     .isFalse();
         }

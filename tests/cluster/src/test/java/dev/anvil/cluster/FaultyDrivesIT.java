@@ -2,10 +2,19 @@ package dev.anvil.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.admin.v1.CountTasksRequest;
+import dev.anvil.admin.v1.CountTasksResponse;
+import dev.anvil.admin.v1.TaskState;
+import dev.anvil.admin.v1.TaskType;
+import dev.anvil.api.v1.PurgeObjectRequest;
 import dev.anvil.client.CatalogueVerificationResult;
+import dev.anvil.client.CatalogueVerifier;
 import dev.anvil.client.GatewayConnection;
-import dev.anvil.client.TaskCounts;
+import dev.anvil.client.Listings;
+import dev.anvil.client.MessageTimes;
 import dev.anvil.cluster.peer.DriveStates;
+import dev.anvil.status.NodeInfo;
+import dev.anvil.status.TaskMessages;
 import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
@@ -334,7 +343,12 @@ class FaultyDrivesIT {
         drives.pull(away);
         await(DRIVES - 1, "the drive is known to be away");
 
-        assertThat(server.history().purge("kept", "personal").wipedBy())
+        assertThat(MessageTimes.instant(server.history()
+                        .purgeObject(PurgeObjectRequest.newBuilder()
+                                .setBucket("kept")
+                                .setKey("personal")
+                                .build())
+                        .getWipedBy()))
                 .isBetween(Instant.now(), Instant.now().plus(Duration.ofMinutes(61)));
 
         Waiting.until("the deletion waits for the drive", REPAIRED, FaultyDrivesIT::isReclaiming);
@@ -353,8 +367,11 @@ class FaultyDrivesIT {
     }
 
     private static boolean isReclaiming() {
-        TaskCounts tasks = server.administration().countTasks();
-        return tasks.outbox() + tasks.count("reclaim-blob", "pending") + tasks.count("reclaim-blob", "running") > 0;
+        CountTasksResponse tasks = server.administration().countTasks(CountTasksRequest.getDefaultInstance());
+        return tasks.getOutbox()
+                        + TaskMessages.count(tasks, TaskType.TASK_TYPE_RECLAIM_BLOB, TaskState.TASK_STATE_PENDING)
+                        + TaskMessages.count(tasks, TaskType.TASK_TYPE_RECLAIM_BLOB, TaskState.TASK_STATE_RUNNING)
+                > 0;
     }
 
     private static boolean contains(int drive, String text) {
@@ -395,8 +412,9 @@ class FaultyDrivesIT {
     private static void awaitRepairs() {
         // A report that arrives during a repair of its blob takes effect only when the census repeats the request.
         Waiting.until("no shard is missing or corrupt", REPAIRED.multipliedBy(3), () -> {
-            CatalogueVerificationResult.BlobCounts blobs =
-                    server.administration().verify(0, _ -> {}).blobs();
+            CatalogueVerificationResult.BlobCounts blobs = new CatalogueVerifier(server.administration(), 0, _ -> {})
+                    .run()
+                    .blobs();
             return blobs.fine() == blobs.total();
         });
     }
@@ -416,9 +434,9 @@ class FaultyDrivesIT {
 
     /** Returns the number of drives that are up in the cluster's view. */
     private static long up() {
-        return server.administration().clusterView().nodes().stream()
+        return Listings.nodes(server.administration()).stream()
                 .flatMap(node -> node.drives().stream())
-                .filter(drive -> drive.state().equals("up"))
+                .filter(drive -> drive.state() == NodeInfo.State.UP)
                 .count();
     }
 

@@ -2,7 +2,7 @@ package dev.anvil.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.client.NodeInfo;
+import dev.anvil.status.NodeInfo;
 import dev.anvil.testkit.FreePorts;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
@@ -215,7 +215,7 @@ class GrowingClusterIT {
         Waiting.until(
                 "a node with storage, membership and four drives",
                 Duration.ofSeconds(10),
-                () -> first.view().nodes().stream()
+                () -> NodeInfo.all(first.view()).stream()
                         .anyMatch(node -> node.roles().equals(List.of("storage", "membership"))
                                 && node.drives().size() == 4));
         try (Meters meters = new Meters(added)) {
@@ -302,7 +302,7 @@ class GrowingClusterIT {
         wrong.put("ANVIL_CLUSTER_SECRET", "a secret that the others do not have");
         ClusterNode otherSecret = new ClusterNode(
                 folder.resolve("other-secret"), wrong, "--drives", "1", "--roles", "storage,membership");
-        long before = first.view().services().size();
+        long before = first.view().getNodesList().size();
         try (otherSecret) {
             otherSecret.launch();
             Path log = otherSecret.data().resolve("anvil.log");
@@ -312,7 +312,7 @@ class GrowingClusterIT {
                     () -> read(log).contains("a different ANVIL_CLUSTER_SECRET"));
             assertThat(otherSecret.anvil("status").output()).contains("WARNING", "a different ANVIL_CLUSTER_SECRET");
             assertThat(otherSecret.data().resolve("anvil.env")).doesNotExist();
-            assertThat(first.view().services()).hasSize((int) before);
+            assertThat(first.view().getNodesList()).hasSize((int) before);
         }
     }
 
@@ -329,9 +329,9 @@ class GrowingClusterIT {
         Waiting.until(
                 node + " lists its own gateway",
                 Duration.ofSeconds(3),
-                () -> node.view().nodes().stream()
+                () -> NodeInfo.all(node.view()).stream()
                         .anyMatch(seen -> node.value("ANVIL_ENDPOINT").endsWith(seen.address())));
-        return node.view().nodes().stream()
+        return NodeInfo.all(node.view()).stream()
                 .filter(seen -> node.value("ANVIL_ENDPOINT").endsWith(seen.address()))
                 .map(NodeInfo::nodeId)
                 .findFirst()

@@ -3,6 +3,7 @@ package dev.anvil.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.anvil.client.StoreHealth;
 import dev.anvil.model.finding.Finding;
 import dev.anvil.model.redundancy.RedundancyReport;
 import dev.anvil.testkit.Checkout;
@@ -166,8 +167,10 @@ final class JoinedCluster implements AutoCloseable {
     /** Returns the machine that has the primary, according to the status. */
     Machine primary() {
         return ask("the primary", node -> {
-            String host =
-                    node.administration().redundancy().catalogue().getFirst().host();
+            String host = StoreHealth.redundancy(node.administration())
+                    .catalogue()
+                    .getFirst()
+                    .host();
             return machines().stream()
                     .filter(machine -> machine.name().equals(host))
                     .findAny()
@@ -195,7 +198,7 @@ final class JoinedCluster implements AutoCloseable {
     }
 
     private boolean reportsHealth(ClusterNode node) {
-        RedundancyReport report = node.administration().redundancy();
+        RedundancyReport report = StoreHealth.redundancy(node.administration());
         Map<String, Long> nodes = node.counts();
         String status = nodes + " " + report.text()
                 + report.warnings().stream().map(Finding::title).toList();

@@ -3,10 +3,14 @@ package dev.anvil.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.anvil.client.AdminServiceClient;
+import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
+import dev.anvil.admin.v1.CountTasksRequest;
+import dev.anvil.admin.v1.CountTasksResponse;
+import dev.anvil.admin.v1.GetViewRequest;
 import dev.anvil.client.CatalogueVerificationResult;
+import dev.anvil.client.CatalogueVerifier;
 import dev.anvil.client.GatewayConnection;
-import dev.anvil.client.TaskCounts;
+import dev.anvil.status.EnumWords;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Suite;
@@ -190,28 +194,32 @@ class KilledServicesIT {
     }
 
     private static String nodeId(ServiceProcess service) {
-        return administration(administration -> administration.clusterView().services().stream()
-                .filter(known -> known.address()
-                        .equals(ServiceKind.Ports.address(service.ports().management())))
-                .findFirst()
-                .orElseThrow()
-                .id());
+        return administration(administration ->
+                administration.getClusterView(GetViewRequest.getDefaultInstance()).getNodesList().stream()
+                        .filter(known -> known.getGrpcAddress()
+                                .equals(ServiceKind.Ports.address(
+                                        service.ports().management())))
+                        .findFirst()
+                        .orElseThrow()
+                        .getNodeId());
     }
 
     /** Waits until there is no garbage and no pending repair, and until the drives match the catalogue. */
     private static void awaitAllDone() {
         Waiting.until("all tasks are completed", LEASE.plus(TAKEN_OVER), () -> {
-            TaskCounts tasks = administration(AdminServiceClient::countTasks);
-            return tasks.outbox() == 0
-                    && tasks.counts().stream()
+            CountTasksResponse tasks =
+                    administration(server -> server.countTasks(CountTasksRequest.getDefaultInstance()));
+            return tasks.getOutbox() == 0
+                    && tasks.getCountsList().stream()
                             .noneMatch(count ->
-                                    Set.of("reclaim-blob", "repair-blob").contains(count.type()));
+                                    Set.of("reclaim-blob", "repair-blob").contains(EnumWords.of(count.getType())));
         });
-        CatalogueVerificationResult found = administration(administration -> administration.verify(10, _ -> {}));
+        CatalogueVerificationResult found =
+                administration(administration -> new CatalogueVerifier(administration, 10, _ -> {}).run());
         assertThat(found.fine()).as("%s", found).isTrue();
     }
 
-    private static <T> T administration(Function<AdminServiceClient, T> question) {
+    private static <T> T administration(Function<AdminServiceBlockingStub, T> question) {
         ServiceKind.Ports gateway = suite.first(ServiceKind.GATEWAY);
         Suite.Keys keys = suite.keys();
         try (GatewayConnection server =

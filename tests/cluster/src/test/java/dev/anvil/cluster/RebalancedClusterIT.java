@@ -3,8 +3,13 @@ package dev.anvil.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.anvil.client.NodeInfo;
-import dev.anvil.client.Rebalancing;
+import dev.anvil.admin.v1.ListTasksRequest;
+import dev.anvil.admin.v1.RebalancingState;
+import dev.anvil.admin.v1.RebalancingStatus;
+import dev.anvil.admin.v1.TaskState;
+import dev.anvil.admin.v1.TaskType;
+import dev.anvil.client.Listings;
+import dev.anvil.status.NodeInfo;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Tool;
@@ -20,7 +25,6 @@ import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -86,7 +90,7 @@ class RebalancedClusterIT {
         try (ClusterNode node = new ClusterNode(data, SETTINGS, "--drives", "7").up();
                 S3Client s3 = node.client();
                 Meters meters = new Meters(node)) {
-            assertThat(node.rebalancing().state()).isEqualTo(Rebalancing.State.PAUSED);
+            assertThat(node.rebalancing().getState()).isEqualTo(RebalancingState.REBALANCING_STATE_PAUSED);
             assertThat(fills(meters).getMin()).isZero();
             compareThroughput(node, s3);
 
@@ -100,7 +104,7 @@ class RebalancedClusterIT {
             System.out.println("Shares of the drives in use: " + fills(meters) + "; " + node.rebalancing());
             assertThat(fills(meters).getCount()).isEqualTo(7);
             assertThat(fills(meters).getMin()).isGreaterThan(0.45);
-            assertThat(node.rebalancing().failedBlobs()).isZero();
+            assertThat(node.rebalancing().getFailedBlobs()).isZero();
             assertThat(meters.sum("anvil_rebalance_written_bytes_total", "kind=\"move\""))
                     .isPositive();
             objects.allReadBack(s3, "after rebalancing");
@@ -121,12 +125,12 @@ class RebalancedClusterIT {
                 Waiting.until("the gateway has reported the clients", LIMIT, () -> hasReportedClients(node));
                 for (int window = 0; window < WINDOWS; window++) {
                     paused.accept(perSecond(requests));
-                    long before = node.rebalancing().movedBytes();
+                    long before = node.rebalancing().getMovedBytes();
                     node.pauseRebalancing(false);
                     Waiting.until(
-                            "shards are moved", LIMIT, () -> node.rebalancing().movedBytes() > before);
+                            "shards are moved", LIMIT, () -> node.rebalancing().getMovedBytes() > before);
                     double perSecond = perSecond(requests);
-                    if (node.rebalancing().state() != Rebalancing.State.MOVING) {
+                    if (node.rebalancing().getState() != RebalancingState.REBALANCING_STATE_MOVING) {
                         // A fast machine needs fewer windows.
                         break;
                     }
@@ -139,8 +143,13 @@ class RebalancedClusterIT {
                     Waiting.until(
                             "the task has stopped",
                             LIMIT,
-                            () -> node.administration()
-                                    .tasks(Optional.of("running"), Optional.of("rebalance"), 1)
+                            () -> Listings.tasks(
+                                            node.administration(),
+                                            ListTasksRequest.newBuilder()
+                                                    .setState(TaskState.TASK_STATE_RUNNING)
+                                                    .setType(TaskType.TASK_TYPE_REBALANCE)
+                                                    .setLimit(1)
+                                                    .build())
                                     .isEmpty());
                 }
             } finally {
@@ -155,14 +164,14 @@ class RebalancedClusterIT {
         double with = moving.getAverage();
         System.out.printf(
                 "Requests per second: %.0f without rebalancing, %.0f with it (%+.1f %%); moved so far: %d bytes%n",
-                without, with, 100 * (with / without - 1), node.rebalancing().movedBytes());
+                without, with, 100 * (with / without - 1), node.rebalancing().getMovedBytes());
         if (Boolean.getBoolean("anvil.benchmark")) {
             assertThat(with).isGreaterThan(0.9 * without);
         }
     }
 
     private static boolean hasReportedClients(ClusterNode node) {
-        return node.administration().traffic(Instant.now().minusSeconds(20)).stream()
+        return Listings.traffic(node.administration(), Instant.now().minusSeconds(20)).stream()
                 .anyMatch(sample -> sample.requests().reads() > 100);
     }
 
@@ -211,7 +220,7 @@ class RebalancedClusterIT {
             Waiting.until(
                     "eight drives",
                     LIMIT,
-                    () -> first.view().nodes().stream()
+                    () -> NodeInfo.all(first.view()).stream()
                                     .mapToInt(node -> node.drives().size())
                                     .sum()
                             == 8);
@@ -232,9 +241,9 @@ class RebalancedClusterIT {
                     .content()
                     .contains("Shards of a blob were moved during a read");
             awaitIdle(first);
-            assertThat(first.rebalancing().failedBlobs()).isZero();
+            assertThat(first.rebalancing().getFailedBlobs()).isZero();
             // Each node has two shards of each of the 18 blobs with 4+2, and one of the three copies of 5 small ones.
-            for (NodeInfo node : first.view().nodes()) {
+            for (NodeInfo node : NodeInfo.all(first.view())) {
                 assertThat(first.shardsOn(node.nodeId())).isEqualTo(2 * 18 + 5);
             }
 
@@ -255,9 +264,9 @@ class RebalancedClusterIT {
 
     private static void awaitIdle(ClusterNode node) {
         Waiting.until("a pass has ended", LIMIT, () -> {
-            Rebalancing rebalancing = node.rebalancing();
-            return rebalancing.state() == Rebalancing.State.IDLE
-                    && !rebalancing.started().isEmpty();
+            RebalancingStatus rebalancing = node.rebalancing();
+            return rebalancing.getState() == RebalancingState.REBALANCING_STATE_IDLE
+                    && rebalancing.getStartedMillis() > 0;
         });
     }
 

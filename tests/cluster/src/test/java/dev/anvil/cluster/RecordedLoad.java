@@ -3,6 +3,9 @@ package dev.anvil.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.anvil.admin.v1.ListSettingsRequest;
+import dev.anvil.admin.v1.PutSettingRequest;
+import dev.anvil.admin.v1.Setting;
 import dev.anvil.testkit.Suite;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -406,15 +409,29 @@ final class RecordedLoad implements AutoCloseable {
                 setting = record(
                         webhook,
                         ABSENT,
-                        () -> nodes.get().administration().settings().stream()
-                                .filter(stored -> stored.name().equals(webhook))
-                                .map(stored -> String.valueOf(stored.fields().get("url")))
+                        () -> nodes
+                                .get()
+                                .administration()
+                                .listSettings(ListSettingsRequest.getDefaultInstance())
+                                .getSettingsList()
+                                .stream()
+                                .filter(stored -> stored.getName().equals(webhook))
+                                .map(stored ->
+                                        String.valueOf(stored.getFieldsMap().get("url")))
                                 .findAny()
                                 .orElse(ABSENT));
             }
             String webhook = setting.name;
             String url = "http://127.0.0.1:1/" + name;
-            setting.change(url, () -> nodes.get().administration().putSetting(webhook, Map.of("url", url)));
+            setting.change(
+                    url,
+                    () -> nodes.get()
+                            .administration()
+                            .putSetting(PutSettingRequest.newBuilder()
+                                    .setSetting(Setting.newBuilder()
+                                            .setName(webhook)
+                                            .putAllFields(Map.of("url", url)))
+                                    .build()));
         }
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.anvil.status.NodeInfo;
 import dev.anvil.testkit.Checkout;
 import dev.anvil.testkit.Document;
 import dev.anvil.testkit.FreePorts;
@@ -61,7 +62,7 @@ class RotateCommandsIT {
             Map<String, String> before = node.env();
             Consumer<S3Client> checkObjects = storeEncryptedObjects(node);
             node.run("backup", "create", "--to", backups.toString()).succeeded();
-            assertThat(node.view().nodes()).hasSize(1);
+            assertThat(NodeInfo.all(node.view())).hasSize(1);
             node.run("rotate", "encryption-key", "--prepare").succeeded();
             assertThat(env(node).get(KEY)).isEqualTo(before.get(KEY));
             String saved = Files.readString(node.data().resolve("secrets.env"));
@@ -75,7 +76,7 @@ class RotateCommandsIT {
                 assertThat(writers.refused()).isZero();
             }
             assertThatThrownBy(node::view).hasMessageContaining("not signed by this cluster");
-            assertThat(node.view().nodes()).as("with a new token").hasSize(1);
+            assertThat(NodeInfo.all(node.view())).as("with a new token").hasSize(1);
             assertThat(bootstrap(node, before).output()).contains("ANVIL_CLUSTER_SECRET is missing or invalid");
             assertThat(bootstrap(node, env(node)).succeeded().output())
                     .contains(node.keys().secret());

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.anvil.admin.v1.NodeState;
+import dev.anvil.admin.v1.SetNodeStateRequest;
+import dev.anvil.status.NodeInfo;
 import dev.anvil.testkit.Document;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
@@ -84,12 +87,25 @@ class ShrinkingClusterIT {
     }
 
     private static void removeADrive(ClusterNode node) {
-        String drive = node.view().activeNodes().getFirst().drives().getLast().driveId();
-        assertThatThrownBy(() -> node.administration().setNodeState(drive, "decommissioned", false, ""))
+        String drive =
+                NodeInfo.active(node.view()).getFirst().drives().getLast().driveId();
+        assertThatThrownBy(() -> node.administration()
+                        .setNodeState(SetNodeStateRequest.newBuilder()
+                                .setNodeId(drive)
+                                .setState(NodeState.NODE_STATE_DECOMMISSIONED)
+                                .build()))
                 .hasMessageContaining("drain it first");
-        var _ = node.administration().setNodeState(drive, "draining", false, "");
+        var _ = node.administration()
+                .setNodeState(SetNodeStateRequest.newBuilder()
+                        .setNodeId(drive)
+                        .setState(NodeState.NODE_STATE_DRAINING)
+                        .build());
         Waiting.until("the drive is empty", LIMIT, () -> node.shardsOn(drive) == 0);
-        var _ = node.administration().setNodeState(drive, "decommissioned", false, "");
+        var _ = node.administration()
+                .setNodeState(SetNodeStateRequest.newBuilder()
+                        .setNodeId(drive)
+                        .setState(NodeState.NODE_STATE_DECOMMISSIONED)
+                        .build());
         await().atMost(LIMIT)
                 .untilAsserted(() -> assertThat(node.data().resolve("membership/intents"))
                         .content()

@@ -2,7 +2,7 @@ package dev.anvil.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.client.NodeInfo;
+import dev.anvil.status.NodeInfo;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Seed;
@@ -166,7 +166,7 @@ class SixNodesIT {
 
     private static String nodeIdOf(ClusterNode node) {
         int api = node.apiEndpoint().getPort();
-        return node.view().nodes().stream()
+        return NodeInfo.all(node.view()).stream()
                 .filter(seen -> seen.address().endsWith(":" + api))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError(node + " is not in its own view"))
@@ -180,7 +180,7 @@ class SixNodesIT {
     }
 
     private static Map<String, Set<String>> drives(ClusterNode node) {
-        return node.view().nodes().stream()
+        return NodeInfo.all(node.view()).stream()
                 .collect(Collectors.toMap(
                         NodeInfo::nodeId,
                         seen -> seen.drives().stream()

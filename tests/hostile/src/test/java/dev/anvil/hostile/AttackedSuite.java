@@ -1,8 +1,13 @@
 package dev.anvil.hostile;
 
-import dev.anvil.client.AppAdminRole;
-import dev.anvil.client.AppCredentials;
+import dev.anvil.admin.v1.AdminRole;
+import dev.anvil.admin.v1.AppWithSecret;
+import dev.anvil.admin.v1.CreateAppRequest;
+import dev.anvil.admin.v1.PutReplicationRequest;
+import dev.anvil.admin.v1.TenantReplicationTarget;
 import dev.anvil.client.GatewayConnection;
+import dev.anvil.client.Replications;
+import dev.anvil.client.ShortPolicies;
 import dev.anvil.model.AppPolicy;
 import dev.anvil.testkit.FreePorts;
 import dev.anvil.testkit.Instance;
@@ -12,7 +17,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
@@ -88,33 +92,32 @@ record AttackedSuite(Instance process, Target target, SigV4 wellBehaved, SlowSer
     private static SigV4 otherApp(Target target) {
         SigV4 admin = target.credentials();
         try (GatewayConnection server = target.connect()) {
-            AppCredentials app = server.administration()
-                    .createApp(
-                            "default",
-                            "well-behaved",
-                            AppAdminRole.NONE,
-                            List.of(AppPolicy.parse("*|*")),
-                            Optional.empty(),
-                            false);
-            server.administration()
-                    .putReplication(
-                            Target.REPLICATED_BUCKET,
-                            target.slowServer(),
-                            admin.region(),
-                            "access",
-                            "secret-key",
-                            false);
+            AppWithSecret app = server.administration()
+                    .createApp(CreateAppRequest.newBuilder()
+                            .setTenant("default")
+                            .setName("well-behaved")
+                            .setAdminRole(AdminRole.ADMIN_ROLE_NONE)
+                            .addPolicies(ShortPolicies.message(AppPolicy.parse("*|*")))
+                            .build());
+            var _ = server.administration()
+                    .putReplication(PutReplicationRequest.newBuilder()
+                            .setBucket(Target.REPLICATED_BUCKET)
+                            .setTarget(Replications.target(
+                                    Target.REPLICATED_BUCKET,
+                                    target.slowServer(),
+                                    admin.region(),
+                                    "access",
+                                    "secret-key"))
+                            .build());
             URI replica = target.slowServer().resolve("/" + Target.REPLICATED_BUCKET);
-            server.administration()
-                    .putReplicationTarget(
-                            "default",
-                            ChangingReplications.DESTINATION,
-                            replica,
-                            admin.region(),
-                            "access",
-                            "secret-key",
-                            false);
-            return new SigV4(admin.endpoint(), app.clientId(), app.clientSecret(), admin.region());
+            var _ = server.administration()
+                    .putReplicationTarget(TenantReplicationTarget.newBuilder()
+                            .setTenant("default")
+                            .setName(ChangingReplications.DESTINATION)
+                            .setTarget(Replications.target(
+                                    ChangingReplications.DESTINATION, replica, admin.region(), "access", "secret-key"))
+                            .build());
+            return new SigV4(admin.endpoint(), app.getApp().getClientId(), app.getClientSecret(), admin.region());
         }
     }
 

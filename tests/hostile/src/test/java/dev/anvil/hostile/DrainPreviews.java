@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.hostile;
 
+import dev.anvil.admin.v1.GetDrainPreviewRequest;
 import dev.anvil.client.GatewayConnection;
+import dev.anvil.client.Listings;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.SplittableRandom;
@@ -13,9 +15,7 @@ record DrainPreviews(Target target) implements Attack {
     @Override
     public void round(SplittableRandom random, Deadline deadline) {
         try (GatewayConnection server = target.connect()) {
-            String drive = server.administration()
-                    .clusterView()
-                    .nodes()
+            String drive = Listings.nodes(server.administration())
                     .getFirst()
                     .drives()
                     .getFirst()
@@ -29,7 +29,9 @@ record DrainPreviews(Target target) implements Attack {
 
     private static void preview(GatewayConnection server, String drive) {
         try {
-            var _ = server.administration().previewDrain(drive);
+            var _ = server.administration()
+                    .getDrainPreview(
+                            GetDrainPreviewRequest.newBuilder().setNodeId(drive).build());
         } catch (StatusRuntimeException e) {
             Status.Code code = e.getStatus().getCode();
             if (code != Status.Code.UNAVAILABLE && code != Status.Code.RESOURCE_EXHAUSTED) {

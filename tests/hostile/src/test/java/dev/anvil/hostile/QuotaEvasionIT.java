@@ -4,11 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.anvil.admin.v1.AdminRole;
+import dev.anvil.admin.v1.AppWithSecret;
+import dev.anvil.admin.v1.CreateAppRequest;
+import dev.anvil.admin.v1.CreateTenantRequest;
+import dev.anvil.api.v1.CreateSnapshotRequest;
+import dev.anvil.api.v1.HistoryServiceGrpc.HistoryServiceBlockingStub;
+import dev.anvil.api.v1.ListSnapshotsRequest;
+import dev.anvil.api.v1.PutHistorySettingsRequest;
 import dev.anvil.cli.connection.ConnectionOptions;
-import dev.anvil.client.AppAdminRole;
-import dev.anvil.client.AppCredentials;
 import dev.anvil.client.GatewayConnection;
-import dev.anvil.client.history.HistoryServiceClient;
+import dev.anvil.client.MessageTimes;
+import dev.anvil.client.ShortPolicies;
 import dev.anvil.model.AppPolicy;
 import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
@@ -17,8 +24,6 @@ import dev.anvil.testkit.SharedInstance;
 import dev.anvil.testkit.Suite;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,13 +43,14 @@ class QuotaEvasionIT {
     private final String name = "greedy-" + TENANTS.incrementAndGet();
 
     private GatewayConnection server;
-    private HistoryServiceClient history;
+    private HistoryServiceBlockingStub history;
     private S3Client s3;
 
     @BeforeEach
     void createTenant(Instance up) {
         server = ConnectionOptions.to(up.data()).open();
-        var _ = server.administration().createTenant(name, "", "", null);
+        var _ = server.administration()
+                .createTenant(CreateTenantRequest.newBuilder().setName(name).build());
         up.anvil(
                         "admin",
                         "tenants",
@@ -58,10 +64,16 @@ class QuotaEvasionIT {
                         "--max-history",
                         "2d")
                 .succeeded();
-        AppCredentials app = server.administration()
-                .createApp(name, "app", AppAdminRole.NONE, List.of(AppPolicy.parse("*|*")), Optional.empty(), false);
-        history = server.withCredentials(app.clientId(), app.clientSecret(), "").history();
-        s3 = up.client(up.s3Endpoint(), new Suite.Keys(app.clientId(), app.clientSecret()), up.region());
+        AppWithSecret app = server.administration()
+                .createApp(CreateAppRequest.newBuilder()
+                        .setTenant(name)
+                        .setName("app")
+                        .setAdminRole(AdminRole.ADMIN_ROLE_NONE)
+                        .addPolicies(ShortPolicies.message(AppPolicy.parse("*|*")))
+                        .build());
+        history = server.withCredentials(app.getApp().getClientId(), app.getClientSecret(), "")
+                .history();
+        s3 = up.client(up.s3Endpoint(), new Suite.Keys(app.getApp().getClientId(), app.getClientSecret()), up.region());
         s3.createBucket(create -> create.bucket(name));
     }
 
@@ -74,7 +86,10 @@ class QuotaEvasionIT {
     @Test
     void contentOfASnapshotCountsAfterItsDeletion() {
         put("first", NEARLY_THE_QUOTA);
-        var _ = history.createSnapshot(name, "kept", null);
+        var _ = history.createSnapshot(CreateSnapshotRequest.newBuilder()
+                .setBucket(name)
+                .setName("kept")
+                .build());
         s3.deleteObject(delete -> delete.bucket(name).key("first"));
 
         assertThatThrownBy(() -> put("second", NEARLY_THE_QUOTA)).hasMessageContaining("quota");
@@ -94,11 +109,22 @@ class QuotaEvasionIT {
     void locksAndHistoryEndAtTheLimitsOfTheOperator() {
         Duration year = Duration.ofDays(365);
 
-        assertThatThrownBy(
-                        () -> history.createSnapshot(name, "kept", Instant.now().plus(year)))
+        assertThatThrownBy(() -> history.createSnapshot(CreateSnapshotRequest.newBuilder()
+                        .setBucket(name)
+                        .setName("kept")
+                        .setLockedUntil(MessageTimes.message(Instant.now().plus(year)))
+                        .build()))
                 .hasMessageContaining("tenant");
-        assertThatThrownBy(() -> history.setRetention(name, year)).hasMessageContaining("tenant");
-        assertThat(history.snapshots(name)).isEmpty();
+        assertThatThrownBy(() -> history.putHistorySettings(PutHistorySettingsRequest.newBuilder()
+                        .setBucket(name)
+                        .setRetention(MessageTimes.message(year))
+                        .build()))
+                .hasMessageContaining("tenant");
+        assertThat(history.listSnapshots(ListSnapshotsRequest.newBuilder()
+                                .setBucket(name)
+                                .build())
+                        .getSnapshotsList())
+                .isEmpty();
     }
 
     private void put(String key, int bytes) {

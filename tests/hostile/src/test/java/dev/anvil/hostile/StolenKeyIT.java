@@ -3,11 +3,16 @@ package dev.anvil.hostile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anvil.admin.v1.AddDriveRequest;
+import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
+import dev.anvil.admin.v1.NodeState;
+import dev.anvil.admin.v1.ResumeSweepRequest;
+import dev.anvil.admin.v1.SetNodeStateRequest;
 import dev.anvil.cli.connection.ConnectionOptions;
-import dev.anvil.client.AdminServiceClient;
 import dev.anvil.client.GatewayConnection;
-import dev.anvil.client.NodeInfo;
+import dev.anvil.client.Listings;
 import dev.anvil.model.crypto.LossConfirmation;
+import dev.anvil.status.NodeInfo;
 import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
@@ -37,17 +42,25 @@ class StolenKeyIT {
         try (S3Client s3 = up.client();
                 GatewayConnection server = ConnectionOptions.to(up.data()).open()) {
             s3.createBucket(create -> create.bucket("stolen-lock").objectLockEnabledForBucket(true));
-            AdminServiceClient admin = server.administration();
-            String node = admin.clusterView().nodes().getFirst().nodeId();
+            AdminServiceBlockingStub admin = server.administration();
+            String node = Listings.nodes(admin).getFirst().nodeId();
             String guessed = LossConfirmation.withSecret(up.keys().secret()).create(node, Instant.now());
 
             for (String confirmation : List.of("", guessed)) {
-                assertThatThrownBy(() -> admin.setNodeState(node, "decommissioned", true, confirmation))
+                assertThatThrownBy(() -> admin.setNodeState(SetNodeStateRequest.newBuilder()
+                                .setNodeId(node)
+                                .setState(NodeState.NODE_STATE_DECOMMISSIONED)
+                                .setAcceptLoss(true)
+                                .setLossConfirmation(confirmation)
+                                .build()))
                         .hasMessageContaining("ANVIL_CLUSTER_SECRET");
-                assertThatThrownBy(() -> admin.resumeSweep(confirmation)).hasMessageContaining("ANVIL_CLUSTER_SECRET");
+                assertThatThrownBy(() -> admin.resumeSweep(ResumeSweepRequest.newBuilder()
+                                .setLossConfirmation(confirmation)
+                                .build()))
+                        .hasMessageContaining("ANVIL_CLUSTER_SECRET");
             }
 
-            assertThat(admin.clusterView().nodes()).noneMatch(NodeInfo::isDecommissioned);
+            assertThat(Listings.nodes(admin)).noneMatch(NodeInfo::isDecommissioned);
             up.anvil("admin", "sweep", "resume").succeeded();
             s3.deleteBucket(delete -> delete.bucket("stolen-lock"));
         }
@@ -92,7 +105,8 @@ class StolenKeyIT {
                                     get -> get.bucket(bucket + "--at-clean").key(KEY))
                             .asUtf8String())
                     .isEqualTo("good");
-            assertThatThrownBy(() -> server.administration().resumeSweep("")).hasMessageContaining("locked snapshots");
+            assertThatThrownBy(() -> server.administration().resumeSweep(ResumeSweepRequest.getDefaultInstance()))
+                    .hasMessageContaining("locked snapshots");
         }
     }
 
@@ -122,15 +136,24 @@ class StolenKeyIT {
     @Test
     void accessKeyCannotChooseOrExploreFolders(Instance up, @TempDir Path empty) {
         try (GatewayConnection server = ConnectionOptions.to(up.data()).open()) {
-            AdminServiceClient admin = server.administration();
-            NodeInfo node = admin.clusterView().nodes().getFirst();
+            AdminServiceBlockingStub admin = server.administration();
+            NodeInfo node = Listings.nodes(admin).getFirst();
             for (String path : List.of(
                     empty.toString(), "/etc/passwd", "/no/such/folder", "/dev/shm", up.data() + "/drives/drive-1/..")) {
                 String guessed = LossConfirmation.withSecret(up.keys().secret()).create(path, Instant.now());
-                assertThatThrownBy(() -> admin.addDrive(node.nodeId(), path, guessed))
+                assertThatThrownBy(() -> admin.addDrive(AddDriveRequest.newBuilder()
+                                        .setNodeId(node.nodeId())
+                                        .setPath(path)
+                                        .setConfirmation(guessed)
+                                        .build())
+                                .getDriveId())
                         .hasMessageContaining("no local disk is mounted");
             }
-            assertThatThrownBy(() -> admin.addDrive(node.nodeId(), "/a\ndrive /etc", ""))
+            assertThatThrownBy(() -> admin.addDrive(AddDriveRequest.newBuilder()
+                                    .setNodeId(node.nodeId())
+                                    .setPath("/a\ndrive /etc")
+                                    .build())
+                            .getDriveId())
                     .hasMessageContaining("absolute path");
             assertThat(empty).isEmptyDirectory();
         }

@@ -41,7 +41,7 @@ record Target(
     /** Returns an access token of the app for the gRPC API. */
     String token() {
         try (GatewayConnection server = connect()) {
-            return server.token(List.of()).value();
+            return server.token(List.of()).getAccessToken();
         }
     }
 

@@ -1,6 +1,9 @@
 package dev.anvil.client.history;
 
+import dev.anvil.api.v1.DiffRequest;
+import dev.anvil.api.v1.Difference;
 import dev.anvil.api.v1.Differences;
+import dev.anvil.api.v1.HistoryServiceGrpc.HistoryServiceBlockingStub;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -14,6 +17,11 @@ public final class DifferencePages {
     /** @param pages returns the page for a token; the first token is empty */
     DifferencePages(Function<String, Differences> pages) {
         this.pages = pages;
+    }
+
+    public static DifferencePages of(HistoryServiceBlockingStub server, DiffRequest request) {
+        return new DifferencePages(
+                token -> server.diff(request.toBuilder().setPageToken(token).build()));
     }
 
     /**
@@ -68,23 +76,22 @@ public final class DifferencePages {
         String token = "";
         do {
             Differences page = pages.apply(token);
-            for (var message : page.getDifferencesList()) {
-                Difference difference = Difference.of(message);
-                switch (difference.kind()) {
+            for (Difference difference : page.getDifferencesList()) {
+                switch (difference.getKind()) {
                     case ADDED -> added++;
-                    case REPLACED -> replaced++;
+                    case REPLACED, KIND_UNSPECIFIED, UNRECOGNIZED -> replaced++;
                     case DELETED -> deleted++;
                 }
-                if (difference.kind() == Difference.Kind.DELETED) {
-                    deletedBytes += difference.size();
+                if (difference.getKind() == Difference.Kind.DELETED) {
+                    deletedBytes += difference.getSize();
                 } else {
-                    bytes += difference.size();
+                    bytes += difference.getSize();
                 }
-                conflicts += difference.conflict() ? 1 : 0;
-                encryptionRefused += difference.encryptionRefused() ? 1 : 0;
-                grantsRemoved += difference.grantsRemoved() ? 1 : 0;
+                conflicts += difference.getConflict() ? 1 : 0;
+                encryptionRefused += difference.getEncryptionRefused() ? 1 : 0;
+                grantsRemoved += difference.getGrantsRemoved() ? 1 : 0;
                 List<Difference> listed =
-                        difference.conflict() || difference.encryptionRefused() ? conflicting : others;
+                        difference.getConflict() || difference.getEncryptionRefused() ? conflicting : others;
                 if (listed.size() < maxListed) {
                     listed.add(difference);
                 }

@@ -1,27 +1,79 @@
 package dev.anvil.client.history;
 
+import dev.anvil.api.v1.Branch;
+import dev.anvil.api.v1.BucketChange;
 import dev.anvil.api.v1.ChangeOptions;
 import dev.anvil.api.v1.ChangeResponse;
+import dev.anvil.api.v1.GetChangeRequest;
+import dev.anvil.api.v1.HistoryServiceGrpc.HistoryServiceBlockingStub;
+import dev.anvil.api.v1.MergeRequest;
+import dev.anvil.api.v1.RestoreRequest;
+import dev.anvil.api.v1.UndeleteRequest;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** A restore, an undeletion or a merge that has not been sent yet. */
 public final class PendingBucketChange {
+    private final HistoryServiceBlockingStub server;
+    private final String changedBucket;
     private final Function<ChangeOptions, ChangeResponse> request;
-    private final Function<String, BucketChangeInfo> progress;
 
-    /** @param progress returns the state of the change with an id, after waiting a moment for its end */
-    PendingBucketChange(Function<ChangeOptions, ChangeResponse> request, Function<String, BucketChangeInfo> progress) {
+    private PendingBucketChange(
+            HistoryServiceBlockingStub server, String changedBucket, Function<ChangeOptions, ChangeResponse> request) {
+        this.server = server;
+        this.changedBucket = changedBucket;
         this.request = request;
-        this.progress = progress;
+    }
+
+    /** Puts objects back to their state at a point in time. */
+    public static PendingBucketChange restore(HistoryServiceBlockingStub server, RestoreRequest request) {
+        return new PendingBucketChange(
+                server,
+                request.getTargetBucket().isEmpty() ? request.getBucket() : request.getTargetBucket(),
+                options ->
+                        server.restore(request.toBuilder().setOptions(options).build()));
+    }
+
+    /**
+     * Brings deleted objects back, and changes no others.
+     *
+     * @param deletedAfter a point in time, or empty for all objects that are still kept
+     */
+    public static PendingBucketChange undelete(
+            HistoryServiceBlockingStub server, ObjectSelection objects, String deletedAfter) {
+        UndeleteRequest request = UndeleteRequest.newBuilder()
+                .setBucket(objects.bucket())
+                .setPrefix(objects.prefix())
+                .setSingleKey(objects.singleKey())
+                .setDeletedAfter(deletedAfter)
+                .build();
+        return new PendingBucketChange(
+                server,
+                objects.bucket(),
+                options ->
+                        server.undelete(request.toBuilder().setOptions(options).build()));
+    }
+
+    /** With {@code overwrite} the objects of the branch resolve conflicts, which otherwise stop the merge. */
+    public static PendingBucketChange merge(HistoryServiceBlockingStub server, Branch branch, boolean overwrite) {
+        MergeRequest request = MergeRequest.newBuilder()
+                .setBucket(branch.getName())
+                .setTargetBucket(branch.getBaseBucket())
+                .setOverwrite(overwrite)
+                .build();
+        return new PendingBucketChange(
+                server,
+                branch.getBaseBucket(),
+                options -> server.merge(request.toBuilder().setOptions(options).build()));
     }
 
     /** With {@code keep}, the change accepts objects whose encryption the bucket does not allow for new ones. */
     public PendingBucketChange keepingEncryption(boolean keep) {
         return new PendingBucketChange(
+                server,
+                changedBucket,
                 options -> request.apply(
-                        options.toBuilder().setKeepEncryption(keep).build()),
-                progress);
+                        options.toBuilder().setKeepEncryption(keep).build()));
     }
 
     /** Returns the differences that the change would make. */
@@ -34,9 +86,8 @@ public final class PendingBucketChange {
     }
 
     /** Starts the change. It continues on the server, whatever happens to the client. */
-    public BucketChangeInfo start() {
-        return BucketChangeInfo.of(
-                request.apply(ChangeOptions.getDefaultInstance()).getChange());
+    public BucketChange start() {
+        return request.apply(ChangeOptions.getDefaultInstance()).getChange();
     }
 
     /**
@@ -44,10 +95,13 @@ public final class PendingBucketChange {
      *
      * @param proceed is called with each state before the end, and returns whether to wait for the next one
      */
-    public BucketChangeInfo await(BucketChangeInfo started, Predicate<BucketChangeInfo> proceed) {
-        BucketChangeInfo change = started;
-        while (!change.hasEnded() && proceed.test(change)) {
-            change = progress.apply(change.id());
+    public BucketChange await(BucketChange started, Predicate<BucketChange> proceed) {
+        BucketChange change = started;
+        while (!HistoryMessages.hasEnded(change) && proceed.test(change)) {
+            change = server.getChange(GetChangeRequest.newBuilder()
+                    .setBucket(changedBucket)
+                    .setChangeId(change.getChangeId())
+                    .build());
         }
         return change;
     }

@@ -1,6 +1,10 @@
 package dev.anvil.client.history;
 
+import dev.anvil.api.v1.History;
+import dev.anvil.api.v1.SnapshotSchedules;
+import dev.anvil.client.MessageTimes;
 import dev.anvil.model.HistoryLimits;
+import dev.anvil.model.HumanDurationFormat;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -74,18 +78,21 @@ public record SnapshotSchedule(Duration every, Duration keep, boolean locked) im
         return interval + " for " + HumanDurationFormat.format(keep) + (locked ? " locked" : "");
     }
 
-    static SnapshotSchedule of(dev.anvil.api.v1.SnapshotSchedule message) {
-        return new SnapshotSchedule(
-                TimeProtoConverter.duration(message.getEvery()),
-                TimeProtoConverter.duration(message.getKeep()),
-                message.getLocked());
+    public static List<SnapshotSchedule> of(History history) {
+        return history.getSchedulesList().stream()
+                .map(each -> new SnapshotSchedule(
+                        MessageTimes.duration(each.getEvery()),
+                        MessageTimes.duration(each.getKeep()),
+                        each.getLocked()))
+                .toList();
     }
 
-    public dev.anvil.api.v1.SnapshotSchedule message() {
-        return dev.anvil.api.v1.SnapshotSchedule.newBuilder()
-                .setEvery(TimeProtoConverter.message(every))
-                .setKeep(TimeProtoConverter.message(keep))
-                .setLocked(locked)
-                .build();
+    public static SnapshotSchedules message(List<SnapshotSchedule> schedules) {
+        SnapshotSchedules.Builder message = SnapshotSchedules.newBuilder();
+        schedules.forEach(each -> message.addSchedulesBuilder()
+                .setEvery(MessageTimes.message(each.every))
+                .setKeep(MessageTimes.message(each.keep))
+                .setLocked(each.locked));
+        return message.build();
     }
 }

@@ -2,6 +2,7 @@ package dev.anvil.client.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.api.v1.Difference;
 import dev.anvil.api.v1.Difference.Kind;
 import dev.anvil.api.v1.Differences;
 import java.util.List;
@@ -17,15 +18,15 @@ class DifferencePagesTest {
 
     private final DifferencePages pages = new DifferencePages(token -> Objects.requireNonNull(PAGES.get(token)));
 
-    private static Differences page(String next, dev.anvil.api.v1.Difference... differences) {
+    private static Differences page(String next, Difference... differences) {
         return Differences.newBuilder()
                 .addAllDifferences(List.of(differences))
                 .setNextPageToken(next)
                 .build();
     }
 
-    private static dev.anvil.api.v1.Difference difference(String key, Kind kind, long size, boolean conflict) {
-        return dev.anvil.api.v1.Difference.newBuilder()
+    private static Difference difference(String key, Kind kind, long size, boolean conflict) {
+        return Difference.newBuilder()
                 .setKey(key)
                 .setKind(kind)
                 .setSize(size)
@@ -46,8 +47,17 @@ class DifferencePagesTest {
                         0,
                         0,
                         List.of(
-                                new Difference("c", Difference.Kind.REPLACED, 100, true, false, false),
-                                new Difference("a", Difference.Kind.ADDED, 10, false, false, false)),
+                                Difference.newBuilder()
+                                        .setKey("c")
+                                        .setKind(Difference.Kind.REPLACED)
+                                        .setSize(100)
+                                        .setConflict(true)
+                                        .build(),
+                                Difference.newBuilder()
+                                        .setKey("a")
+                                        .setKind(Difference.Kind.ADDED)
+                                        .setSize(10)
+                                        .build()),
                         true));
     }
 

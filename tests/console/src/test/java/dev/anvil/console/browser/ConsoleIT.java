@@ -26,11 +26,20 @@ import com.unboundid.ldap.listener.InMemoryDirectoryServer;
 import com.unboundid.ldap.listener.InMemoryDirectoryServerConfig;
 import com.unboundid.ldap.listener.InMemoryListenerConfig;
 import com.unboundid.util.LDAPSDKException;
+import dev.anvil.admin.v1.AdminRole;
+import dev.anvil.admin.v1.AppWithSecret;
+import dev.anvil.admin.v1.CreateAppRequest;
+import dev.anvil.admin.v1.CreateTenantRequest;
+import dev.anvil.admin.v1.GetRebalancingRequest;
+import dev.anvil.admin.v1.PauseRebalancingRequest;
+import dev.anvil.admin.v1.PolicyRequest;
+import dev.anvil.admin.v1.RebalancingState;
+import dev.anvil.admin.v1.SetBucketPublicAccessRequest;
 import dev.anvil.admin.v1.TaskType;
-import dev.anvil.client.AppAdminRole;
-import dev.anvil.client.AppCredentials;
+import dev.anvil.api.v1.CreateBucketRequest;
 import dev.anvil.client.GatewayConnection;
-import dev.anvil.client.Rebalancing;
+import dev.anvil.client.Listings;
+import dev.anvil.client.ShortPolicies;
 import dev.anvil.console.ConsoleApplication;
 import dev.anvil.console.bucket.BucketSettingDocument;
 import dev.anvil.model.AppPolicy;
@@ -58,7 +67,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -321,10 +329,14 @@ class ConsoleIT {
     @Test
     void peopleOfTheDirectorySignInWithTheirPassword() {
         try (GatewayConnection api = store.api()) {
-            var _ = api.administration().createTenant("staff", "", "", DIRECTORY_ACCOUNT);
+            var _ = api.administration()
+                    .createTenant(CreateTenantRequest.newBuilder()
+                            .setName("staff")
+                            .setAccountId(DIRECTORY_ACCOUNT)
+                            .build());
         }
-        AppCredentials owner = createUser("owner", "staff", "*|*");
-        signIn(owner.clientId(), owner.clientSecret());
+        AppWithSecret owner = createUser("owner", "staff", "*|*");
+        signIn(owner.getApp().getClientId(), owner.getClientSecret());
         data().post("/buckets", "name", "of-the-staff");
         SampleData data = data();
         data.post("/access/roles", "name", "staff");
@@ -663,8 +675,8 @@ class ConsoleIT {
 
     /** Signs another user in with a browser of its own, and returns the cookie. */
     private String sessionOfAttacker(String name) {
-        AppCredentials attacker = createUser(name, "default", "*|*");
-        signInWithTheForm(attacker.clientId(), attacker.clientSecret());
+        AppWithSecret attacker = createUser(name, "default", "*|*");
+        signInWithTheForm(attacker.getApp().getClientId(), attacker.getClientSecret());
         String session = sessionCookies().getFirst();
         context.close();
         open();
@@ -1376,7 +1388,10 @@ class ConsoleIT {
     void manyBucketsCanBeSearched() {
         try (GatewayConnection api = store.api()) {
             for (int number = 0; number < 12; number++) {
-                api.buckets().create("many-" + number, "");
+                var _ = api.buckets()
+                        .createBucket(CreateBucketRequest.newBuilder()
+                                .setBucketName("many-" + number)
+                                .build());
             }
         }
         signIn();
@@ -1390,8 +1405,8 @@ class ConsoleIT {
     void userOfAnotherTenantSeesNoBuckets() {
         signIn();
         data().post("/buckets", "name", "ours");
-        AppCredentials otherUser = createUser("other-user", "other-tenant", "*|*");
-        signIn(otherUser.clientId(), otherUser.clientSecret());
+        AppWithSecret otherUser = createUser("other-user", "other-tenant", "*|*");
+        signIn(otherUser.getApp().getClientId(), otherUser.getClientSecret());
         page.navigate("/buckets");
         assertThat(heading("No buckets yet")).isVisible();
         page.navigate("/buckets/ours");
@@ -1406,7 +1421,11 @@ class ConsoleIT {
         page.navigate("/buckets/posters");
         assertThat(page.locator(".person")).containsText("admin");
         try (GatewayConnection server = store.api()) {
-            server.administration().setPublicAccess("posters", true);
+            var _ = server.administration()
+                    .setBucketPublicAccess(SetBucketPublicAccessRequest.newBuilder()
+                            .setName("posters")
+                            .setPublic(true)
+                            .build());
         }
         page.route("**/home/traffic?*", Route::abort);
         link("Home").click();
@@ -1498,7 +1517,9 @@ class ConsoleIT {
                     returning number)
                 insert into kept_blob select gen_random_uuid(), gen_random_uuid(), number from added""");
         try (GatewayConnection server = store.api()) {
-            var _ = server.administration().pauseRebalancing(true);
+            var _ = server.administration()
+                    .pauseRebalancing(
+                            PauseRebalancingRequest.newBuilder().setPaused(true).build());
             signIn();
             page.navigate("/admin/cluster");
             assertThat(page.getByText("Rebalancing is paused")).isVisible();
@@ -1506,7 +1527,10 @@ class ConsoleIT {
             assertAccessible();
             click("Resume");
             assertThat(page.getByText("Rebalancing was resumed")).isVisible();
-            assertThat(server.administration().rebalancing().state()).isNotEqualTo(Rebalancing.State.PAUSED);
+            assertThat(server.administration()
+                            .getRebalancing(GetRebalancingRequest.getDefaultInstance())
+                            .getState())
+                    .isNotEqualTo(RebalancingState.REBALANCING_STATE_PAUSED);
         }
     }
 
@@ -1528,7 +1552,12 @@ class ConsoleIT {
         assertMay("Allowed", "s3:GetObject", "samples/cat.jpg");
         assertMay("Denied", "s3:PutObject", "samples/cat.jpg");
         try (GatewayConnection api = store.api()) {
-            var _ = api.administration().grant("research", "analyst", AppPolicy.parse("object:delete|samples/*"));
+            var _ = api.administration()
+                    .grantPolicy(PolicyRequest.newBuilder()
+                            .setTenant("research")
+                            .setApp("analyst")
+                            .setPolicy(ShortPolicies.message(AppPolicy.parse("object:delete|samples/*")))
+                            .build());
         }
         page.reload();
         assertThat(page.getByText("Allows s3:DeleteObject, s3:DeleteObjectVersion on samples/*"))
@@ -1664,15 +1693,15 @@ class ConsoleIT {
 
     @Test
     void viewerSeesOnlyPermittedButtons() {
-        AppCredentials viewer = createUser("viewer", "default", AppAdminRole.READ_ONLY_VIEWER, "*|*");
-        signIn(viewer.clientId(), viewer.clientSecret());
+        AppWithSecret viewer = createUser("viewer", "default", AdminRole.ADMIN_ROLE_READ_ONLY_VIEWER, "*|*");
+        signIn(viewer.getApp().getClientId(), viewer.getClientSecret());
         for (String path : List.of("/admin/cluster", "/access/tenants", "/admin/tasks", "/admin/replications")) {
             page.navigate(path);
             assertThat(page.locator("h1")).isVisible();
             assertThat(page.locator("main form[method=post]")).hasCount(0);
         }
-        AppCredentials user = createUser("without-role", "default", "*|*");
-        signIn(user.clientId(), user.clientSecret());
+        AppWithSecret user = createUser("without-role", "default", "*|*");
+        signIn(user.getApp().getClientId(), user.getClientSecret());
         page.navigate("/");
         assertThat(heading("Buckets")).isVisible();
         assertThat(link("Home")).hasCount(0);
@@ -1684,31 +1713,35 @@ class ConsoleIT {
     void followedLinkExplainsThatPermissionIsMissing() {
         signIn();
         data().post("/buckets", "name", "closed");
-        AppCredentials visitor = createUser("visitor", "default", "bucket:list|*");
-        signIn(visitor.clientId(), visitor.clientSecret());
+        AppWithSecret visitor = createUser("visitor", "default", "bucket:list|*");
+        signIn(visitor.getApp().getClientId(), visitor.getClientSecret());
         page.navigate("/buckets");
         link("closed").click();
         assertThat(heading("You do not have permission")).isVisible();
     }
 
-    private static AppCredentials createUser(String name, String tenant, String... policies) {
-        return createUser(name, tenant, AppAdminRole.NONE, policies);
+    private static AppWithSecret createUser(String name, String tenant, String... policies) {
+        return createUser(name, tenant, AdminRole.ADMIN_ROLE_NONE, policies);
     }
 
-    private static AppCredentials createUser(String name, String tenant, AppAdminRole role, String... policies) {
+    private static AppWithSecret createUser(String name, String tenant, AdminRole role, String... policies) {
         try (GatewayConnection api = store.api()) {
-            if (api.administration().tenants().stream()
-                    .noneMatch(each -> each.name().equals(tenant))) {
-                var _ = api.administration().createTenant(tenant, "", "", null);
+            if (Listings.tenants(api.administration()).stream()
+                    .noneMatch(each -> each.getName().equals(tenant))) {
+                var _ = api.administration()
+                        .createTenant(
+                                CreateTenantRequest.newBuilder().setName(tenant).build());
             }
             return api.administration()
-                    .createApp(
-                            tenant,
-                            name,
-                            role,
-                            List.of(policies).stream().map(AppPolicy::parse).toList(),
-                            Optional.empty(),
-                            false);
+                    .createApp(CreateAppRequest.newBuilder()
+                            .setTenant(tenant)
+                            .setName(name)
+                            .setAdminRole(role)
+                            .addAllPolicies(List.of(policies).stream()
+                                    .map(AppPolicy::parse)
+                                    .map(ShortPolicies::message)
+                                    .toList())
+                            .build());
         }
     }
 

@@ -9,9 +9,13 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.AriaRole;
-import dev.anvil.client.AppAdminRole;
-import dev.anvil.client.AppCredentials;
+import dev.anvil.admin.v1.AdminRole;
+import dev.anvil.admin.v1.AppWithSecret;
+import dev.anvil.admin.v1.CreateAppRequest;
+import dev.anvil.admin.v1.CreateIdentityProviderRequest;
+import dev.anvil.admin.v1.CreateTenantRequest;
 import dev.anvil.client.GatewayConnection;
+import dev.anvil.client.ShortPolicies;
 import dev.anvil.model.AppPolicy;
 import dev.anvil.testkit.AddressLock;
 import dev.anvil.testkit.Checkout;
@@ -22,6 +26,7 @@ import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
+import java.net.URL;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -31,7 +36,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -163,24 +167,33 @@ class IdentityProviderIT {
 
     /** Creates the account of the staff with a bucket, and the role that people of the provider may assume. */
     private static void createRole(Store store, Browser browser, String issuer) {
-        AppCredentials owner;
+        AppWithSecret owner;
         try (GatewayConnection api = store.api()) {
-            var _ = api.administration().createTenant("staff", "", "", ACCOUNT);
-            var _ = api.administration().createIdentityProvider("staff", issuer, List.of("anvil"));
+            var _ = api.administration()
+                    .createTenant(CreateTenantRequest.newBuilder()
+                            .setName("staff")
+                            .setAccountId(ACCOUNT)
+                            .build());
+            var _ = api.administration()
+                    .createIdentityProvider(CreateIdentityProviderRequest.newBuilder()
+                            .setTenant("staff")
+                            .setIssuer(issuer)
+                            .addAllClientIds(List.of("anvil"))
+                            .build())
+                    .getArn();
             owner = api.administration()
-                    .createApp(
-                            "staff",
-                            "owner",
-                            AppAdminRole.NONE,
-                            List.of(AppPolicy.parse("*|*")),
-                            Optional.empty(),
-                            false);
+                    .createApp(CreateAppRequest.newBuilder()
+                            .setTenant("staff")
+                            .setName("owner")
+                            .setAdminRole(AdminRole.ADMIN_ROLE_NONE)
+                            .addPolicies(ShortPolicies.message(AppPolicy.parse("*|*")))
+                            .build());
         }
         String provider = URI.create(issuer).getAuthority() + URI.create(issuer).getPath();
         Page page = browser.newPage();
         page.navigate(store.console());
-        page.getByLabel("Access key ID").fill(owner.clientId());
-        page.getByLabel("Secret access key").fill(owner.clientSecret());
+        page.getByLabel("Access key ID").fill(owner.getApp().getClientId());
+        page.getByLabel("Secret access key").fill(owner.getClientSecret());
         page.getByRole(
                         AriaRole.BUTTON,
                         new Page.GetByRoleOptions().setName("Sign in").setExact(true))

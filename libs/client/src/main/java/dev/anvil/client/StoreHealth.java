@@ -1,0 +1,44 @@
+package dev.anvil.client;
+
+import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
+import dev.anvil.admin.v1.GetRedundancyRequest;
+import dev.anvil.admin.v1.ListFindingsRequest;
+import dev.anvil.model.finding.Finding;
+import dev.anvil.model.redundancy.RedundancyReport;
+import dev.anvil.status.RedundancyProtoConverter;
+import io.grpc.StatusRuntimeException;
+import java.util.List;
+
+/** Asks a gateway how the store is. A gateway that does not answer is a finding too, and not an exception. */
+public final class StoreHealth {
+    private StoreHealth() {}
+
+    /** Returns which failures the store survives now. */
+    public static RedundancyReport redundancy(AdminServiceBlockingStub server) {
+        try {
+            return RedundancyProtoConverter.report(server.getRedundancy(GetRedundancyRequest.getDefaultInstance()));
+        } catch (StatusRuntimeException e) {
+            return switch (e.getStatus().getCode()) {
+                case UNIMPLEMENTED -> RedundancyReport.unknown(null, "The gateway is of an earlier release.");
+                case UNAVAILABLE, DEADLINE_EXCEEDED -> RedundancyReport.unknown(null, "The store does not answer.");
+                default -> throw e;
+            };
+        }
+    }
+
+    /** Returns all problems and notices of the region, the most urgent first. */
+    public static List<Finding> findings(AdminServiceBlockingStub server) {
+        try {
+            return server.listFindings(ListFindingsRequest.getDefaultInstance()).getFindingsList().stream()
+                    .map(RedundancyProtoConverter::finding)
+                    .toList();
+        } catch (StatusRuntimeException e) {
+            return switch (e.getStatus().getCode()) {
+                case UNIMPLEMENTED -> redundancy(server).findings();
+                case UNAVAILABLE, DEADLINE_EXCEEDED ->
+                    RedundancyReport.unknown(null, "The store does not answer.").findings();
+                default -> throw e;
+            };
+        }
+    }
+}

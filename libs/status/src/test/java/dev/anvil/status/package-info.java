@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.status;
+
+import org.jspecify.annotations.NullMarked;
