@@ -3,7 +3,7 @@ package dev.anvil.standalone;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.anvil.gateway.minio.MinioAdminClient;
+import dev.anvil.gateway.protocol.minio.MinioAdminClient;
 import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.SharedInstance;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.anvil.gateway.minio.MinioAdminClient;
+import dev.anvil.gateway.protocol.minio.MinioAdminClient;
 import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;

@@ -1,6 +1,6 @@
 package dev.anvil.standalone;
 
-import dev.anvil.gateway.minio.MinioAdminClient;
+import dev.anvil.gateway.protocol.minio.MinioAdminClient;
 import dev.anvil.testkit.FreePorts;
 import java.io.File;
 import java.io.IOException;

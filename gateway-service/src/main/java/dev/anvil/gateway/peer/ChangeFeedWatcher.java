@@ -1,6 +1,6 @@
 package dev.anvil.gateway.peer;
 
-import dev.anvil.gateway.cache.CatalogueChangeListener;
+import dev.anvil.gateway.backend.cache.CatalogueChangeListener;
 import dev.anvil.metadata.v1.Change;
 import dev.anvil.metadata.v1.ChangeFeedGrpc;
 import dev.anvil.metadata.v1.ChangeFeedGrpc.ChangeFeedStub;

@@ -1,8 +1,8 @@
 package dev.anvil.gateway.peer;
 
 import dev.anvil.catalogue.peer.CatalogueCallExecutor;
-import dev.anvil.gateway.identityprovider.AccountOidcProvider;
-import dev.anvil.gateway.identityprovider.AccountOidcProviderSource;
+import dev.anvil.gateway.security.identityprovider.AccountOidcProvider;
+import dev.anvil.gateway.security.identityprovider.AccountOidcProviderSource;
 import dev.anvil.metadata.v1.IdentityCatalogueGrpc;
 import dev.anvil.metadata.v1.IdentityCatalogueGrpc.IdentityCatalogueBlockingStub;
 import dev.anvil.metadata.v1.LookUpIdentityProviderRequest;

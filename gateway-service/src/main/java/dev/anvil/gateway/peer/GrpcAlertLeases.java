@@ -2,9 +2,9 @@ package dev.anvil.gateway.peer;
 
 import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callIfImplemented;
 
-import dev.anvil.gateway.alert.AlertLeases;
-import dev.anvil.gateway.alert.FindingJsonCodec;
-import dev.anvil.gateway.cluster.GatewayAnnouncementSource;
+import dev.anvil.gateway.backend.cluster.GatewayAnnouncementSource;
+import dev.anvil.gateway.background.alert.AlertLeases;
+import dev.anvil.gateway.background.alert.FindingJsonCodec;
 import dev.anvil.metadata.v1.AlertCatalogueGrpc;
 import dev.anvil.metadata.v1.LeaseReceiverRequest;
 import dev.anvil.metadata.v1.LeaseReceiverResponse;

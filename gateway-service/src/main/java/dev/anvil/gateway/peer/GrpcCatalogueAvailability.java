@@ -1,6 +1,6 @@
 package dev.anvil.gateway.peer;
 
-import dev.anvil.gateway.catalogue.CatalogueAvailability;
+import dev.anvil.gateway.backend.catalogue.CatalogueAvailability;
 import dev.anvil.metadata.v1.CatalogueHealthGrpc;
 import dev.anvil.metadata.v1.CatalogueHealthGrpc.CatalogueHealthBlockingStub;
 import dev.anvil.metadata.v1.CheckDatabasesRequest;

@@ -1,7 +1,7 @@
 package dev.anvil.gateway.peer;
 
 import dev.anvil.catalogue.peer.CatalogueCallExecutor;
-import dev.anvil.gateway.redundancy.CatalogueCopiesSource;
+import dev.anvil.gateway.background.redundancy.CatalogueCopiesSource;
 import dev.anvil.metadata.v1.CatalogueHealthGrpc;
 import dev.anvil.metadata.v1.CatalogueHealthGrpc.CatalogueHealthBlockingStub;
 import dev.anvil.metadata.v1.DescribeCopiesRequest;

@@ -3,7 +3,7 @@ package dev.anvil.gateway.peer;
 import dev.anvil.catalogue.peer.CatalogueCallExecutor;
 import dev.anvil.catalogue.peer.EventProtoConverter;
 import dev.anvil.catalogue.queue.ObjectEvent;
-import dev.anvil.gateway.event.EventQueue;
+import dev.anvil.gateway.background.event.EventQueue;
 import dev.anvil.metadata.v1.EventQueueGrpc;
 import dev.anvil.metadata.v1.EventQueueGrpc.EventQueueBlockingStub;
 import dev.anvil.metadata.v1.LeaseEventsRequest;

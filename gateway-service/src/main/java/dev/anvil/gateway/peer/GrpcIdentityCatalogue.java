@@ -1,9 +1,9 @@
 package dev.anvil.gateway.peer;
 
 import dev.anvil.catalogue.peer.CatalogueCallExecutor;
-import dev.anvil.gateway.catalogue.IdentityCatalogue;
-import dev.anvil.gateway.catalogue.Role;
-import dev.anvil.gateway.catalogue.RoleSource;
+import dev.anvil.gateway.backend.catalogue.IdentityCatalogue;
+import dev.anvil.gateway.backend.catalogue.Role;
+import dev.anvil.gateway.backend.catalogue.RoleSource;
 import dev.anvil.metadata.v1.IamRequest;
 import dev.anvil.metadata.v1.IamResponse;
 import dev.anvil.metadata.v1.IdentityCatalogueGrpc;

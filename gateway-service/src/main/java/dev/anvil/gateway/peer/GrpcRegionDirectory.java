@@ -4,7 +4,7 @@ import com.github.benmanes.caffeine.cache.Ticker;
 import dev.anvil.admin.v1.ListRegionsRequest;
 import dev.anvil.admin.v1.Region;
 import dev.anvil.catalogue.peer.CatalogueCallExecutor;
-import dev.anvil.gateway.catalogue.RegionDirectory;
+import dev.anvil.gateway.backend.catalogue.RegionDirectory;
 import dev.anvil.metadata.v1.RegionCatalogueGrpc;
 import dev.anvil.metadata.v1.RegionCatalogueGrpc.RegionCatalogueBlockingStub;
 import dev.anvil.model.RegionName;

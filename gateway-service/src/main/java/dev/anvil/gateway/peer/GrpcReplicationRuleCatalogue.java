@@ -5,7 +5,7 @@ import dev.anvil.catalogue.peer.CatalogueCallExecutor;
 import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.catalogue.peer.ReplicationProtoConverter;
 import dev.anvil.catalogue.queue.ReplicationRules;
-import dev.anvil.gateway.catalogue.ReplicationRuleCatalogue;
+import dev.anvil.gateway.backend.catalogue.ReplicationRuleCatalogue;
 import dev.anvil.metadata.v1.GetReplicationRulesRequest;
 import dev.anvil.metadata.v1.PutReplicationRulesRequest;
 import dev.anvil.metadata.v1.ReplicationCatalogueGrpc;

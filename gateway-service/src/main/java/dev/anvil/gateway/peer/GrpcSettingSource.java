@@ -2,8 +2,8 @@ package dev.anvil.gateway.peer;
 
 import dev.anvil.admin.v1.ListSettingsRequest;
 import dev.anvil.catalogue.peer.CatalogueCallExecutor;
-import dev.anvil.gateway.setting.SettingSource;
-import dev.anvil.gateway.setting.StoredSetting;
+import dev.anvil.gateway.backend.setting.SettingSource;
+import dev.anvil.gateway.backend.setting.StoredSetting;
 import dev.anvil.metadata.v1.SettingCatalogueGrpc;
 import dev.anvil.metadata.v1.SettingCatalogueGrpc.SettingCatalogueBlockingStub;
 import io.grpc.Channel;

@@ -10,7 +10,7 @@ import dev.anvil.catalogue.attribute.RetentionMode;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.peer.CatalogueCallExecutor;
 import dev.anvil.catalogue.peer.IdBytesConverter;
-import dev.anvil.gateway.catalogue.StagingBucketCatalogue;
+import dev.anvil.gateway.backend.catalogue.StagingBucketCatalogue;
 import dev.anvil.metadata.v1.CreateStagingBucketRequest;
 import dev.anvil.metadata.v1.HistoryCatalogueGrpc;
 import dev.anvil.metadata.v1.PublishStagingBucketRequest;

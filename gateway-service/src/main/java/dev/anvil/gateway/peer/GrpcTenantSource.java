@@ -1,8 +1,8 @@
 package dev.anvil.gateway.peer;
 
 import dev.anvil.catalogue.peer.CatalogueCallExecutor;
-import dev.anvil.gateway.catalogue.Tenant;
-import dev.anvil.gateway.catalogue.TenantSource;
+import dev.anvil.gateway.backend.catalogue.Tenant;
+import dev.anvil.gateway.backend.catalogue.TenantSource;
 import dev.anvil.metadata.v1.FindTenantsRequest;
 import dev.anvil.metadata.v1.TenantCatalogueGrpc;
 import dev.anvil.metadata.v1.TenantCatalogueGrpc.TenantCatalogueBlockingStub;

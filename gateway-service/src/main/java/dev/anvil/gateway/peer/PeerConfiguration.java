@@ -3,7 +3,7 @@ package dev.anvil.gateway.peer;
 import dev.anvil.catalogue.peer.CatalogueIdAndEpochCache;
 import dev.anvil.catalogue.peer.GrpcObjectCatalogue;
 import dev.anvil.catalogue.peer.GrpcUploadCatalogue;
-import dev.anvil.gateway.cache.CatalogueChangeListeners;
+import dev.anvil.gateway.backend.cache.CatalogueChangeListeners;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import io.grpc.ManagedChannel;

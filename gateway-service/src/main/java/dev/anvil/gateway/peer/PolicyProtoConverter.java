@@ -1,7 +1,7 @@
 package dev.anvil.gateway.peer;
 
 import dev.anvil.catalogue.attribute.Tag;
-import dev.anvil.gateway.catalogue.PrincipalPolicies;
+import dev.anvil.gateway.backend.catalogue.PrincipalPolicies;
 import dev.anvil.metadata.v1.IdentityPolicies;
 import dev.anvil.metadata.v1.PrincipalTag;
 import java.util.List;

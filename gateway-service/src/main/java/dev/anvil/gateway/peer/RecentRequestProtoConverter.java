@@ -1,11 +1,11 @@
 package dev.anvil.gateway.peer;
 
 import dev.anvil.catalogue.bucket.Bucket;
-import dev.anvil.gateway.accesslog.GatewayAccessLogEntry;
-import dev.anvil.gateway.accesslog.RecentRequest;
-import dev.anvil.gateway.auth.Caller;
-import dev.anvil.gateway.auth.Denial;
-import dev.anvil.gateway.auth.Resource;
+import dev.anvil.gateway.security.accesslog.GatewayAccessLogEntry;
+import dev.anvil.gateway.security.accesslog.RecentRequest;
+import dev.anvil.gateway.security.auth.Caller;
+import dev.anvil.gateway.security.auth.Denial;
+import dev.anvil.gateway.security.auth.Resource;
 import dev.anvil.metadata.v1.ReportedRequest;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.TenantId;

@@ -1,8 +1,8 @@
 package dev.anvil.gateway.peer;
 
-import dev.anvil.gateway.accesslog.RecentRequest;
-import dev.anvil.gateway.accesslog.RecentRequestRecorder;
-import dev.anvil.gateway.auth.Caller;
+import dev.anvil.gateway.security.accesslog.RecentRequest;
+import dev.anvil.gateway.security.accesslog.RecentRequestRecorder;
+import dev.anvil.gateway.security.auth.Caller;
 import dev.anvil.metadata.v1.RecentTrafficGrpc;
 import dev.anvil.metadata.v1.RecentTrafficGrpc.RecentTrafficBlockingStub;
 import dev.anvil.metadata.v1.ReportRequestsRequest;

@@ -1,6 +1,6 @@
 package dev.anvil.gateway.peer;
 
-import dev.anvil.gateway.catalogue.Tenant;
+import dev.anvil.gateway.backend.catalogue.Tenant;
 import dev.anvil.model.TenantId;
 
 /** Converts tenants from protobuf messages. */

@@ -1,8 +1,8 @@
 package dev.anvil.gateway.memory;
 
-import dev.anvil.gateway.accesslog.RecentRequest;
-import dev.anvil.gateway.accesslog.RecentRequestRecorder;
-import dev.anvil.gateway.auth.Caller;
+import dev.anvil.gateway.security.accesslog.RecentRequest;
+import dev.anvil.gateway.security.accesslog.RecentRequestRecorder;
+import dev.anvil.gateway.security.auth.Caller;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the last request that was denied. */

@@ -1,6 +1,6 @@
 package dev.anvil.gateway.memory;
 
-import dev.anvil.gateway.catalogue.RegionDirectory;
+import dev.anvil.gateway.backend.catalogue.RegionDirectory;
 import dev.anvil.model.RegionName;
 import java.util.Map;
 import java.util.Optional;

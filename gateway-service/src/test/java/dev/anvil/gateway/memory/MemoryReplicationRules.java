@@ -2,7 +2,7 @@ package dev.anvil.gateway.memory;
 
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.queue.ReplicationRules;
-import dev.anvil.gateway.catalogue.ReplicationRuleCatalogue;
+import dev.anvil.gateway.backend.catalogue.ReplicationRuleCatalogue;
 import dev.anvil.model.BucketId;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

@@ -3,7 +3,7 @@ package dev.anvil.gateway.memory;
 import dev.anvil.catalogue.attribute.Retention;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.bucket.NewBucket;
-import dev.anvil.gateway.catalogue.StagingBucketCatalogue;
+import dev.anvil.gateway.backend.catalogue.StagingBucketCatalogue;
 import dev.anvil.memorycatalogue.MemoryObjects;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;

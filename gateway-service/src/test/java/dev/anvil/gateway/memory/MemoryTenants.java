@@ -1,7 +1,7 @@
 package dev.anvil.gateway.memory;
 
-import dev.anvil.gateway.catalogue.Tenant;
-import dev.anvil.gateway.catalogue.TenantSource;
+import dev.anvil.gateway.backend.catalogue.Tenant;
+import dev.anvil.gateway.backend.catalogue.TenantSource;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

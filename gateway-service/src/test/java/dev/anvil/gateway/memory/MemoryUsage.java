@@ -1,7 +1,7 @@
 package dev.anvil.gateway.memory;
 
-import dev.anvil.gateway.catalogue.Usage;
-import dev.anvil.gateway.catalogue.UsageSource;
+import dev.anvil.gateway.backend.catalogue.Usage;
+import dev.anvil.gateway.backend.catalogue.UsageSource;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.TenantId;
 

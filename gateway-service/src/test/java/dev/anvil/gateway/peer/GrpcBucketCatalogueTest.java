@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.admin.v1.Bucket;
 import dev.anvil.catalogue.bucket.BucketSetting;
-import dev.anvil.gateway.sharedcache.SharedCache;
+import dev.anvil.gateway.backend.sharedcache.SharedCache;
 import dev.anvil.metadata.v1.BucketCatalogueGrpc;
 import dev.anvil.metadata.v1.PutBucketSettingRequest;
 import dev.anvil.model.BucketName;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.standalone.rotation;
 
-import dev.anvil.gateway.cache.CatalogueChangeListener;
+import dev.anvil.gateway.backend.cache.CatalogueChangeListener;
 import dev.anvil.runtime.background.BackgroundTask;
 import java.time.Duration;
 import java.util.concurrent.ArrayBlockingQueue;

@@ -2,7 +2,7 @@
 package dev.anvil.standalone.rotation;
 
 import dev.anvil.client.ClientFailure;
-import dev.anvil.gateway.encryption.ObjectDataKeyFactory;
+import dev.anvil.gateway.operation.encryption.ObjectDataKeyFactory;
 import dev.anvil.metadata.object.LockAndEncryptionJsonCodec;
 import dev.anvil.standalone.database.PostgresSession;
 import java.sql.SQLException;

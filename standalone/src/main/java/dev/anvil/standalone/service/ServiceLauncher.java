@@ -2,10 +2,10 @@ package dev.anvil.standalone.service;
 
 import dev.anvil.client.ClientFailure;
 import dev.anvil.gateway.GatewayApplication;
-import dev.anvil.gateway.grpc.NodeInviter;
-import dev.anvil.gateway.http.ReadinessCondition;
-import dev.anvil.gateway.http.oneport.InterNodeRelayTarget;
-import dev.anvil.gateway.redundancy.RedundancyReporter;
+import dev.anvil.gateway.background.redundancy.RedundancyReporter;
+import dev.anvil.gateway.protocol.grpc.NodeInviter;
+import dev.anvil.gateway.protocol.http.ReadinessCondition;
+import dev.anvil.gateway.protocol.http.oneport.InterNodeRelayTarget;
 import dev.anvil.gc.GcWorkerApplication;
 import dev.anvil.membership.MembershipApplication;
 import dev.anvil.membership.peer.KeyDerivedNodeId;

@@ -228,10 +228,11 @@ class ConventionsTest {
     /** The gateway measures all other responses, and takes places for their size. */
     @Test
     void onlyTheContentOfObjectsIsStreamed() {
-        Set<String> streaming = AnvilClasses.ALL.get("dev.anvil.gateway.s3.S3Response").getMethodCallsToSelf().stream()
-                .filter(call -> call.getName().equals("stream"))
-                .map(call -> call.getOriginOwner().getSimpleName())
-                .collect(Collectors.toSet());
+        Set<String> streaming =
+                AnvilClasses.ALL.get("dev.anvil.gateway.protocol.s3.S3Response").getMethodCallsToSelf().stream()
+                        .filter(call -> call.getName().equals("stream"))
+                        .map(call -> call.getOriginOwner().getSimpleName())
+                        .collect(Collectors.toSet());
         assertThat(streaming)
                 .as("classes that call S3Response.stream; use xml, text or document for data that is in memory")
                 .containsExactlyInAnyOrder(

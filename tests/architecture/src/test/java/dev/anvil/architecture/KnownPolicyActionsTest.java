@@ -2,8 +2,8 @@ package dev.anvil.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.gateway.auth.RequiredHistoryPermission;
-import dev.anvil.gateway.s3.S3Operation;
+import dev.anvil.gateway.protocol.s3.S3Operation;
+import dev.anvil.gateway.security.auth.RequiredHistoryPermission;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import java.io.IOException;

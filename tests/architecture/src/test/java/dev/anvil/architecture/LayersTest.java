@@ -12,10 +12,12 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LayersTest {
     private static final DescribedPredicate<JavaClass> PUBLIC_CONTRACTS =
             JavaClass.Predicates.resideInAnyPackage("dev.anvil.api.v1", "dev.anvil.admin.v1");
-    private static final String[] WITH_GRPC = {"..rpc..", "..peer..", "dev.anvil.gateway.grpc.."};
+    private static final String[] WITH_GRPC = {"..rpc..", "..peer..", "dev.anvil.gateway.protocol.grpc.."};
     private static final String[] FRAMEWORKS = {
         "org.springframework..",
         "jakarta..",
@@ -59,7 +61,7 @@ class LayersTest {
                 "dev.anvil.membership.view..",
                 "dev.anvil.membership.gossip..",
                 "dev.anvil.runtime.membership",
-                "dev.anvil.gateway.catalogue..",
+                "dev.anvil.gateway.backend.catalogue..",
                 "dev.anvil.s3..",
                 "dev.anvil.signature..",
                 "dev.anvil.select..",
@@ -121,7 +123,7 @@ class LayersTest {
                         "dev.anvil.client..",
                         "dev.anvil.cli..",
                         "dev.anvil.console..",
-                        "dev.anvil.gateway.finding",
+                        "dev.anvil.gateway.background.finding",
                         "dev.anvil.standalone..")))
                 .should()
                 .dependOnClassesThat(PUBLIC_CONTRACTS)
@@ -137,6 +139,25 @@ class LayersTest {
                 .should()
                 .dependOnClassesThat(AnvilClasses.GENERATED_TYPES.and(not(PUBLIC_CONTRACTS)))
                 .check(AnvilClasses.ALL);
+    }
+
+    @Test
+    void foldersOfTheGatewayUseOnlyThoseBelowThem() {
+        String[] layers = Stream.of("protocol", "peer", "background", "operation", "security", "backend")
+                .map(name -> "dev.anvil.gateway." + name + "..")
+                .toArray(String[]::new);
+        classes()
+                .that(in("dev.anvil.gateway.*.."))
+                .should()
+                .resideInAnyPackage(layers)
+                .check(AnvilClasses.ALL);
+        for (int layer = 1; layer < layers.length; layer++) {
+            noClasses()
+                    .that(in(layers[layer]))
+                    .should()
+                    .dependOnClassesThat(in(Arrays.copyOf(layers, layer)))
+                    .check(AnvilClasses.ALL);
+        }
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Services do not depend on each other, libraries do not depend on services, and there are no cycles. */
 @RunsIn(Level.CI)
@@ -61,11 +62,12 @@ class ModulesTest {
                 .check(AnvilClasses.ALL.that(AnvilClasses.HAND_WRITTEN));
     }
 
-    /** For example, {@code gateway.s3.object} belongs to the feature {@code gateway.s3}. */
-    @Test
-    void featuresHaveNoCycles() {
+    /** For example, {@code gateway.protocol.s3.object} belongs to the feature {@code gateway.protocol.s3}. */
+    @ParameterizedTest
+    @ValueSource(strings = {"dev.anvil.(*).(*)..", "dev.anvil.gateway.(*).(*).."})
+    void featuresHaveNoCycles(String features) {
         SlicesRuleDefinition.slices()
-                .matching("dev.anvil.(*).(*)..")
+                .matching(features)
                 .should()
                 .beFreeOfCycles()
                 .ignoreDependency(COMPOSITION_ROOTS, DescribedPredicate.alwaysTrue())

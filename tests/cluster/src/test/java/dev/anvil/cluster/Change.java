@@ -2,7 +2,7 @@ package dev.anvil.cluster;
 
 import static dev.anvil.cluster.Attempt.ABSENT;
 
-import dev.anvil.gateway.s3.S3Operation;
+import dev.anvil.gateway.protocol.s3.S3Operation;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.EnumSet;

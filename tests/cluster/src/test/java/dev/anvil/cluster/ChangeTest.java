@@ -2,7 +2,7 @@ package dev.anvil.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.gateway.s3.S3Operation;
+import dev.anvil.gateway.protocol.s3.S3Operation;
 import dev.anvil.s3.http.Method;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;

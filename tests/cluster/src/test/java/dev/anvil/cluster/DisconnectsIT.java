@@ -46,8 +46,8 @@ class DisconnectsIT {
             "dev.anvil.blob.InProgressBlobWrite",
             "dev.anvil.blob.SlotWrite",
             "dev.anvil.blob.peer.GrpcShardWriter",
-            "dev.anvil.gateway.grpc.GrpcUploadStreamObserver",
-            "dev.anvil.gateway.grpc.GrpcUploadInputStream",
+            "dev.anvil.gateway.protocol.grpc.GrpcUploadStreamObserver",
+            "dev.anvil.gateway.protocol.grpc.GrpcUploadInputStream",
             "dev.anvil.storage.engine.OpenShard");
 
     @TempDir

@@ -1,13 +1,13 @@
 package dev.anvil.fuzz;
 
 import com.sun.management.ThreadMXBean;
-import dev.anvil.gateway.body.FuzzedBodies;
-import dev.anvil.gateway.grpc.FuzzedCalls;
-import dev.anvil.gateway.s3.archive.FuzzedArchives;
-import dev.anvil.gateway.s3.bucket.FuzzedSettings;
-import dev.anvil.gateway.s3.form.FuzzedForms;
-import dev.anvil.gateway.s3.multipart.FuzzedUploads;
-import dev.anvil.gateway.s3.object.FuzzedDeletions;
+import dev.anvil.gateway.operation.body.FuzzedBodies;
+import dev.anvil.gateway.protocol.grpc.FuzzedCalls;
+import dev.anvil.gateway.protocol.s3.archive.FuzzedArchives;
+import dev.anvil.gateway.protocol.s3.bucket.FuzzedSettings;
+import dev.anvil.gateway.protocol.s3.form.FuzzedForms;
+import dev.anvil.gateway.protocol.s3.multipart.FuzzedUploads;
+import dev.anvil.gateway.protocol.s3.object.FuzzedDeletions;
 import dev.anvil.libp2p.wire.MalformedWireException;
 import dev.anvil.policy.MalformedPolicyException;
 import dev.anvil.runtime.failure.ServiceFailure;

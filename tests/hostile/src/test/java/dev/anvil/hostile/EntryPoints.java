@@ -1,8 +1,8 @@
 package dev.anvil.hostile;
 
-import dev.anvil.gateway.query.AwsQueryApi;
-import dev.anvil.gateway.s3.S3Operation;
-import dev.anvil.gateway.s3.S3Response;
+import dev.anvil.gateway.protocol.query.AwsQueryApi;
+import dev.anvil.gateway.protocol.s3.S3Operation;
+import dev.anvil.gateway.protocol.s3.S3Response;
 import io.grpc.ServiceDescriptor;
 import java.io.IOException;
 import java.io.InputStream;
@@ -86,7 +86,8 @@ final class EntryPoints {
 
     /** Returns the types of the servlet's fields that turn a request into a response. */
     private static Stream<Class<?>> protocols() {
-        return Arrays.stream(load("dev.anvil.gateway.http.GatewayServlet").getDeclaredFields())
+        return Arrays.stream(
+                        load("dev.anvil.gateway.protocol.http.GatewayServlet").getDeclaredFields())
                 .<Class<?>>map(Field::getType)
                 .filter(type -> Arrays.stream(type.getDeclaredMethods())
                         .anyMatch(method -> method.getReturnType() == S3Response.class));

@@ -4,7 +4,7 @@ import dev.anvil.catalogue.attribute.Retention;
 import dev.anvil.catalogue.attribute.RetentionMode;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.bucket.BucketSetting;
-import dev.anvil.gateway.cache.ParsedBucketSettingsCache;
+import dev.anvil.gateway.backend.cache.ParsedBucketSettingsCache;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.xml.XmlElement;

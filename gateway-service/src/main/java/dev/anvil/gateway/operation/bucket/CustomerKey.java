@@ -2,9 +2,9 @@ package dev.anvil.gateway.operation.bucket;
 
 import dev.anvil.catalogue.attribute.Encryption;
 import dev.anvil.catalogue.bucket.Bucket;
-import dev.anvil.gateway.encryption.DataKey;
-import dev.anvil.gateway.encryption.NewObjectDataKey;
-import dev.anvil.gateway.encryption.ObjectDataKeyFactory;
+import dev.anvil.gateway.operation.encryption.DataKey;
+import dev.anvil.gateway.operation.encryption.NewObjectDataKey;
+import dev.anvil.gateway.operation.encryption.ObjectDataKeyFactory;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 

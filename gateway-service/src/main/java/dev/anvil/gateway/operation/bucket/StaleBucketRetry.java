@@ -1,7 +1,7 @@
 package dev.anvil.gateway.operation.bucket;
 
 import dev.anvil.catalogue.bucket.Bucket;
-import dev.anvil.gateway.cache.BucketLookup;
+import dev.anvil.gateway.backend.cache.BucketLookup;
 import dev.anvil.model.PointInTime;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;

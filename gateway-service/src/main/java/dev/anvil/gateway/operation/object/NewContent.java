@@ -1,9 +1,9 @@
 package dev.anvil.gateway.operation.object;
 
-import dev.anvil.gateway.body.BodyBufferPool;
-import dev.anvil.gateway.body.BodyStream;
-import dev.anvil.gateway.body.DigestingBodyStreamFactory;
-import dev.anvil.gateway.body.RequestBody;
+import dev.anvil.gateway.operation.body.BodyBufferPool;
+import dev.anvil.gateway.operation.body.BodyStream;
+import dev.anvil.gateway.operation.body.DigestingBodyStreamFactory;
+import dev.anvil.gateway.operation.body.RequestBody;
 import dev.anvil.model.Checksum.Algorithm;
 import java.io.InputStream;
 import java.util.OptionalLong;

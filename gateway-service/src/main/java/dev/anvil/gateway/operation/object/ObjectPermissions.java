@@ -1,8 +1,8 @@
 package dev.anvil.gateway.operation.object;
 
-import dev.anvil.gateway.auth.AppPolicyAction;
-import dev.anvil.gateway.auth.RequiredAclPermission;
-import dev.anvil.gateway.auth.RequiredPermission;
+import dev.anvil.gateway.security.auth.AppPolicyAction;
+import dev.anvil.gateway.security.auth.RequiredAclPermission;
+import dev.anvil.gateway.security.auth.RequiredPermission;
 
 /** The permissions that the operations on objects need. */
 public final class ObjectPermissions {

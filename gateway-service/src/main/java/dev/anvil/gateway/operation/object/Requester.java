@@ -2,7 +2,7 @@ package dev.anvil.gateway.operation.object;
 
 import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.bucket.Bucket;
-import dev.anvil.gateway.auth.RequiredPermission;
+import dev.anvil.gateway.security.auth.RequiredPermission;
 import dev.anvil.model.AppId;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.s3.error.S3ErrorException;

@@ -1,8 +1,0 @@
-package dev.anvil.gateway.auth;
-
-public enum AuthorizationDecision {
-    ALLOWED,
-    DENIED,
-    /** The decision depends on the object. The request must be evaluated again after looking up the object. */
-    DEPENDS_ON_OBJECT
-}

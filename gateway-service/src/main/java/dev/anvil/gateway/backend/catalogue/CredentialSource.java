@@ -1,0 +1,8 @@
+package dev.anvil.gateway.backend.catalogue;
+
+import java.util.Optional;
+
+/** Looks up apps by their client id, which S3 calls the access key id. */
+public interface CredentialSource {
+    Optional<Credential> find(String clientId);
+}

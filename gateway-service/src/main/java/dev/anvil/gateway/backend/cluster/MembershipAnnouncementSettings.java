@@ -1,0 +1,16 @@
+package dev.anvil.gateway.backend.cluster;
+
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * How this gateway is announced to the cluster. Set as {@code PUBLIC_GRPC_ADDR} and {@code ANVIL_ZONE}.
+ *
+ * @param listen HOST:PORT of the gRPC server
+ * @param publicAddress HOST:PORT at which others reach it; blank for the address that it listens on
+ */
+@ConfigurationProperties("anvil.gateway.cluster")
+record MembershipAnnouncementSettings(
+        @DefaultValue("0.0.0.0:50051") String listen,
+        @DefaultValue("") String publicAddress,
+        @DefaultValue("") String zone) {}

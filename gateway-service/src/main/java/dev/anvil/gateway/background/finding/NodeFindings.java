@@ -1,0 +1,118 @@
+package dev.anvil.gateway.background.finding;
+
+import static dev.anvil.model.QuantityFormat.count;
+
+import dev.anvil.admin.v1.ClusterView;
+import dev.anvil.model.finding.Finding;
+import dev.anvil.model.finding.Finding.Kind;
+import dev.anvil.model.finding.Finding.Severity;
+import dev.anvil.status.DrainDelays;
+import dev.anvil.status.NodeInfo;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** The findings about nodes and their drives. The subject of a drive is {@code NODE:FOLDER}. */
+final class NodeFindings {
+    private static final Set<NodeInfo.State> UNREACHABLE_STATES =
+            Set.of(NodeInfo.State.SUSPECT, NodeInfo.State.DOWN, NodeInfo.State.LOST);
+
+    private NodeFindings() {}
+
+    /** @param risk a space and a sentence about what the store survives now, or an empty text */
+    static List<Finding> of(ClusterView cluster, String risk) {
+        List<Finding> findings = new ArrayList<>();
+        List<NodeInfo> nodes = NodeInfo.active(cluster);
+        for (NodeInfo node : nodes) {
+            String subject = subjectOf(node, nodes);
+            if (UNREACHABLE_STATES.contains(node.state())) {
+                findings.add(new Finding(
+                        Kind.NODE_DOWN,
+                        subject,
+                        Severity.BAD,
+                        "Node " + node.label() + " does not answer",
+                        node.drives().isEmpty()
+                                ? "Other nodes serve its clients. Check the machine and its network."
+                                : "Start the node again, or retire it if it is lost." + risk));
+            } else {
+                addDrives(node, subject, risk, findings);
+            }
+        }
+        cluster.getWarningsList()
+                .forEach(warning -> findings.add(
+                        new Finding(Kind.MEMBERSHIP, Severity.WARN, "Nodes cannot reach each other", warning)));
+        return findings;
+    }
+
+    static List<Finding> ofDrains(List<NodeInfo> nodes, DrainDelays delays) {
+        List<Finding> findings = new ArrayList<>();
+        for (NodeInfo node : nodes) {
+            delays.ofAny(node.drives().stream()
+                            // The task of a cancelled drain remains until its next attempt.
+                            .filter(drive -> drive.state() != NodeInfo.State.UP)
+                            .map(NodeInfo.Drive::driveId)
+                            .toList())
+                    .ifPresent(reason -> findings.add(new Finding(
+                            Kind.DRAIN_STUCK,
+                            subjectOf(node, nodes),
+                            Severity.WARN,
+                            "A drain on node " + node.label() + " is delayed",
+                            "Its last attempt: " + reason
+                                    + ". If the other drives are full, add drives or delete objects.")));
+        }
+        return findings;
+    }
+
+    /** Names are not unique. */
+    private static String subjectOf(NodeInfo node, List<NodeInfo> nodes) {
+        return nodes.stream()
+                                .filter(other -> other.label().equals(node.label()))
+                                .count()
+                        > 1
+                ? node.address()
+                : node.label();
+    }
+
+    private static void addDrives(NodeInfo node, String subject, String risk, List<Finding> findings) {
+        if (node.hasUnreachableDrives()) {
+            findings.add(
+                    new Finding(
+                            Kind.DRIVES_UNREACHABLE,
+                            subject,
+                            Severity.BAD,
+                            "No other node reaches the drives of node " + node.label(),
+                            "They add no redundancy. Open the port that `anvil status` names on this node, or correct its address."));
+        }
+        node.drives().stream()
+                .filter(drive -> drive.state() == NodeInfo.State.DOWN)
+                .forEach(drive -> findings.add(new Finding(
+                        Kind.DRIVE_FAILED,
+                        subject + ":" + drive.location(),
+                        drive.isBeingReplaced() ? Severity.WARN : Severity.BAD,
+                        "Drive " + node.nameOf(drive) + " of " + node.label()
+                                + (drive.isBeingReplaced() ? " is being replaced" : " has failed"),
+                        (drive.isBeingReplaced()
+                                        ? "Mount an empty disk at " + drive.location() + "."
+                                        : problemOf(drive))
+                                + risk,
+                        "/admin/cluster/drives/" + drive.driveId())));
+        List<NodeInfo.Drive> full = node.drives().stream()
+                .filter(drive -> drive.state() == NodeInfo.State.READ_ONLY)
+                .toList();
+        if (!full.isEmpty()) {
+            findings.add(new Finding(
+                    Kind.DRIVES_FULL,
+                    subject,
+                    Severity.BAD,
+                    count(full.size(), "drive", "drives") + " of " + node.label()
+                            + (full.size() == 1 ? " is full" : " are full"),
+                    problemOf(full.getFirst())
+                            + " Objects can still be read and deleted. Free some space, or add drives."));
+        }
+    }
+
+    private static String problemOf(NodeInfo.Drive drive) {
+        return "The drive in " + drive.location() + " reports: "
+                + (drive.problem().isEmpty() ? "it takes no data" : drive.problem()) + ".";
+    }
+}

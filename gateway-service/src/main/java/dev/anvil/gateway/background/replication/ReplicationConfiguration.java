@@ -1,0 +1,51 @@
+package dev.anvil.gateway.background.replication;
+
+import dev.anvil.catalogue.ObjectCatalogue;
+import dev.anvil.copier.VersionCopier;
+import dev.anvil.gateway.backend.outbound.LocalAddressFilter;
+import dev.anvil.gateway.operation.content.ContentReader;
+import dev.anvil.gateway.operation.encryption.ObjectDataKeyFactory;
+import dev.anvil.runtime.background.BackgroundTask;
+import dev.anvil.runtime.tls.TrustedAuthorities;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.InstantSource;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+@Configuration(proxyBeanMethods = false)
+@EnableConfigurationProperties(ReplicationSettings.class)
+class ReplicationConfiguration {
+    @Bean(destroyMethod = "close")
+    ReplicationTargetS3Clients targetClients(ReplicationSettings settings, LocalAddressFilter addresses) {
+        return new ReplicationTargetS3Clients(new TrustedAuthorities("ANVIL_REPLICATION_CA", settings.ca()), addresses);
+    }
+
+    @Bean
+    Replicator replicator(
+            ReplicationQueue queue,
+            ReplicationTargetS3Clients clients,
+            ObjectCatalogue objects,
+            ContentReader reader,
+            ObjectDataKeyFactory keys,
+            ReplicationSettings settings,
+            InstantSource clock,
+            MeterRegistry meters) {
+        VersionCopier copier = new VersionCopier(
+                objects,
+                (version, range) -> reader.open(
+                        version, keys.keyOf(version.attributes().protection().encryption()), range),
+                clock);
+        return new Replicator(queue, clients, copier, settings.concurrency(), meters);
+    }
+
+    @Bean
+    BackgroundTask replication(Replicator replicator) {
+        return new BackgroundTask("replication", replicator.work());
+    }
+
+    @Bean
+    BackgroundTask replicationLeases(Replicator replicator) {
+        return BackgroundTask.every(Replicator.EXTENSION_PAUSE, "replication-leases", replicator::extendLeases);
+    }
+}

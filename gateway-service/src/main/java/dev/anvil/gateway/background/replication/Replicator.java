@@ -1,0 +1,169 @@
+package dev.anvil.gateway.background.replication;
+
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
+import dev.anvil.catalogue.queue.UnreplicatedVersion;
+import dev.anvil.copier.NamedReplicationTarget;
+import dev.anvil.copier.VersionCopier;
+import dev.anvil.model.BucketId;
+import dev.anvil.model.FailureMessage;
+import dev.anvil.runtime.background.LeasedQueueConsumer;
+import dev.anvil.runtime.failure.ServiceFailure;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Gatherers;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import software.amazon.awssdk.core.exception.SdkException;
+
+/**
+ * Leases versions, copies each in a virtual thread, and reports the results. If the gateway stops, the leases end, and
+ * another one copies the versions.
+ */
+final class Replicator {
+    static final Duration EXTENSION_PAUSE = Duration.ofSeconds(20);
+
+    private static final Logger LOG = LoggerFactory.getLogger(Replicator.class);
+    private static final Duration LEASE = Duration.ofSeconds(60);
+    private static final int LEASES_PER_REQUEST = 100;
+    private static final Duration BUCKET_LIFETIME = Duration.ofSeconds(30);
+    private static final int MAX_BUCKETS = 1_000;
+
+    private final ReplicationQueue queue;
+    private final ReplicationTargetS3Clients clients;
+    private final VersionCopier copier;
+    private final int concurrency;
+    private final MeterRegistry meters;
+    private final Set<UnreplicatedVersion> running = ConcurrentHashMap.newKeySet();
+    /** The replications whose other store could not be used at the last attempt. */
+    private final Set<ReplicationId> paused = Collections.newSetFromMap(Caffeine.newBuilder()
+            .maximumSize(MAX_BUCKETS)
+            .<ReplicationId, Boolean>build()
+            .asMap());
+
+    /** The address of a replication never changes. After a new start, its key is read again at once. */
+    private record ReplicationId(BucketId bucket, long id, Instant started) {
+        static ReplicationId of(UnreplicatedVersion version) {
+            return new ReplicationId(version.bucket(), version.replication(), version.replicationStarted());
+        }
+    }
+
+    private final LoadingCache<ReplicationId, NamedReplicationTarget> buckets;
+
+    Replicator(
+            ReplicationQueue queue,
+            ReplicationTargetS3Clients clients,
+            VersionCopier copier,
+            int concurrency,
+            MeterRegistry meters) {
+        this.queue = queue;
+        this.clients = clients;
+        this.copier = copier;
+        this.concurrency = concurrency;
+        this.meters = meters;
+        this.buckets = Caffeine.newBuilder()
+                .maximumSize(MAX_BUCKETS)
+                .expireAfterWrite(BUCKET_LIFETIME)
+                .build(replication -> queue.bucket(replication.bucket(), replication.id()));
+    }
+
+    /** The work of the background task. */
+    LeasedQueueConsumer<UnreplicatedVersion> work() {
+        ReplicationSlots slots = new ReplicationSlots(queue, concurrency);
+        return new LeasedQueueConsumer<>(
+                "replication",
+                concurrency * ReplicationSlots.MAX_BUSY_STORES,
+                limit -> slots.lease(limit, LEASE),
+                version -> {
+                    try {
+                        copyKey(version);
+                    } finally {
+                        slots.release(version);
+                    }
+                });
+    }
+
+    /** Copies the version, and then further ones of the same key. */
+    private void copyKey(UnreplicatedVersion first) {
+        for (Optional<UnreplicatedVersion> next = Optional.of(first); next.isPresent(); ) {
+            UnreplicatedVersion version = next.get();
+            running.add(version);
+            try {
+                next = copy(version);
+            } finally {
+                running.remove(version);
+            }
+        }
+    }
+
+    void extendLeases() {
+        List.copyOf(running).stream()
+                .gather(Gatherers.windowFixed(LEASES_PER_REQUEST))
+                .forEach(versions -> queue.extend(versions, LEASE));
+    }
+
+    private Optional<UnreplicatedVersion> copy(UnreplicatedVersion version) {
+        try {
+            NamedReplicationTarget bucket = buckets.get(ReplicationId.of(version));
+            copier.copy(version, bucket, clients.clientOf(bucket.target()));
+        } catch (SdkException e) {
+            if (ReplicationErrorClassifier.isTargetUnavailable(e)) {
+                pause(version, ReplicationErrorClassifier.describe(e));
+            } else {
+                fail(version, ReplicationErrorClassifier.describe(e));
+            }
+            return Optional.empty();
+        } catch (ServiceFailure | IOException e) {
+            fail(version, String.valueOf(e.getMessage()));
+            return Optional.empty();
+        } catch (RuntimeException e) {
+            LOG.warn("Unexpected failure of the replication of {}", describe(version), e);
+            fail(version, FailureMessage.of(e));
+            return Optional.empty();
+        }
+        count("done");
+        if (paused.remove(ReplicationId.of(version))) {
+            LOG.info("The replication of bucket {} continues to {}", bucketOf(version), version.endpoint());
+        }
+        return queue.complete(version, LEASE);
+    }
+
+    private void pause(UnreplicatedVersion version, String error) {
+        count("target_unavailable");
+        if (paused.add(ReplicationId.of(version))) {
+            LOG.warn(
+                    "The replication of bucket {} pauses, because the store at {} cannot be used: {}",
+                    bucketOf(version),
+                    version.endpoint(),
+                    error);
+        }
+        queue.pause(version, error);
+    }
+
+    private void fail(UnreplicatedVersion version, String error) {
+        count("failed");
+        LOG.info("Cannot replicate {}; it will be tried again: {}", describe(version), error);
+        queue.fail(version, error);
+    }
+
+    private String describe(UnreplicatedVersion version) {
+        return NamedReplicationTarget.describe(bucketOf(version), version);
+    }
+
+    /** Returns the name of the bucket, or its id if the metadata service has not answered. */
+    private String bucketOf(UnreplicatedVersion version) {
+        NamedReplicationTarget bucket = buckets.getIfPresent(ReplicationId.of(version));
+        return bucket == null ? version.bucket().toString() : bucket.name();
+    }
+
+    private void count(String outcome) {
+        meters.counter("anvil.replication.versions", "outcome", outcome).increment();
+    }
+}

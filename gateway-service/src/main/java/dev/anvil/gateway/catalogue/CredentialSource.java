@@ -1,8 +1,0 @@
-package dev.anvil.gateway.catalogue;
-
-import java.util.Optional;
-
-/** Looks up apps by their client id, which S3 calls the access key id. */
-public interface CredentialSource {
-    Optional<Credential> find(String clientId);
-}

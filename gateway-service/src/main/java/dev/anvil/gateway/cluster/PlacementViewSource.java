@@ -1,9 +1,0 @@
-package dev.anvil.gateway.cluster;
-
-import dev.anvil.placement.PlacementView;
-
-/** Provides the latest view of the region's drives for placement. */
-@FunctionalInterface
-public interface PlacementViewSource {
-    PlacementView current();
-}

@@ -1,5 +1,0 @@
-/** Reads the bytes of objects from drives, and sets up the reading and writing of blobs. */
-@NullMarked
-package dev.anvil.gateway.content;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-package dev.anvil.gateway.encryption;
-
-/** Thrown if encrypted data has been modified. */
-public final class DamagedContentException extends RuntimeException {
-    DamagedContentException(String message, Throwable cause) {
-        super(message, cause);
-    }
-}

@@ -1,5 +1,0 @@
-/** The problems and notices that the console, the commands and the alerts show. */
-@NullMarked
-package dev.anvil.gateway.finding;
-
-import org.jspecify.annotations.NullMarked;

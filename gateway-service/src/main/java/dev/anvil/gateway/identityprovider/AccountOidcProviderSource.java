@@ -1,8 +1,0 @@
-package dev.anvil.gateway.identityprovider;
-
-import java.util.Optional;
-
-/** The OpenID Connect providers that accounts have created with the IAM API. */
-public interface AccountOidcProviderSource {
-    Optional<AccountOidcProvider> find(String arn);
-}

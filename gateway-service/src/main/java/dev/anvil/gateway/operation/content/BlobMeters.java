@@ -1,0 +1,46 @@
+package dev.anvil.gateway.operation.content;
+
+import dev.anvil.blob.BlobIoFactory;
+import dev.anvil.blob.BlobIoStatistics;
+import dev.anvil.blob.BlobIoStatistics.Event;
+import dev.anvil.blob.ShardFailure;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import java.util.Locale;
+import org.springframework.stereotype.Component;
+
+/** Metrics of reading and writing blobs. */
+@Component
+final class BlobMeters implements MeterBinder {
+    private final BlobIoStatistics statistics;
+
+    BlobMeters(BlobIoFactory blobs) {
+        this.statistics = blobs.statistics();
+    }
+
+    @Override
+    public void bindTo(MeterRegistry registry) {
+        count(registry, "anvil.blob.reads.degraded", "Reads that reconstructed data from parity", Event.DEGRADED_READ);
+        count(registry, "anvil.blob.reads.unreadable", "Reads with missing shards", Event.UNREADABLE_BLOB);
+        count(
+                registry,
+                "anvil.blob.reads.hedged",
+                "Additional shards that were read because others were slow",
+                Event.HEDGED_SHARD);
+        count(registry, "anvil.blob.writes.repeated", "Blobs written again after a drive failed", Event.REPEATED_WRITE);
+        count(registry, "anvil.blob.writes.missing", "Shards that were not written", Event.MISSING_SHARD);
+        for (ShardFailure failure : ShardFailure.values()) {
+            FunctionCounter.builder("anvil.blob.damages", statistics, counters -> counters.damages(failure))
+                    .description("Shards that could not be read")
+                    .tag("failure", failure.name().toLowerCase(Locale.ROOT))
+                    .register(registry);
+        }
+    }
+
+    private void count(MeterRegistry registry, String name, String description, Event event) {
+        FunctionCounter.builder(name, statistics, counters -> counters.count(event))
+                .description(description)
+                .register(registry);
+    }
+}

@@ -1,0 +1,85 @@
+package dev.anvil.gateway.operation.content;
+
+import dev.anvil.blob.BlobIoFactory;
+import dev.anvil.blob.BlobIoSettings;
+import dev.anvil.blob.BlobReader;
+import dev.anvil.blob.BlobWriter;
+import dev.anvil.blob.BufferPool;
+import dev.anvil.blob.CodingKernelSettingParser;
+import dev.anvil.blob.peer.GrpcDrivesClient;
+import dev.anvil.erasure.ErasureCoderFactory;
+import dev.anvil.gateway.backend.cluster.MembershipDriveAddresses;
+import dev.anvil.gateway.backend.cluster.PlacementViewSource;
+import dev.anvil.model.CatalogueIdAndEpoch;
+import dev.anvil.runtime.channel.ServiceChannelFactory;
+import dev.anvil.runtime.membership.MembershipLink;
+import dev.anvil.runtime.memory.MemoryArea;
+import dev.anvil.runtime.memory.MemoryBudget;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+@Configuration(proxyBeanMethods = false)
+@EnableConfigurationProperties(ContentSettings.class)
+class ContentConfiguration {
+    private static final Logger LOG = LoggerFactory.getLogger(ContentConfiguration.class);
+
+    private static final int MAX_KEPT_BUFFERS_PERCENT = 20;
+
+    @Bean
+    BufferPool bufferPool(ContentSettings settings, MemoryBudget memory) {
+        long maxBytes =
+                Math.min(settings.keptBuffers().toBytes(), memory.share(MemoryArea.HEAP, MAX_KEPT_BUFFERS_PERCENT));
+        BufferPool pool = new BufferPool(maxBytes);
+        var _ = memory.openBorrowing("idle-shard-buffers", maxBytes, pool::keptBytes, pool::limitTo);
+        return pool;
+    }
+
+    @Bean(destroyMethod = "close")
+    GrpcDrivesClient drives(
+            ServiceChannelFactory channels,
+            MembershipLink membership,
+            PlacementViewSource placement,
+            BufferPool buffers,
+            Supplier<Optional<CatalogueIdAndEpoch>> catalogueStamp) {
+        return new GrpcDrivesClient(
+                channels,
+                new MembershipDriveAddresses(membership::current, placement),
+                BlobIoSettings.DEFAULT,
+                buffers,
+                catalogueStamp);
+    }
+
+    @Bean
+    ErasureCoderFactory erasureCoding(ContentSettings settings, MeterRegistry meters) {
+        ErasureCoderFactory coding = CodingKernelSettingParser.coding(settings.coder());
+        Gauge.builder("anvil.coder", () -> 1)
+                .description("Always 1; the label is the erasure coder in use")
+                .tag("coder", coding.name())
+                .register(meters);
+        LOG.info("Erasure coder: {}: {}", coding.name(), coding.explanation());
+        return coding;
+    }
+
+    @Bean
+    BlobIoFactory blobIo(GrpcDrivesClient drives, ErasureCoderFactory coding, BufferPool buffers, InstantSource clock) {
+        return new BlobIoFactory(drives, coding, BlobIoSettings.DEFAULT, buffers, clock);
+    }
+
+    @Bean
+    BlobWriter blobWriter(BlobIoFactory blobs) {
+        return blobs.writer();
+    }
+
+    @Bean
+    BlobReader blobReader(BlobIoFactory blobs) {
+        return blobs.reader();
+    }
+}

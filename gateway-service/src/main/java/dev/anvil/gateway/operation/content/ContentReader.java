@@ -1,0 +1,239 @@
+package dev.anvil.gateway.operation.content;
+
+import dev.anvil.blob.BlobReader;
+import dev.anvil.blob.BlobSink;
+import dev.anvil.blob.DamageListener;
+import dev.anvil.blob.ShardDamage;
+import dev.anvil.blob.TooFewShardsException;
+import dev.anvil.catalogue.ObjectCatalogue;
+import dev.anvil.catalogue.ObjectVersion;
+import dev.anvil.catalogue.PartLayout;
+import dev.anvil.catalogue.blob.BlobStatus;
+import dev.anvil.gateway.backend.cluster.PlacementViewSource;
+import dev.anvil.gateway.operation.encryption.DataKey;
+import dev.anvil.gateway.operation.encryption.DecryptingSink;
+import dev.anvil.gateway.operation.encryption.EncryptedRangeCalculator;
+import dev.anvil.model.BlobId;
+import dev.anvil.model.BlobLayout;
+import dev.anvil.model.ByteRange;
+import dev.anvil.model.ObjectBlobOffsets;
+import dev.anvil.placement.PlacementView;
+import dev.anvil.runtime.failure.RefusalReason;
+import dev.anvil.runtime.failure.ServiceFailure;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+
+/** Reads the content of objects from their blobs. */
+@Component
+public final class ContentReader {
+    private static final Logger LOG = LoggerFactory.getLogger(ContentReader.class);
+    private static final int MAX_PROBED_BLOBS = 8;
+
+    /** How often a read follows the shards of one blob. During a slow read, they can be rewritten and then moved. */
+    private static final int MAX_LAYOUT_CHANGES = 4;
+
+    private final BlobReader reader;
+    private final ObjectCatalogue objects;
+    private final DamageListener damageListener;
+    private final LongReadBlobPinRenewer longReadPins;
+    private final PlacementViewSource views;
+
+    public ContentReader(
+            BlobReader reader,
+            ObjectCatalogue objects,
+            DamageListener damageListener,
+            LongReadBlobPinRenewer longReadPins,
+            PlacementViewSource views) {
+        this.reader = reader;
+        this.objects = objects;
+        this.damageListener = damageListener;
+        this.longReadPins = longReadPins;
+        this.views = views;
+    }
+
+    /**
+     * Returns whether enough drives with shards of the whole version are available now. Does not read them. The version
+     * must have been looked up with all bytes.
+     */
+    public boolean isAvailable(ObjectVersion version) {
+        ObjectBlobOffsets later = version.remainingBlobs();
+        boolean available = isAvailable(version.parts());
+        for (int from = 0; available && from < later.count(); from += ObjectCatalogue.MAX_LAYOUTS) {
+            available = isAvailable(layouts(later, from));
+        }
+        return available;
+    }
+
+    /**
+     * Returns whether the drives report that the content is lost. Reads only the first stripe of the first blobs, so
+     * that the answer takes little time for objects of any size. The version must have been looked up with all bytes.
+     */
+    public boolean isLost(ObjectVersion version) {
+        try {
+            for (PartLayout part :
+                    version.parts().stream().limit(MAX_PROBED_BLOBS).toList()) {
+                BlobLayout blob = part.blob();
+                long stripe = Math.min(blob.length(), (long) blob.scheme().data() * blob.unitBytes());
+                read(part, null, new Progress(new ByteRange(part.offset(), stripe), OutputStream.nullOutputStream()));
+            }
+            return false;
+        } catch (ServiceFailure e) {
+            if (e.is(RefusalReason.OBJECT_LOST)) {
+                return true;
+            }
+            throw e;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private boolean isAvailable(List<PartLayout> parts) {
+        PlacementView view = views.current();
+        return parts.stream()
+                .map(PartLayout::blob)
+                .allMatch(blob -> blob.shards().values().stream()
+                                .filter(shard -> view.drive(shard.drive())
+                                        .filter(drive -> drive.state().isReadable())
+                                        .isPresent())
+                                .count()
+                        >= blob.scheme().data());
+    }
+
+    /**
+     * Writes the range of the version, decrypted if there is a key. The version must have been looked up with these
+     * bytes. For objects with many parts, further layouts are looked up in pages during the read. If this method fails,
+     * a part of the range may have been written, and the caller must close the connection.
+     */
+    public void read(ObjectVersion version, @Nullable DataKey key, ByteRange range, OutputStream out)
+            throws IOException {
+        Progress progress = new Progress(range, out);
+        try (LongReadBlobPinRenewer.RunningRead _ = longReadPins.begin(version)) {
+            for (PartLayout part : version.parts()) {
+                read(part, key, progress);
+            }
+            ObjectBlobOffsets later = version.remainingBlobs();
+            for (int from = 0;
+                    from < later.count() && progress.next < progress.end;
+                    from += ObjectCatalogue.MAX_LAYOUTS) {
+                for (PartLayout part : layouts(later, from)) {
+                    read(part, key, progress);
+                }
+            }
+        }
+        if (progress.next != progress.end) {
+            throw new IllegalStateException("the blobs of " + version.key() + " end at byte " + progress.next
+                    + ", but the range ends at byte " + progress.end);
+        }
+    }
+
+    /** Returns the range of the version as a stream, which is read ahead. Closing the stream ends the read. */
+    public InputStream open(ObjectVersion version, @Nullable DataKey key, ByteRange range) {
+        return OutputToInputStreamPipe.start(out -> read(version, key, range, out));
+    }
+
+    private List<PartLayout> layouts(ObjectBlobOffsets later, int from) {
+        int to = Math.min(from + ObjectCatalogue.MAX_LAYOUTS, later.count());
+        Map<BlobId, BlobStatus.Known> found =
+                objects.layouts(IntStream.range(from, to).mapToObj(later::blob).toList());
+        List<PartLayout> parts = new ArrayList<>(to - from);
+        for (int index = from; index < to; index++) {
+            BlobStatus.Known status = found.get(later.blob(index));
+            if (status == null) {
+                throw RefusalReason.TOO_FEW_SHARDS.failure(
+                        "blob " + later.blob(index) + " was deleted during the read");
+            }
+            parts.add(new PartLayout(0, later.offset(index), status.layout()));
+        }
+        return parts;
+    }
+
+    private void read(PartLayout part, @Nullable DataKey key, Progress progress) throws IOException {
+        BlobLayout layout = part.blob();
+        for (int changes = 0; ; changes++) {
+            try {
+                readRest(part, layout, key, progress);
+                return;
+            } catch (TooFewShardsException e) {
+                if (changes == MAX_LAYOUT_CHANGES) {
+                    throw unreadable(e);
+                }
+                BlobStatus.Known status = lookUpAgain(layout, e).orElseThrow(() -> unreadable(e));
+                if (status.layout().equals(layout)) {
+                    throw status instanceof BlobStatus.Live && e.isLost() ? lost(layout, e) : unreadable(e);
+                }
+                layout = status.layout();
+                LOG.info(
+                        "Shards of a blob were moved during a read: blob {}, continuing at byte {}",
+                        layout.blob(),
+                        progress.next);
+            }
+        }
+    }
+
+    /**
+     * The shards are at their locations according to the catalogue, but the drives report that too few of them exist.
+     */
+    private static ServiceFailure lost(BlobLayout blob, TooFewShardsException e) {
+        LOG.warn("Blob lost: {}: {}", blob.blob(), e.getMessage());
+        return RefusalReason.OBJECT_LOST.failure(String.valueOf(e.getMessage()), e);
+    }
+
+    /** The drives may return, so the client should retry. */
+    private static ServiceFailure unreadable(TooFewShardsException e) {
+        return RefusalReason.TOO_FEW_SHARDS.failure(String.valueOf(e.getMessage()), e);
+    }
+
+    private void readRest(PartLayout part, BlobLayout blob, @Nullable DataKey key, Progress progress)
+            throws IOException {
+        long from = Math.max(progress.next, part.offset());
+        long to = Math.min(progress.end, part.offset() + EncryptedRangeCalculator.contentLength(blob, key != null));
+        if (from >= to) {
+            return;
+        }
+        ByteRange range = new ByteRange(from - part.offset(), to - from);
+        if (key == null) {
+            reader.read(blob, range, progress::write, damageListener);
+        } else {
+            DecryptingSink sink = key.decryptingSink(blob.blob(), blob.length(), range, progress::write);
+            reader.read(blob, sink.encryptedRange(), sink::write, damageListener);
+        }
+    }
+
+    /** Returns the current layout of the blob, because workers may have moved its shards or changed its scheme. */
+    private Optional<BlobStatus.Known> lookUpAgain(BlobLayout blob, TooFewShardsException failure) {
+        return failure.damages().stream().anyMatch(ShardDamage::isLoss)
+                ? Optional.ofNullable(objects.layouts(List.of(blob.blob())).get(blob.blob()))
+                : Optional.empty();
+    }
+
+    /** The position of the next byte. */
+    private static final class Progress {
+        private final BlobSink out;
+        private final long end;
+        private long next;
+
+        Progress(ByteRange range, OutputStream out) {
+            this.out = BlobSink.to(out);
+            this.next = range.offset();
+            this.end = range.end();
+        }
+
+        void write(ByteBuffer bytes) throws IOException {
+            int length = bytes.remaining();
+            out.write(bytes);
+            next += length;
+        }
+    }
+}

@@ -1,0 +1,29 @@
+package dev.anvil.gateway.protocol.grpc;
+
+import java.util.List;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * The key that signs access tokens, which must be equal for all gateways of the cluster.
+ *
+ * @param jwtSecret set as {@code JWT_SECRET}
+ * @param jwtSecretAlsoAccepted another key whose tokens are accepted, for a rotation: first the next key, later
+ * the previous one; set as {@code JWT_SECRET_ALSO_ACCEPTED}
+ */
+@ConfigurationProperties("anvil.gateway.api")
+record AccessTokenSettings(
+        @DefaultValue("") String jwtSecret,
+        @DefaultValue("") String jwtSecretAlsoAccepted) {
+    List<AccessTokenSigningKey> keys() {
+        AccessTokenSigningKey signing = AccessTokenSigningKey.of(jwtSecret);
+        return jwtSecretAlsoAccepted.isBlank()
+                ? List.of(signing)
+                : List.of(signing, AccessTokenSigningKey.of("JWT_SECRET_ALSO_ACCEPTED", jwtSecretAlsoAccepted));
+    }
+
+    @Override
+    public String toString() {
+        return "AccessTokenSettings[hidden]";
+    }
+}

@@ -1,0 +1,165 @@
+package dev.anvil.gateway.protocol.grpc;
+
+import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
+
+import dev.anvil.api.v1.AuthServiceGrpc;
+import dev.anvil.gateway.backend.cache.CredentialLookup;
+import dev.anvil.gateway.backend.catalogue.Credential;
+import dev.anvil.gateway.protocol.http.ClientAddressResolver;
+import dev.anvil.gateway.security.admission.AppRateLimiter;
+import dev.anvil.gateway.security.admission.GrpcCallMemoryLimiter;
+import dev.anvil.gateway.security.auth.AccessKeyResolver;
+import dev.anvil.model.AdminRole;
+import dev.anvil.model.AppPolicy;
+import dev.anvil.policy.ConditionContext;
+import dev.anvil.runtime.failure.GrpcStatusConverter;
+import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.s3.error.S3ErrorException;
+import io.grpc.Context;
+import io.grpc.Contexts;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.StatusException;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.annotation.Order;
+import org.springframework.grpc.server.GlobalServerInterceptor;
+import org.springframework.stereotype.Component;
+
+/** Verifies the access token of every public call, except for the one that requests a token. */
+@Component
+@GlobalServerInterceptor
+@Order(10)
+final class BearerInterceptor implements ServerInterceptor {
+    static final Metadata.Key<String> AUTHORIZATION =
+            Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
+    private static final Context.Key<Supplier<ApiCaller>> LOOK_UP = Context.key("anvil-caller-look-up");
+    private static final String SCHEME = "Bearer ";
+    private static final String GET_TOKEN =
+            AuthServiceGrpc.getGetAccessTokenMethod().getFullMethodName();
+
+    private final JwtAccessTokenCodec tokens;
+    private final CredentialLookup credentials;
+    private final AccessKeyResolver keys;
+    private final AppRateLimiter rateLimiter;
+    private final ClientAddressResolver clients;
+    private final InstantSource clock;
+
+    BearerInterceptor(
+            JwtAccessTokenCodec tokens,
+            CredentialLookup credentials,
+            AccessKeyResolver keys,
+            AppRateLimiter rateLimiter,
+            ClientAddressResolver clients,
+            InstantSource clock) {
+        this.tokens = tokens;
+        this.credentials = credentials;
+        this.keys = keys;
+        this.rateLimiter = rateLimiter;
+        this.clients = clients;
+        this.clock = clock;
+    }
+
+    @Override
+    public <ReqT, RespT> ServerCall.Listener<ReqT> interceptCall(
+            ServerCall<ReqT, RespT> call, Metadata headers, ServerCallHandler<ReqT, RespT> next) {
+        if (!needsToken(call.getMethodDescriptor())) {
+            return next.startCall(call, headers);
+        }
+        try {
+            Supplier<ApiCaller> lookUp = authenticate(
+                    headers.get(AUTHORIZATION), GrpcCallConditionKeys.of(call, headers, clients, clock.instant()));
+            ApiCaller caller = lookUp.get();
+            if (!rateLimiter.admits(caller.app().id())) {
+                throw slowDown("too many requests from this user: try again later");
+            }
+            if (!GrpcCallMemoryLimiter.tokenVerified()) {
+                throw slowDown("too many open calls: try again later");
+            }
+            AccessLoggingServerCall.setCaller(call, caller);
+            if (PublicGrpcServices.isLargeAdminCall(call.getMethodDescriptor())) {
+                caller.requireRole(AdminRole.SUPER_ADMIN);
+            }
+            Context context = Context.current().withValues(ApiCaller.KEY, caller, LOOK_UP, lookUp);
+            return Contexts.interceptCall(context, call, headers, next);
+        } catch (ServiceFailure e) {
+            StatusException status = GrpcStatusConverter.toStatus(e);
+            Metadata trailers = status.getTrailers();
+            call.close(status.getStatus(), trailers == null ? new Metadata() : trailers);
+            return new ServerCall.Listener<>() {};
+        }
+    }
+
+    private static boolean needsToken(MethodDescriptor<?, ?> method) {
+        String name = method.getFullMethodName();
+        return !name.equals(GET_TOKEN) && PublicGrpcServices.PREFIXES.stream().anyMatch(name::startsWith);
+    }
+
+    /** Returns a check whether the caller of the current call still exists and has the role, for a later time. */
+    static BooleanSupplier laterCheckOf(AdminRole role) {
+        Supplier<ApiCaller> lookUp = Objects.requireNonNull(LOOK_UP.get());
+        return () -> {
+            try {
+                lookUp.get().requireRole(role);
+                return true;
+            } catch (ServiceFailure _) {
+                return false;
+            }
+        };
+    }
+
+    /** Verifies the token. The result looks up its owner, and fails if that was deleted or disabled. */
+    private Supplier<ApiCaller> authenticate(@Nullable String authorization, ConditionContext conditionKeys) {
+        if (authorization == null || !authorization.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {
+            throw invalidToken("send the access token as 'authorization: Bearer <token>'");
+        }
+        JwtAccessTokenCodec.Claims claims =
+                tokens.verify(authorization.substring(SCHEME.length()).strip());
+        List<AppPolicy> scopes = claims.scopes().stream()
+                .map(scope -> read(scope, AppPolicy::parse))
+                .toList();
+        return () -> claims.session().isEmpty()
+                ? appCaller(claims, scopes, conditionKeys)
+                : sessionCaller(claims, scopes, conditionKeys);
+    }
+
+    private ApiCaller appCaller(
+            JwtAccessTokenCodec.Claims claims, List<AppPolicy> scopes, ConditionContext conditionKeys) {
+        return credentials
+                .find(claims.sub())
+                .filter(Credential::enabled)
+                .filter(credential -> claims.app().isEmpty()
+                        || claims.app().equals(credential.app().toString()))
+                .flatMap(credential -> credential.secrets().stream()
+                        .filter(secret -> tokens.matchesSecret(claims, secret))
+                        .findFirst()
+                        .map(secret -> new ApiCaller(credential, secret, scopes, keys, conditionKeys)))
+                .orElseThrow(() -> invalidToken(
+                        "the user of this access token was deleted or disabled, or its secret was replaced"));
+    }
+
+    private ApiCaller sessionCaller(
+            JwtAccessTokenCodec.Claims claims, List<AppPolicy> scopes, ConditionContext conditionKeys) {
+        try {
+            return ApiCaller.ofSession(
+                    keys.find(claims.sub(), claims.session()).owner(), claims.sub(), scopes, keys, conditionKeys);
+        } catch (S3ErrorException e) {
+            throw invalidToken("the session has ended: " + e.text());
+        }
+    }
+
+    private static ServiceFailure slowDown(String message) {
+        return new ServiceFailure(ServiceFailure.Kind.EXHAUSTED, "SLOW_DOWN", message);
+    }
+
+    private static ServiceFailure invalidToken(String message) {
+        return new ServiceFailure(ServiceFailure.Kind.UNAUTHENTICATED, "INVALID_TOKEN", message);
+    }
+}

@@ -1,0 +1,120 @@
+package dev.anvil.gateway.protocol.grpc;
+
+import com.google.protobuf.MessageLite;
+import dev.anvil.admin.v1.AdminServiceGrpc;
+import dev.anvil.gateway.security.admission.FairRequestMemoryLimiter;
+import dev.anvil.gateway.security.admission.SlowTransferDetector;
+import dev.anvil.model.AdminRole;
+import dev.anvil.model.AppId;
+import dev.anvil.s3.error.S3ErrorException;
+import io.grpc.Context;
+import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
+import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.Status;
+import io.grpc.StatusException;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.annotation.Order;
+import org.springframework.grpc.server.GlobalServerInterceptor;
+import org.springframework.stereotype.Component;
+
+/**
+ * Gives every unary call with a token a place while its method runs, and further places for a large response. The
+ * response then counts for the unread responses of the port. Uploads and downloads take their places themselves.
+ */
+@Component
+@GlobalServerInterceptor
+@Order(11)
+final class GrpcAdmissionInterceptor implements ServerInterceptor {
+    /** Larger requests need more memory than the account of open calls has for them. */
+    private static final int SMALL_REQUEST_BYTES = 2 << 10;
+
+    /** Counts as an app of its own, so that operators do not wait behind the transfers of their access key. */
+    private final AppId administration = AppId.create();
+
+    private final FairRequestMemoryLimiter admission;
+
+    GrpcAdmissionInterceptor(FairRequestMemoryLimiter admission) {
+        this.admission = admission;
+    }
+
+    @Override
+    public <Q, A> ServerCall.Listener<Q> interceptCall(
+            ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+        ApiCaller caller = ApiCaller.KEY.get();
+        MethodDescriptor<Q, A> method = call.getMethodDescriptor();
+        if (caller == null || method.getType() != MethodDescriptor.MethodType.UNARY) {
+            return next.startCall(call, headers);
+        }
+        boolean administers =
+                AdminServiceGrpc.SERVICE_NAME.equals(method.getServiceName()) && caller.adminRole() != AdminRole.NONE;
+        AdmittedCall<Q, A> admitted = new AdmittedCall<>(
+                call, administers ? administration : caller.app().id());
+        return new SimpleForwardingServerCallListener<>(next.startCall(admitted, headers)) {
+            private int requestBytes;
+
+            @Override
+            public void onMessage(Q request) {
+                requestBytes += ((MessageLite) request).getSerializedSize();
+                super.onMessage(request);
+            }
+
+            @Override
+            public void onHalfClose() {
+                admitted.run(requestBytes, super::onHalfClose);
+            }
+        };
+    }
+
+    private final class AdmittedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
+        private final AppId app;
+        private FairRequestMemoryLimiter.@Nullable Place place;
+
+        AdmittedCall(ServerCall<Q, A> call, AppId app) {
+            super(call);
+            this.app = app;
+        }
+
+        void run(int requestBytes, Runnable method) {
+            SlowTransferDetector transfer = admission.transfer(SlowTransferDetector.Connection.NONE);
+            try {
+                place = requestBytes > SMALL_REQUEST_BYTES
+                        ? admission.enterWithData(app, transfer)
+                        : admission.enter(app, transfer);
+                if (!Context.current().isCancelled()) {
+                    method.run();
+                }
+            } catch (S3ErrorException e) {
+                StatusException refusal = GrpcResponses.toStatus(e);
+                close(refusal.getStatus(), Objects.requireNonNullElseGet(refusal.getTrailers(), Metadata::new));
+            } finally {
+                leave();
+            }
+        }
+
+        @Override
+        public void sendMessage(A response) {
+            Objects.requireNonNull(place, "a unary method must respond before it returns")
+                    .reserveForResponse(((MessageLite) response).getSerializedSize());
+            super.sendMessage(response);
+        }
+
+        @Override
+        public void close(Status status, Metadata trailers) {
+            leave();
+            super.close(status, trailers);
+        }
+
+        private void leave() {
+            if (place != null) {
+                place.close();
+                place = null;
+            }
+        }
+    }
+}

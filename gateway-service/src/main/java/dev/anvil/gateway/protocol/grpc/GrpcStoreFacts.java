@@ -1,0 +1,106 @@
+package dev.anvil.gateway.protocol.grpc;
+
+import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callIfImplemented;
+import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callWithRetries;
+
+import com.google.protobuf.ByteString;
+import dev.anvil.admin.v1.ClusterView;
+import dev.anvil.admin.v1.CountTasksRequest;
+import dev.anvil.admin.v1.CountTasksResponse;
+import dev.anvil.admin.v1.GetSweepStateRequest;
+import dev.anvil.admin.v1.GetTrafficRequest;
+import dev.anvil.admin.v1.GetViewRequest;
+import dev.anvil.gateway.backend.cluster.GatewayAnnouncementSource;
+import dev.anvil.gateway.background.alert.FindingJsonCodec;
+import dev.anvil.gateway.background.finding.StoreFacts;
+import dev.anvil.metadata.v1.AlertCatalogueGrpc;
+import dev.anvil.metadata.v1.BlobCatalogueGrpc;
+import dev.anvil.metadata.v1.ListMassDeletionsRequest;
+import dev.anvil.metadata.v1.ListSharedFindingsRequest;
+import dev.anvil.metadata.v1.ShareFindingsRequest;
+import dev.anvil.metadata.v1.TaskQueueGrpc;
+import dev.anvil.model.finding.Finding;
+import dev.anvil.runtime.message.UuidBytes;
+import dev.anvil.status.DrainDelays;
+import dev.anvil.status.TrafficStatistics;
+import io.grpc.Channel;
+import java.time.Instant;
+import java.util.List;
+import org.springframework.stereotype.Component;
+
+/** Asks the services behind the administration API, without a caller. */
+@Component
+final class GrpcStoreFacts implements StoreFacts {
+    private final Channel metadata;
+    private final AlertCatalogueGrpc.AlertCatalogueBlockingStub alerts;
+    private final AdminBackendClients backends;
+    private final ByteString gateway;
+
+    GrpcStoreFacts(Channel metadata, AdminBackendClients backends, GatewayAnnouncementSource self) {
+        this.metadata = metadata;
+        this.alerts = AlertCatalogueGrpc.newBlockingStub(metadata);
+        this.backends = backends;
+        this.gateway = UuidBytes.of(self.nodeId().value());
+    }
+
+    @Override
+    public ClusterView cluster() {
+        return callWithRetries(() -> backends.membership().getView(GetViewRequest.getDefaultInstance()));
+    }
+
+    @Override
+    public CountTasksResponse tasks() {
+        return callWithRetries(
+                () -> TaskQueueGrpc.newBlockingStub(metadata).countTasks(CountTasksRequest.getDefaultInstance()));
+    }
+
+    @Override
+    public DrainDelays drainDelays() {
+        return callWithRetries(() -> DrainDelays.read(TaskQueueGrpc.newBlockingStub(metadata)::listTasks));
+    }
+
+    @Override
+    public boolean isDeletionHalted() {
+        return callWithRetries(() -> BlobCatalogueGrpc.newBlockingStub(metadata)
+                        .getSweepState(GetSweepStateRequest.getDefaultInstance()))
+                .getHalted();
+    }
+
+    @Override
+    public List<TrafficStatistics> traffic(Instant after) {
+        GetTrafficRequest request = GetTrafficRequest.newBuilder()
+                .setAfterMillis(after.toEpochMilli())
+                .build();
+        return callWithRetries(() -> backends.traffic().getTraffic(request)).getSamplesList().stream()
+                .map(TrafficStatistics::of)
+                .toList();
+    }
+
+    @Override
+    public List<StoreFacts.MassDeletion> massDeletions() {
+        return callIfImplemented(() -> alerts.listMassDeletions(ListMassDeletionsRequest.getDefaultInstance())).stream()
+                .flatMap(response -> response.getDeletionsList().stream())
+                .map(each -> new StoreFacts.MassDeletion(
+                        each.getTenant(), each.getBucket(), each.getUndoAt(), each.getObjects()))
+                .toList();
+    }
+
+    @Override
+    public List<Finding> sharedFindings() {
+        ListSharedFindingsRequest request =
+                ListSharedFindingsRequest.newBuilder().setGatewayId(gateway).build();
+        return callIfImplemented(() -> alerts.listSharedFindings(request)).stream()
+                .flatMap(response -> response.getDocumentsList().stream())
+                .flatMap(document -> FindingJsonCodec.findings(document).stream())
+                .toList();
+    }
+
+    @Override
+    public void share(List<Finding> findings) {
+        ShareFindingsRequest request = ShareFindingsRequest.newBuilder()
+                .setGatewayId(gateway)
+                .setDocument(FindingJsonCodec.write(findings))
+                .build();
+        var _ = callIfImplemented(() -> alerts.shareFindings(request));
+    }
+}

@@ -1,0 +1,78 @@
+package dev.anvil.gateway.protocol.grpc;
+
+import dev.anvil.admin.v1.CreateIdentityProviderRequest;
+import dev.anvil.admin.v1.CreateIdentityProviderResponse;
+import dev.anvil.admin.v1.DeleteIdentityProviderRequest;
+import dev.anvil.admin.v1.DeleteIdentityProviderResponse;
+import dev.anvil.admin.v1.ListIdentityProvidersRequest;
+import dev.anvil.admin.v1.ListIdentityProvidersResponse;
+import dev.anvil.admin.v1.Tenant;
+import dev.anvil.gateway.security.identityprovider.IdentityProviderStatus;
+import dev.anvil.gateway.security.identityprovider.ProviderDiagnostics;
+import dev.anvil.s3.xml.XmlReader;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Manages OpenID Connect providers with the actions of IAM, and reports their problems. */
+final class IdentityProviderAdministration {
+    private final TenantIamClient actions;
+    private final ProviderDiagnostics diagnostics;
+
+    IdentityProviderAdministration(TenantIamClient actions, ProviderDiagnostics diagnostics) {
+        this.actions = actions;
+        this.diagnostics = diagnostics;
+    }
+
+    ListIdentityProvidersResponse list(ListIdentityProvidersRequest request, AdminBackendClients backends) {
+        List<IdentityProviderStatus> reports = request.getTenant().isEmpty()
+                ? diagnostics.checkSignInProviders()
+                : diagnostics.checkAccountProviders(arns(request.getTenant(), backends));
+        ListIdentityProvidersResponse.Builder response = ListIdentityProvidersResponse.newBuilder();
+        for (IdentityProviderStatus report : reports) {
+            response.addProvidersBuilder()
+                    .setName(report.name())
+                    .setUrl(report.url())
+                    .addAllClientIds(report.clientIds())
+                    .addAllRoles(report.roles())
+                    .addAllProblems(report.problems());
+        }
+        return response.build();
+    }
+
+    private List<String> arns(String tenant, AdminBackendClients backends) {
+        String xml = actions.execute(backends.tenant(tenant), "ListOpenIDConnectProviders", Map.of());
+        return XmlReader.parse(xml.getBytes(StandardCharsets.UTF_8)).children("member").stream()
+                .flatMap(member -> member.text("Arn").stream())
+                .toList();
+    }
+
+    CreateIdentityProviderResponse create(CreateIdentityProviderRequest request, AdminBackendClients backends) {
+        Tenant account = backends.tenant(request.getTenant());
+        Map<String, String> parameters = new HashMap<>();
+        parameters.put("Url", request.getIssuer());
+        for (int i = 0; i < request.getClientIdsCount(); i++) {
+            parameters.put("ClientIDList.member." + (i + 1), request.getClientIds(i));
+        }
+        actions.execute(account, "CreateOpenIDConnectProvider", parameters);
+        return CreateIdentityProviderResponse.newBuilder()
+                .setArn(arn(account, request.getIssuer()))
+                .build();
+    }
+
+    DeleteIdentityProviderResponse delete(DeleteIdentityProviderRequest request, AdminBackendClients backends) {
+        Tenant account = backends.tenant(request.getTenant());
+        actions.execute(
+                account,
+                "DeleteOpenIDConnectProvider",
+                Map.of("OpenIDConnectProviderArn", arn(account, request.getIssuer())));
+        return DeleteIdentityProviderResponse.getDefaultInstance();
+    }
+
+    private static String arn(Tenant account, String issuer) {
+        int scheme = issuer.indexOf("://");
+        return "arn:aws:iam::" + account.getAccountId() + ":oidc-provider/"
+                + (scheme < 0 ? issuer : issuer.substring(scheme + "://".length()));
+    }
+}

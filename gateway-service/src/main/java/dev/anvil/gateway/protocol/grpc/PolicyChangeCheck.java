@@ -1,0 +1,55 @@
+package dev.anvil.gateway.protocol.grpc;
+
+import dev.anvil.admin.v1.Policy;
+import dev.anvil.admin.v1.PolicyRequest;
+import dev.anvil.gateway.backend.catalogue.PrincipalPolicies;
+import dev.anvil.model.AdminRole;
+import dev.anvil.model.AppPolicy;
+import dev.anvil.policy.EffectivePermissions;
+import dev.anvil.runtime.failure.RefusalReason;
+import dev.anvil.runtime.failure.ServiceFailure;
+import java.util.List;
+
+/**
+ * Decides who may change the policies of an app: administrators, and apps of the same tenant with {@code policy:grant}
+ * on the resource. An app can only pass on permissions that it has itself, which prevents privilege escalation.
+ */
+final class PolicyChangeCheck {
+    private static final String GRANT = "policy:grant";
+
+    private PolicyChangeCheck() {}
+
+    static void require(ApiCaller caller, PolicyRequest request) {
+        if (!caller.scopes().isEmpty()) {
+            throw denied("a token with scopes cannot change policies");
+        }
+        if (caller.adminRole().compareTo(AdminRole.SUPER_ADMIN) >= 0) {
+            return;
+        }
+        Policy policy = request.getPolicy();
+        boolean sameTenant = caller.app().tenant().name().equals(request.getTenant());
+        if (!sameTenant || !covers(caller, GRANT, policy.getResource())) {
+            throw denied("this call requires a user with the admin role SUPER_ADMIN, or a user of tenant '"
+                    + request.getTenant() + "' with the policy " + GRANT + "|" + policy.getResource());
+        }
+        if (!covers(caller, policy.getAction(), policy.getResource()) || exceedsRestrictions(caller, policy)) {
+            throw denied("user '" + caller.app().name() + "' has no permission for " + policy.getAction() + " on "
+                    + policy.getResource() + " and cannot grant it");
+        }
+    }
+
+    private static boolean covers(ApiCaller caller, String action, String resource) {
+        return caller.grants().stream().anyMatch(grant -> AppPolicySubsetCheck.covers(grant, action, resource));
+    }
+
+    /** A permissions boundary or a denial also applies to what the caller grants to other apps. */
+    private static boolean exceedsRestrictions(ApiCaller caller, Policy policy) {
+        EffectivePermissions granted = caller.keys()
+                .permissions(PrincipalPolicies.of(List.of(new AppPolicy(policy.getAction(), policy.getResource()))));
+        return caller.app().permissions().restrict(granted.identityPolicy());
+    }
+
+    private static ServiceFailure denied(String message) {
+        return RefusalReason.ACCESS_DENIED.failure(message);
+    }
+}

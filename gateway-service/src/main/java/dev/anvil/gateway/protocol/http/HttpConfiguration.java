@@ -1,0 +1,202 @@
+package dev.anvil.gateway.protocol.http;
+
+import dev.anvil.gateway.backend.catalogue.RegionDirectory;
+import dev.anvil.gateway.operation.body.BodyBufferPool;
+import dev.anvil.gateway.protocol.region.ForwardedRequestLimit;
+import dev.anvil.gateway.security.admission.AppRateLimiter;
+import dev.anvil.gateway.security.admission.FairRequestMemoryLimiter;
+import dev.anvil.gateway.security.admission.MinRate;
+import dev.anvil.gateway.security.auth.AccessKeyResolver;
+import dev.anvil.gateway.security.auth.Caller;
+import dev.anvil.model.RegionName;
+import dev.anvil.runtime.background.BackgroundTask;
+import dev.anvil.runtime.membership.ClusterView;
+import dev.anvil.runtime.membership.MembershipLink;
+import dev.anvil.runtime.memory.MemoryArea;
+import dev.anvil.runtime.memory.MemoryBudget;
+import dev.anvil.runtime.trace.ConditionalOnTracing;
+import dev.anvil.runtime.trace.RequestTracer;
+import dev.anvil.signature.AnyRegionSetting;
+import dev.anvil.signature.Authenticator;
+import dev.anvil.signature.SigV2Setting;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.availability.ReadinessState;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.boot.web.servlet.FilterRegistrationBean;
+import org.springframework.boot.web.servlet.ServletRegistrationBean;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+@Configuration(proxyBeanMethods = false)
+@EnableConfigurationProperties(HttpSettings.class)
+class HttpConfiguration {
+    private static final Duration ADMISSION_TIMEOUT = Duration.ofSeconds(10);
+
+    @Bean
+    RegionName region(HttpSettings settings) {
+        return settings.regionName();
+    }
+
+    @Bean
+    ListenAddresses listenAddresses(HttpSettings settings) {
+        return settings.listenAddresses();
+    }
+
+    @Bean
+    ConcurrencyLimits concurrencyLimits(HttpSettings settings, SslBundles bundles, MemoryBudget memory) {
+        return ConcurrencyLimits.of(
+                memory, TomcatCustomizer.ports(bundles), settings.maxRequests(), settings.maxConnections());
+    }
+
+    @Bean
+    BodyBufferPool bodyBufferPool(MemoryBudget memory) {
+        BodyBufferPool pool = new BodyBufferPool();
+        var _ = memory.openBorrowing(
+                "idle-body-buffers", BodyBufferPool.MAX_KEPT_BYTES, pool::keptBytes, pool::limitTo);
+        return pool;
+    }
+
+    @Bean
+    BackgroundTask idleBufferLimit(MemoryBudget memory) {
+        return BackgroundTask.every(Duration.ofSeconds(1), "idle-buffers", memory::limitBorrowers);
+    }
+
+    @Bean
+    ClientConnectionSettings clientConnectionSettings(HttpSettings settings, ConcurrencyLimits limits) {
+        return new ClientConnectionSettings(
+                settings.clientSilence(),
+                limits.connections(),
+                new MinRate(Math.max(1, settings.clientMinRate()), settings.clientSilence()));
+    }
+
+    @Bean
+    SigV2Setting sigV2Setting(HttpSettings settings) {
+        return new SigV2Setting(settings.sigV2());
+    }
+
+    /**
+     * The name decides, and not whether a variable was set: deployments, {@code anvil.env} and invitations pass the
+     * default on like any other name, and all gateways must agree.
+     */
+    @Bean
+    AnyRegionSetting anyRegionSetting(RegionName region, RegionDirectory regions) {
+        return () -> region.equals(RegionName.DEFAULT) && !regions.hasSeveralRegions();
+    }
+
+    @Bean
+    Authenticator<Caller.App> authenticator(
+            AccessKeyResolver keys,
+            RegionName region,
+            AnyRegionSetting anyRegion,
+            SigV2Setting sigV2,
+            InstantSource clock) {
+        return new Authenticator<>(keys, region, anyRegion, sigV2, clock);
+    }
+
+    @Bean
+    ForwardedRequestLimit forwardLimit(ConcurrencyLimits limits) {
+        return ForwardedRequestLimit.ofAll(limits.requests());
+    }
+
+    @Bean
+    AppRateLimiter appRateLimiter(HttpSettings settings) {
+        return new AppRateLimiter(settings.appRequestsPerSecond(), System::nanoTime);
+    }
+
+    @Bean
+    ClientAddressResolver clientAddresses(HttpSettings settings) {
+        return new ClientAddressResolver(settings.trustedProxies());
+    }
+
+    @Bean
+    FairRequestMemoryLimiter requestAdmission(
+            HttpSettings settings, ConcurrencyLimits limits, MemoryBudget memory, MeterRegistry meters) {
+        FairRequestMemoryLimiter admission =
+                new FairRequestMemoryLimiter(limits.requests(), ADMISSION_TIMEOUT, settings.minRate());
+        memory.open("requests", MemoryArea.HEAP, limits.requests() * ConcurrencyLimits.REQUEST_BYTES)
+                .countOutside(() -> admission.placesInUse() * ConcurrencyLimits.REQUEST_BYTES);
+        Gauge.builder("anvil.s3.requests.served", admission, FairRequestMemoryLimiter::placesInUse)
+                .description("S3 requests and gRPC transfers in progress")
+                .register(meters);
+        Gauge.builder("anvil.s3.requests.waiting", admission, FairRequestMemoryLimiter::waiting)
+                .description("S3 requests and gRPC transfers that wait because the limit is reached")
+                .register(meters);
+        Gauge.builder("anvil.s3.requests.limit", admission, FairRequestMemoryLimiter::limit)
+                .description("The maximum number of S3 requests and gRPC transfers at the same time")
+                .register(meters);
+        return admission;
+    }
+
+    @Bean
+    ReadinessCondition requestAdmissionReadiness(FairRequestMemoryLimiter admission) {
+        return admission::problem;
+    }
+
+    @Bean
+    ReadinessCondition membershipReadiness(ObjectProvider<MembershipLink> links) {
+        return () -> links.stream()
+                .filter(link -> link.current() == ClusterView.EMPTY)
+                .findFirst()
+                .map(link -> "no view of the cluster: "
+                        + link.problem().orElse("the membership service has not sent one yet"));
+    }
+
+    @Bean
+    ReadinessCondition applicationReadiness(ApplicationAvailability availability) {
+        return () -> availability.getReadinessState() == ReadinessState.ACCEPTING_TRAFFIC
+                ? Optional.empty()
+                : Optional.of("this gateway is starting or stopping");
+    }
+
+    /**
+     * {@code gateway.yml} refers to this indicator by name, so that the management port reports the same as
+     * {@code GET /ready}.
+     */
+    @Bean
+    HealthIndicator gatewayHealthIndicator(ObjectProvider<ReadinessCondition> checks) {
+        return () -> {
+            List<String> reasons = checks.orderedStream()
+                    .map(ReadinessCondition::problem)
+                    .flatMap(Optional::stream)
+                    .toList();
+            return reasons.isEmpty()
+                    ? Health.up().build()
+                    : Health.outOfService().withDetail("reasons", reasons).build();
+        };
+    }
+
+    @Bean
+    @ConditionalOnTracing
+    FilterRegistrationBean<TraceFilter> traceFilter(RequestTracer traces) {
+        return new FilterRegistrationBean<>(new TraceFilter(traces));
+    }
+
+    @Bean
+    RequestTargetResolver bucketAddressing(HttpSettings settings) {
+        return new RequestTargetResolver(settings.s3Domain());
+    }
+
+    @Bean
+    BooleanSupplier stopping(ApplicationAvailability availability) {
+        return () -> availability.getReadinessState() == ReadinessState.REFUSING_TRAFFIC;
+    }
+
+    @Bean
+    ServletRegistrationBean<GatewayServlet> s3Servlet(GatewayServlet servlet) {
+        ServletRegistrationBean<GatewayServlet> registration = new ServletRegistrationBean<>(servlet, "/*");
+        registration.setName("s3");
+        registration.setLoadOnStartup(1);
+        return registration;
+    }
+}

@@ -1,0 +1,34 @@
+package dev.anvil.gateway.protocol.http;
+
+import dev.anvil.runtime.http.ConnectionEvictingHttp11Protocol;
+import org.apache.coyote.ErrorState;
+import org.apache.coyote.Processor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * HTTP/1.1 with the output of {@link S3HttpOutputBuffer}. An unknown {@code Expect} is ignored, as in S3, instead of
+ * refused with 417. Public because Tomcat creates it by name.
+ */
+public final class S3Http11Protocol extends ConnectionEvictingHttp11Protocol {
+    private static final int EXPECTATION_FAILED = 417;
+
+    @Override
+    protected Processor createProcessor() {
+        int headerBytes = getMaxHttpResponseHeaderSize();
+        return new FairProcessor() {
+            {
+                S3HttpOutputBuffer.install(this, response, headerBytes);
+            }
+
+            /** Ignores unknown expectations. Tomcat uses the status 417 for nothing else. */
+            @Override
+            protected void setErrorState(ErrorState state, @Nullable Throwable cause) {
+                if (cause == null && response.getStatus() == EXPECTATION_FAILED && !response.isCommitted()) {
+                    response.setStatus(200);
+                } else {
+                    super.setErrorState(state, cause);
+                }
+            }
+        };
+    }
+}

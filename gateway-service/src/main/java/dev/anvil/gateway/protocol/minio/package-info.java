@@ -1,0 +1,10 @@
+/**
+ * The part of MinIO's administration API that scripts use: users, groups, policies, access keys, and information about
+ * the servers. {@code mc admin} and programs with MinIO's library madmin-go are its clients. Operations on users,
+ * groups, policies and access keys execute actions of IAM in the account of the caller, and some that only this API can
+ * call (MinioAdminActions in the metadata service).
+ */
+@NullMarked
+package dev.anvil.gateway.protocol.minio;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** The encryption headers of requests and responses. */
+@NullMarked
+package dev.anvil.gateway.protocol.s3.encryption;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Access control lists in headers, requests and responses. */
-@NullMarked
-package dev.anvil.gateway.s3.acl;
-
-import org.jspecify.annotations.NullMarked;

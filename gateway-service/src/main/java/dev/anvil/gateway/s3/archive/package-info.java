@@ -1,5 +1,0 @@
-/** Uploads of tar archives whose files become objects. */
-@NullMarked
-package dev.anvil.gateway.s3.archive;
-
-import org.jspecify.annotations.NullMarked;

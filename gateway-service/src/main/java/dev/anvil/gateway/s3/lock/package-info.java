@@ -1,5 +1,0 @@
-/** The headers of object lock. The catalogue enforces locks in its transactions. */
-@NullMarked
-package dev.anvil.gateway.s3.lock;
-
-import org.jspecify.annotations.NullMarked;

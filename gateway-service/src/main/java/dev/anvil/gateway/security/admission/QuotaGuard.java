@@ -1,0 +1,143 @@
+package dev.anvil.gateway.security.admission;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.Ticker;
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.gateway.backend.catalogue.Usage;
+import dev.anvil.gateway.backend.catalogue.UsageSource;
+import dev.anvil.model.BucketName;
+import dev.anvil.model.Quota;
+import dev.anvil.model.TenantId;
+import dev.anvil.runtime.failure.RefusalReason;
+import dev.anvil.runtime.failure.ServiceFailure;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.springframework.stereotype.Component;
+
+/**
+ * Refuses uploads that would exceed a quota: by their declared length before the body is read, and by their real length
+ * before the commit. The usage is queried only if a quota is set, at most once a second, and estimated in between, so
+ * that uploads do not contend for a common row.
+ */
+@Component
+public final class QuotaGuard {
+    private static final Duration MAX_AGE = Duration.ofSeconds(1);
+    private static final int MAX_ENTRIES = 5_000;
+
+    private final UsageSource source;
+    private final Cache<BucketName, EstimatedUsage> buckets;
+    private final Cache<TenantId, EstimatedUsage> tenants;
+
+    public QuotaGuard(UsageSource source, Ticker ticker) {
+        this.source = source;
+        this.buckets = newCache(ticker);
+        this.tenants = newCache(ticker);
+    }
+
+    private static <K> Cache<K, EstimatedUsage> newCache(Ticker ticker) {
+        return Caffeine.newBuilder()
+                .executor(Runnable::run)
+                .maximumSize(MAX_ENTRIES)
+                .expireAfterWrite(MAX_AGE)
+                .ticker(ticker)
+                .build();
+    }
+
+    /** Counts an upload towards the quotas of the bucket and its tenant, or throws if it would exceed one of them. */
+    public void admit(Bucket bucket, long objects, long bytes) {
+        check(bucket, (usage, quota) -> usage.admit(quota, objects, bytes));
+    }
+
+    /** Throws if written content does not fit: its length was not declared, or other uploads have ended meanwhile. */
+    public void confirm(Bucket bucket, long bytes) {
+        check(bucket, (usage, quota) -> usage.confirm(quota, bytes));
+    }
+
+    /** Adds an upload to the usage, or returns a description of the quota that it would exceed. */
+    private interface Addition {
+        Optional<String> addTo(EstimatedUsage usage, Quota quota);
+    }
+
+    private void check(Bucket bucket, Addition addition) {
+        if (bucket.quotas().equals(Bucket.Quotas.NONE)) {
+            return;
+        }
+        check(
+                "bucket '" + bucket.name() + "'",
+                bucket.quotas().own(),
+                () -> buckets.get(bucket.name(), name -> new EstimatedUsage(source.ofBucket(name))),
+                addition);
+        check(
+                "the tenant of the bucket",
+                bucket.quotas().ofTenant(),
+                () -> tenants.get(bucket.tenant(), tenant -> new EstimatedUsage(source.ofTenant(tenant))),
+                addition);
+    }
+
+    private static void check(String owner, Quota quota, Supplier<EstimatedUsage> usageSource, Addition addition) {
+        if (quota.equals(Quota.NONE)) {
+            return;
+        }
+        EstimatedUsage usage;
+        try {
+            usage = usageSource.get();
+        } catch (ServiceFailure e) {
+            if (e.kind() != ServiceFailure.Kind.UNAVAILABLE) {
+                throw e;
+            }
+            // The region continues to work without the global catalogue. If the regional one is not available either,
+            // the commit will fail.
+            return;
+        }
+        addition.addTo(usage, quota).ifPresent(reason -> {
+            throw RefusalReason.QUOTA_EXCEEDED.failure(owner + " would exceed its quota of " + reason
+                    + ": delete objects, snapshots or branches, or ask an administrator for a larger quota");
+        });
+    }
+
+    /** The usage at the last query, plus what was admitted since. */
+    private static final class EstimatedUsage {
+        private final Usage queried;
+        private long objects;
+        private long bytes;
+        private long confirmedBytes;
+
+        EstimatedUsage(Usage usage) {
+            this.queried = usage;
+            this.objects = usage.objects();
+            this.bytes = usage.bytesForQuota();
+            this.confirmedBytes = bytes;
+        }
+
+        synchronized Optional<String> admit(Quota quota, long moreObjects, long moreBytes) {
+            Long maxBytes = quota.bytes();
+            if (maxBytes != null && moreBytes > maxBytes - bytes) {
+                return Optional.of(describe(maxBytes, bytes, moreBytes));
+            }
+            Long maxObjects = quota.objects();
+            if (maxObjects != null && objects + moreObjects > maxObjects) {
+                return Optional.of(maxObjects + " objects (used: " + objects + ")");
+            }
+            objects += moreObjects;
+            bytes += moreBytes;
+            return Optional.empty();
+        }
+
+        synchronized Optional<String> confirm(Quota quota, long moreBytes) {
+            Long maxBytes = quota.bytes();
+            if (maxBytes != null && moreBytes > maxBytes - confirmedBytes) {
+                return Optional.of(describe(maxBytes, confirmedBytes, moreBytes));
+            }
+            confirmedBytes += moreBytes;
+            bytes = Math.max(bytes, confirmedBytes);
+            return Optional.empty();
+        }
+
+        private String describe(long maxBytes, long used, long requested) {
+            return maxBytes + " bytes (used: " + used + ", requested: " + requested + "). Snapshots and branches use "
+                    + queried.snapshotBytes() + " of these bytes, and metadata uses " + queried.metadataBytes();
+        }
+    }
+}

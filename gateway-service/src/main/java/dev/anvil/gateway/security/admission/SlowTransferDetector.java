@@ -1,0 +1,119 @@
+package dev.anvil.gateway.security.admission;
+
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.function.LongSupplier;
+
+/**
+ * Measures whether a client sends its request and reads its response fast enough. Only the time in which the gateway
+ * waits for the client counts.
+ *
+ * <p>For each limit it keeps the time that the client may still let pass. Waiting decreases it, transferred bytes
+ * increase it up to the grace period. A fast start therefore does not excuse a slow continuation.
+ */
+public final class SlowTransferDetector {
+    /** The transfer that is furthest behind comes first. */
+    public static final Comparator<SlowTransferDetector> SLOWEST_FIRST = Comparator.<SlowTransferDetector>comparingLong(
+                    transfer -> transfer.leftNanos(SlowTransferAbortThreshold.SIGNED))
+            .thenComparingLong(transfer -> transfer.leftNanos(SlowTransferAbortThreshold.OF_APP_WITH_MOST_PLACES));
+
+    private static final SlowTransferAbortThreshold[] THRESHOLDS = SlowTransferAbortThreshold.values();
+
+    /** The connection of the client. */
+    @FunctionalInterface
+    public interface Connection {
+        Connection NONE = _ -> {};
+
+        /**
+         * Ends the client's input, so that a thread that waits for it continues and can still send an error response.
+         * If the response has started, ends the output as well.
+         */
+        void abort(boolean responding);
+    }
+
+    private final MinRate minRate;
+    private final Connection connection;
+    private final LongSupplier clock;
+    /** For each of the {@link #THRESHOLDS}, and for the minimum rate. */
+    private final long[] leftNanos;
+
+    private boolean waiting;
+    private long countedUpTo;
+    private volatile boolean responding;
+    private volatile boolean evicted;
+
+    public SlowTransferDetector(MinRate minRate, Connection connection, LongSupplier clock) {
+        this.minRate = minRate;
+        this.connection = connection;
+        this.clock = clock;
+        this.leftNanos = new long[THRESHOLDS.length + 1];
+        Arrays.setAll(leftNanos, i -> rate(i).grace().toNanos());
+    }
+
+    private MinRate rate(int index) {
+        return index < THRESHOLDS.length ? THRESHOLDS[index].minRate : minRate;
+    }
+
+    public void responseStarted() {
+        responding = true;
+    }
+
+    /** Called before the gateway waits for the client. */
+    public synchronized void startWait() {
+        countedUpTo = clock.getAsLong();
+        waiting = true;
+    }
+
+    /** Called after the wait, with the number of transferred bytes that were not yet counted. */
+    public synchronized void endWait(long bytes) {
+        addBytes(bytes);
+        waiting = false;
+    }
+
+    /** Counts transferred bytes while the gateway still waits for more. */
+    public synchronized void addBytes(long bytes) {
+        countWait();
+        for (int i = 0; i < leftNanos.length; i++) {
+            MinRate rate = rate(i);
+            leftNanos[i] = Math.min(rate.grace().toNanos(), leftNanos[i] + rate.nanosFor(bytes));
+        }
+    }
+
+    private void countWait() {
+        if (waiting) {
+            long now = clock.getAsLong();
+            for (int i = 0; i < leftNanos.length; i++) {
+                leftNanos[i] -= now - countedUpTo;
+            }
+            countedUpTo = now;
+        }
+    }
+
+    public synchronized boolean isTooSlow() {
+        countWait();
+        return minRate.bytesPerSecond() > 0 && leftNanos[THRESHOLDS.length] < 0;
+    }
+
+    boolean isBelow(SlowTransferAbortThreshold threshold) {
+        return leftNanos(threshold) < 0;
+    }
+
+    private synchronized long leftNanos(SlowTransferAbortThreshold threshold) {
+        countWait();
+        return leftNanos[threshold.ordinal()];
+    }
+
+    /** Ends the transfer in favour of another request. */
+    public void evict() {
+        evicted = true;
+        abort();
+    }
+
+    public boolean isEvicted() {
+        return evicted;
+    }
+
+    public void abort() {
+        connection.abort(responding);
+    }
+}

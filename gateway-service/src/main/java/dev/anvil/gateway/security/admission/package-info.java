@@ -1,0 +1,8 @@
+/**
+ * Admission of requests: the rate of each app, the number and speed of concurrent transfers, and quotas. Each gateway
+ * counts separately.
+ */
+@NullMarked
+package dev.anvil.gateway.security.admission;
+
+import org.jspecify.annotations.NullMarked;

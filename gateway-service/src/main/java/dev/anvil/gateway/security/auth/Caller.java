@@ -1,0 +1,79 @@
+package dev.anvil.gateway.security.auth;
+
+import dev.anvil.catalogue.attribute.Tag;
+import dev.anvil.gateway.backend.catalogue.Tenant;
+import dev.anvil.model.AppId;
+import dev.anvil.policy.EffectivePermissions;
+import dev.anvil.policy.RequestPrincipal;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The caller of a request. */
+public sealed interface Caller {
+    static Caller orAnonymous(@Nullable App signer) {
+        return signer == null ? new Anonymous() : signer;
+    }
+
+    /** Returns the caller for the audit log. */
+    String description();
+
+    /** The request was not signed. */
+    record Anonymous() implements Caller {
+        @Override
+        public String description() {
+            return "anonymous";
+        }
+    }
+
+    /**
+     * A user, the root user of an account, or a session of one of them or of a role. {@link AccessKeyResolver} creates
+     * it.
+     *
+     * @param id identifies the user or role for limits
+     * @param name the name of the user, or {@code ROLE/SESSION}
+     * @param accessKeyId the access key that signed the request
+     * @param arn the ARN of the user or session
+     * @param userId the value of {@code aws:userid}
+     * @param root whether this is the root user, which has all permissions in its account
+     * @param principal the names by which policies of buckets and trust policies refer to the caller
+     * @param session the session, if the credentials are temporary
+     * @param secret the secret that authenticated the caller, if it is one of a permanent access key
+     */
+    record App(
+            AppId id,
+            String name,
+            Tenant tenant,
+            String accessKeyId,
+            String arn,
+            String userId,
+            boolean root,
+            EffectivePermissions permissions,
+            RequestPrincipal principal,
+            List<Tag> tags,
+            @Nullable StsSession session,
+            @Nullable SecretFingerprint secret)
+            implements Caller {
+        public App {
+            tags = List.copyOf(tags);
+        }
+
+        App withSecret(SecretFingerprint other) {
+            return new App(
+                    id, name, tenant, accessKeyId, arn, userId, root, permissions, principal, tags, session, other);
+        }
+
+        /**
+         * Returns the caller for the audit log. It includes the identity that started a session, because people choose
+         * the names of their sessions.
+         */
+        @Override
+        public String description() {
+            return arn + startedBy();
+        }
+
+        /** Returns " started by" and an identity if this is the session of a role, otherwise an empty string. */
+        public String startedBy() {
+            return session == null || session.startedBy().isEmpty() ? "" : " started by " + session.startedBy();
+        }
+    }
+}

@@ -1,9 +1,0 @@
-/**
- * An optional cache in Redis that gateways share, behind the cache in each process. It only saves calls to the
- * catalogue. Entries are encrypted and never older than the configured lifetime, even if messages are delayed or lost.
- * If Redis is not available, the gateway works without it.
- */
-@NullMarked
-package dev.anvil.gateway.sharedcache;
-
-import org.jspecify.annotations.NullMarked;

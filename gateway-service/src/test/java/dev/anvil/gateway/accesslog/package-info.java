@@ -1,4 +1,0 @@
-@NullMarked
-package dev.anvil.gateway.accesslog;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.anvil.gateway.acl;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.anvil.gateway.admission;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.anvil.gateway.auth;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.gateway.backend.cache;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,69 @@
+package dev.anvil.gateway.backend.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.anvil.model.DriveId;
+import dev.anvil.model.NodeId;
+import dev.anvil.placement.DriveState;
+import dev.anvil.runtime.membership.ClusterView;
+import dev.anvil.runtime.membership.DriveView;
+import dev.anvil.runtime.membership.NodeRole;
+import dev.anvil.runtime.membership.NodeState;
+import dev.anvil.runtime.membership.NodeView;
+import dev.anvil.runtime.setting.HostPort;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class MembershipPlacementViewSourceTest {
+    private final MembershipPlacementViewSource views = new MembershipPlacementViewSource();
+    private final DriveId drive = DriveId.create();
+
+    private NodeView node(NodeState state, boolean writable, boolean readable) {
+        return new NodeView(
+                NodeId.create(),
+                NodeRole.STORAGE,
+                new HostPort("127.0.0.1", 1),
+                "",
+                state,
+                Instant.EPOCH,
+                List.of(new DriveView(drive, 100, 0, writable, readable)),
+                false);
+    }
+
+    private DriveState stateOf(NodeView... nodes) {
+        views.accept(ClusterView.of(1, false, List.of(nodes)));
+        return views.current().drive(drive).orElseThrow().state();
+    }
+
+    @Test
+    void isEmptyBeforeTheFirstView() {
+        assertThat(views.current().defaultScheme()).isEmpty();
+    }
+
+    @Test
+    void stateOfADriveFollowsFromItsNode() {
+        assertThat(stateOf(node(NodeState.UP, true, true))).isEqualTo(DriveState.UP);
+        assertThat(stateOf(node(NodeState.UP, false, true))).isEqualTo(DriveState.READ_ONLY);
+        assertThat(stateOf(node(NodeState.UP, true, false))).isEqualTo(DriveState.DOWN);
+        assertThat(stateOf(node(NodeState.SUSPECT, true, true))).isEqualTo(DriveState.SUSPECT);
+        assertThat(stateOf(node(NodeState.SUSPECT, false, true))).isEqualTo(DriveState.READ_ONLY);
+        assertThat(stateOf(node(NodeState.DRAINING, true, true))).isEqualTo(DriveState.DRAINING);
+        assertThat(stateOf(node(NodeState.DOWN, true, true))).isEqualTo(DriveState.DOWN);
+        assertThat(stateOf(node(NodeState.DECOMMISSIONED, true, true))).isEqualTo(DriveState.DECOMMISSIONED);
+    }
+
+    @Test
+    void drainingNodeGetsNoShardsWhileItIsSuspect() {
+        for (NodeState state : List.of(NodeState.DRAINING, NodeState.SUSPECT, NodeState.SUSPECT)) {
+            assertThat(stateOf(node(state, true, true))).isEqualTo(DriveState.DRAINING);
+        }
+    }
+
+    @Test
+    void movedDriveBelongsToTheHealthyNode() {
+        assertThat(stateOf(node(NodeState.DOWN, true, true), node(NodeState.UP, true, true)))
+                .isEqualTo(DriveState.UP);
+        assertThat(views.current().drives()).hasSize(1);
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.gateway.backend.cluster;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.gateway.backend.outbound;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.gateway.backend.setting;
+
+import org.jspecify.annotations.NullMarked;

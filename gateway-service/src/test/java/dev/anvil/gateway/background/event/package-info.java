@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.gateway.background.event;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,321 @@
+package dev.anvil.gateway.background.finding;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.anvil.admin.v1.ClusterView;
+import dev.anvil.admin.v1.CountTasksResponse;
+import dev.anvil.admin.v1.Drive;
+import dev.anvil.admin.v1.Node;
+import dev.anvil.admin.v1.NodeState;
+import dev.anvil.admin.v1.Role;
+import dev.anvil.admin.v1.TaskCount;
+import dev.anvil.admin.v1.TaskState;
+import dev.anvil.admin.v1.TaskType;
+import dev.anvil.gateway.backend.catalogue.CatalogueAvailability;
+import dev.anvil.model.DriveList;
+import dev.anvil.model.RedundancyScheme;
+import dev.anvil.model.finding.Finding;
+import dev.anvil.model.finding.Finding.Kind;
+import dev.anvil.model.finding.Finding.Severity;
+import dev.anvil.model.redundancy.LastBackup;
+import dev.anvil.model.redundancy.RedundancyReport;
+import dev.anvil.model.redundancy.RedundancyReport.Repair;
+import dev.anvil.model.redundancy.RedundancyReport.State;
+import dev.anvil.model.redundancy.RedundancyReport.StoredObjects;
+import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.status.DrainDelays;
+import dev.anvil.status.EnumWords;
+import dev.anvil.status.TrafficStatistics;
+import dev.anvil.testkit.Checkout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Test;
+
+class FindingCollectorTest implements StoreFacts, CatalogueAvailability {
+    private String driveProblem = "Input/output error";
+    private Instant now = Instant.parse("2030-01-01T00:00:00Z");
+    private RedundancyReport redundancy = report("One more failure loses data");
+    private final List<String> draining = new ArrayList<>();
+    private List<Node> services = List.of(storage("up", "up", 50));
+    private final List<TaskCount> tasks = new ArrayList<>();
+    private final List<StoreFacts.MassDeletion> deletions = new ArrayList<>();
+    private final List<TrafficStatistics> samples = new ArrayList<>();
+    private final List<Finding> own = new ArrayList<>();
+    private final List<Mute> mutes = new ArrayList<>();
+    private List<Finding> shared = List.of();
+    private BooleanSupplier halted = () -> false;
+    private Optional<String> outage = Optional.empty();
+    private final FindingCollector collector =
+            new FindingCollector(this, () -> redundancy, this, () -> List.copyOf(own), () -> mutes, () -> now);
+
+    @Test
+    void healthyAndDecommissionedNodesAreNoFindings() {
+        services = List.of(storage("up", "up", 50), storage("decommissioned", "down", 100));
+        assertThat(kinds()).isEmpty();
+    }
+
+    @Test
+    void aCheckThatIsImpossibleIsAFindingAndHidesNoOther() {
+        halted = () -> {
+            throw ServiceFailure.unavailable("no connection", new IOException());
+        };
+        tasks.add(TaskCount.newBuilder()
+                .setType(TaskType.TASK_TYPE_EXPIRE)
+                .setState(TaskState.TASK_STATE_DEAD_LETTER)
+                .setCount(1)
+                .build());
+        deletions.add(new StoreFacts.MassDeletion("default", "photos", "THEN", 450));
+        assertThat(kinds()).containsExactly(Kind.REDUNDANCY_UNKNOWN, Kind.MASS_DELETION, Kind.TASKS_FAILED);
+        redundancy = RedundancyReport.unknown(null, "The store does not answer.");
+        assertThat(kinds()).containsExactly(Kind.REDUNDANCY_UNKNOWN);
+    }
+
+    @Test
+    void aMinoritySaysThatRequestsAreRefusedAndWhichNodesAreDown() {
+        outage = Optional.of("this node reaches no majority");
+        services = List.of(storage("down", "up", 50));
+        assertThat(kinds()).containsExactly(Kind.CATALOGUE_UNREACHABLE, Kind.NODE_DOWN);
+        assertThat(collector.collect().getFirst().text()).contains("Requests are refused", "no majority");
+    }
+
+    @Test
+    void findingsAreSortedBySeverity() {
+        redundancy = report("", new Finding(Kind.LIMITED_REDUNDANCY, Severity.INFO, "A single disk", ""));
+        tasks.add(TaskCount.newBuilder()
+                .setType(TaskType.TASK_TYPE_EXPIRE)
+                .setState(TaskState.TASK_STATE_DEAD_LETTER)
+                .setCount(1)
+                .build());
+        halted = () -> true;
+        services = List.of(storage("up", "read-only", 90), storage("up", "unreachable", 90));
+        assertThat(kinds())
+                .containsExactly(
+                        Kind.DRIVES_UNREACHABLE,
+                        Kind.DRIVES_FULL,
+                        Kind.SPACE_LOW,
+                        Kind.DELETION_HALTED,
+                        Kind.TASKS_FAILED,
+                        Kind.LIMITED_REDUNDANCY);
+    }
+
+    @Test
+    void failedDriveIsNamedWithItsReasonAndTheRisk() {
+        services = List.of(storage("up", "down", 50));
+        assertThat(collector.collect().getFirst().text())
+                .contains(
+                        "Drive drive-1 of node-1 has failed",
+                        "/data/drive-1 reports: Input/output error",
+                        "One more failure");
+    }
+
+    @Test
+    void aDelayedDrainIsAFindingUntilItIsCancelled() {
+        tasks.add(TaskCount.newBuilder()
+                .setType(TaskType.TASK_TYPE_DRAIN)
+                .setState(TaskState.TASK_STATE_PENDING)
+                .setCount(1)
+                .build());
+        services = List.of(storage("up", "up", 50));
+        draining.add(services.getFirst().getDrives(0).getDriveId());
+        assertThat(collector.collect())
+                .filteredOn(finding -> finding.kind() == Kind.DRAIN_STUCK)
+                .singleElement()
+                .matches(finding -> finding.text().contains("no drive has room"));
+        services = List.of(storage("up", "up", 50));
+        assertThat(kinds()).isEmpty();
+    }
+
+    @Test
+    void aDriveThatIsBeingReplacedHasNotFailed() {
+        driveProblem = DriveList.BEING_REPLACED;
+        services = List.of(storage("up", "down", 50));
+        assertThat(collector.collect())
+                .filteredOn(finding -> finding.kind() == Kind.DRIVE_FAILED)
+                .extracting(finding -> finding.severity() + " " + finding.title())
+                .containsExactly("WARN Drive drive-1 of node-1 is being replaced");
+    }
+
+    @Test
+    void spaceThatWillRunOutIsAFindingUnlessTheGrowthWasOnlyMeasuredBriefly() {
+        samples.addAll(List.of(sample(0, 40, 0), sample(10, 45, 0)));
+        assertThat(kinds()).isEmpty();
+        samples.add(sample(30, 50, 0));
+        now = now.plusSeconds(1_200);
+        assertThat(collector.collect())
+                .extracting(Finding::title)
+                .containsExactly("The drives will be full within 3 hours");
+    }
+
+    @Test
+    void singleFailedRequestsAreNoFinding() {
+        samples.add(sample(0, 0, 9));
+        assertThat(kinds()).isEmpty();
+        samples.add(sample(1, 0, 1));
+        assertThat(kinds()).containsExactly(Kind.REQUESTS_FAIL);
+    }
+
+    @Test
+    void aStoreThatIsNoTrialNeedsABackup() {
+        services = List.of(storage("up", "up", 10L << 30));
+        assertThat(kinds()).contains(Kind.NO_BACKUP);
+    }
+
+    @Test
+    void aMutedProblemIsANoticeUntilTheMuteEnds() {
+        deletions.add(new StoreFacts.MassDeletion("default", "photos", "THEN", 450));
+        mutes.add(new Mute(Kind.MASS_DELETION, now.plusSeconds(1)));
+        assertThat(collector.collect()).hasSize(1).noneMatch(Finding::isProblem);
+        now = now.plusSeconds(1);
+        assertThat(collector.collect()).hasSize(1).allMatch(Finding::isProblem);
+    }
+
+    @Test
+    void theFindingsOfOneGatewayAreSharedAndWithdrawn() {
+        own.add(new Finding(Kind.CERTIFICATE, Severity.WARN, "It expires", ""));
+        collector.synchronize();
+        own.clear();
+        assertThat(kinds()).containsExactly(Kind.CERTIFICATE);
+        collector.synchronize();
+        assertThat(kinds()).isEmpty();
+    }
+
+    @Test
+    void aCertificateIsAFindingOnlyWhenItsRenewalIsLate() {
+        assertThat(certificate(90, 15)).isEmpty();
+        assertThat(certificate(6, 2)).isEmpty();
+        assertThat(certificate(90, 13)).contains(Severity.WARN);
+        assertThat(certificate(90, -1)).contains(Severity.BAD);
+    }
+
+    @Test
+    void everyKindIsDocumented() throws IOException {
+        String document = Files.readString(Checkout.root().resolve("docs/operations/alerts.md"));
+        assertThat(Kind.values())
+                .filteredOn(kind -> !document.contains("`" + kind + "`"))
+                .containsExactly(Kind.OTHER);
+    }
+
+    private Optional<Severity> certificate(int days, int daysLeft) {
+        Instant end = now.plus(Duration.ofDays(daysLeft));
+        return CertificateFindings.ofExpiry(end.minus(Duration.ofDays(days)), end, now)
+                .map(Finding::severity);
+    }
+
+    private List<Kind> kinds() {
+        return collector.collect().stream().map(Finding::kind).toList();
+    }
+
+    private static TrafficStatistics sample(int minute, long used, long failures) {
+        return new TrafficStatistics(
+                Instant.EPOCH.plusSeconds(60L * minute),
+                Duration.ofSeconds(10),
+                new TrafficStatistics.Requests(10, 0, 0, 0, 0),
+                0,
+                failures,
+                List.of(),
+                0,
+                0,
+                0,
+                used,
+                100);
+    }
+
+    private static RedundancyReport report(String summary, Finding... findings) {
+        return new RedundancyReport(
+                State.COMPLETE,
+                RedundancyScheme.copies(2),
+                1,
+                0,
+                0,
+                summary,
+                "",
+                new StoredObjects(1, 0, 0, 0, 0, 0),
+                new Repair(0, 0, 0),
+                List.of(),
+                LastBackup.NONE,
+                List.of(findings));
+    }
+
+    private Node storage(String state, String driveState, long used) {
+        return Node.newBuilder()
+                .setNodeId(UUID.randomUUID().toString())
+                .setName("node-1")
+                .setRole(Role.ROLE_STORAGE)
+                .setState(EnumWords.parse(NodeState.class, state).orElseThrow())
+                .setGrpcAddress("host:1")
+                .setUnreachable(driveState.equals("unreachable"))
+                .addDrives(Drive.newBuilder()
+                        .setDriveId(UUID.randomUUID().toString())
+                        .setFolder("/data/drive-1")
+                        .setDevice("/dev/sdc")
+                        .setReadable(!driveState.equals("down"))
+                        .setWritable(!driveState.equals("read-only"))
+                        .setProblem(driveState.equals("down") ? driveProblem : "")
+                        .setCapacityBytes(100)
+                        .setUsedBytes(used)
+                        .setUsableBytes(100 - used))
+                .build();
+    }
+
+    @Override
+    public ClusterView cluster() {
+        return ClusterView.newBuilder()
+                .setRegion("r")
+                .addAllNodes(services)
+                .addAllDrainingDrives(draining)
+                .build();
+    }
+
+    @Override
+    public CountTasksResponse tasks() {
+        return CountTasksResponse.newBuilder().addAllCounts(tasks).build();
+    }
+
+    @Override
+    public DrainDelays drainDelays() {
+        return new DrainDelays(Map.of(services.getFirst().getDrives(0).getDriveId(), "no drive has room"));
+    }
+
+    @Override
+    public boolean isDeletionHalted() {
+        return halted.getAsBoolean();
+    }
+
+    @Override
+    public List<TrafficStatistics> traffic(Instant after) {
+        return samples;
+    }
+
+    @Override
+    public List<StoreFacts.MassDeletion> massDeletions() {
+        return deletions;
+    }
+
+    @Override
+    public List<Finding> sharedFindings() {
+        return shared;
+    }
+
+    @Override
+    public void share(List<Finding> findings) {
+        shared = findings;
+    }
+
+    @Override
+    public Optional<String> problem() {
+        return outage;
+    }
+
+    @Override
+    public boolean isFull() {
+        return false;
+    }
+}

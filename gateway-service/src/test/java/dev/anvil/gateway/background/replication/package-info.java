@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.gateway.background.replication;
+
+import org.jspecify.annotations.NullMarked;

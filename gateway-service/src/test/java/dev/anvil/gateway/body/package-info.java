@@ -1,4 +1,0 @@
-@NullMarked
-package dev.anvil.gateway.body;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.anvil.gateway.cache;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.anvil.gateway.cluster;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.anvil.gateway.content;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.anvil.gateway.encryption;
-
-import org.jspecify.annotations.NullMarked;

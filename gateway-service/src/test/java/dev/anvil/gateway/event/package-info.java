@@ -1,4 +1,0 @@
-@NullMarked
-package dev.anvil.gateway.event;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.anvil.gateway.grpc;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.anvil.gateway.http;
-
-import org.jspecify.annotations.NullMarked;

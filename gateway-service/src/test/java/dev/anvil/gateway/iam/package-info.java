@@ -1,4 +1,0 @@
-@NullMarked
-package dev.anvil.gateway.iam;
-
-import org.jspecify.annotations.NullMarked;

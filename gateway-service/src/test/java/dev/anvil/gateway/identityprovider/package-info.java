@@ -1,4 +1,0 @@
-@NullMarked
-package dev.anvil.gateway.identityprovider;
-
-import org.jspecify.annotations.NullMarked;

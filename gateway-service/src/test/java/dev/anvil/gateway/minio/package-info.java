@@ -1,4 +1,0 @@
-@NullMarked
-package dev.anvil.gateway.minio;
-
-import org.jspecify.annotations.NullMarked;

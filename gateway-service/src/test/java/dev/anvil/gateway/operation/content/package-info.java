@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.gateway.operation.content;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.gateway.operation.encryption;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.anvil.gateway.outbound;
-
-import org.jspecify.annotations.NullMarked;

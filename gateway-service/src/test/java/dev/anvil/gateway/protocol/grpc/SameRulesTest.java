@@ -1,0 +1,337 @@
+package dev.anvil.gateway.protocol.grpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import dev.anvil.api.v1.AuthServiceGrpc;
+import dev.anvil.api.v1.BeginUploadRequest;
+import dev.anvil.api.v1.CompleteUploadRequest;
+import dev.anvil.api.v1.CopyObjectRequest;
+import dev.anvil.api.v1.DeleteObjectRequest;
+import dev.anvil.api.v1.GetAccessTokenRequest;
+import dev.anvil.api.v1.GetObjectRequest;
+import dev.anvil.api.v1.ObjectMetadata;
+import dev.anvil.api.v1.ObjectServiceGrpc;
+import dev.anvil.api.v1.PutObjectRequest;
+import dev.anvil.api.v1.PutObjectResponse;
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.gateway.backend.catalogue.Usage;
+import dev.anvil.gateway.memory.MemoryGateway;
+import dev.anvil.gateway.memory.Reply;
+import dev.anvil.gateway.protocol.s3.ServiceFailureToS3ErrorConverter;
+import dev.anvil.model.AdminRole;
+import dev.anvil.model.AppPolicy;
+import dev.anvil.model.BucketName;
+import dev.anvil.model.Quota;
+import dev.anvil.model.VersionId;
+import dev.anvil.runtime.failure.GrpcStatusConverter;
+import dev.anvil.s3.error.S3ErrorCode;
+import io.grpc.Metadata;
+import io.grpc.StatusException;
+import io.grpc.stub.BlockingClientCall;
+import io.grpc.stub.MetadataUtils;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The rules for objects are the same through every protocol. */
+final class SameRulesTest {
+    private static final String CONTENT = "meow";
+    private static final String DONE = "";
+
+    /** The ways to create the object {@code photos/cat}. */
+    enum Write {
+        PUT,
+        FORM,
+        ARCHIVE,
+        REPLICA,
+        COPY,
+        MULTIPART,
+        GRPC_PUT,
+        GRPC_COPY,
+        GRPC_MULTIPART
+    }
+
+    private final MemoryApi api = new MemoryApi();
+    private final MemoryGateway gateway = api.gateway;
+    private final ObjectServiceGrpc.ObjectServiceBlockingV2Stub objects = signIn();
+
+    @BeforeEach
+    void createBuckets() {
+        prepare("/sources", "");
+        prepare("/sources/cat", CONTENT, "x-amz-tagging", "kind=pet", "x-amz-storage-class", "STANDARD_IA");
+        // The form has no signature.
+        prepare("/photos", "x-amz-bucket-object-lock-enabled", "true", "x-amz-acl", "public-read-write");
+    }
+
+    @AfterEach
+    void close() {
+        api.close();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void objectGetsTheDefaultEncryptionAndAChecksum(Write way) throws Exception {
+        prepare("/photos?encryption", """
+                <ServerSideEncryptionConfiguration><Rule><ApplyServerSideEncryptionByDefault>
+                <SSEAlgorithm>AES256</SSEAlgorithm>
+                </ApplyServerSideEncryptionByDefault></Rule></ServerSideEncryptionConfiguration>""");
+
+        assertThat(write(way)).isEqualTo(DONE);
+
+        Reply read = gateway.send("GET", "/photos/cat", "x-amz-checksum-mode", "ENABLED");
+        assertThat(read.text()).isEqualTo(CONTENT);
+        assertThat(read.headers())
+                .containsEntry("x-amz-server-side-encryption", "AES256")
+                .containsKey("x-amz-checksum-crc64nvme")
+                .doesNotContainKey("x-amz-storage-class");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void objectGetsTheDefaultRetention(Write way) throws Exception {
+        lockFor30Days();
+
+        assertThat(write(way)).isEqualTo(DONE);
+
+        assertThat(gateway.send("HEAD", "/photos/cat").header("x-amz-object-lock-mode"))
+                .isEqualTo("GOVERNANCE");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void bucketPolicyDeniesAWrite(Write way) throws Exception {
+        deny("photos", "s3:PutObject");
+
+        assertRefused(way, "AccessDenied");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void quotaRefusesAWrite(Write way) throws Exception {
+        gateway.usage.everywhere = new Usage(3, 0);
+        gateway.buckets.limit(new BucketName("photos"), new Bucket.Quotas(new Quota(null, 3L), Quota.NONE));
+
+        assertRefused(way, "QuotaExceeded");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void fullCatalogueRefusesAWrite(Write way) throws Exception {
+        gateway.catalogueFull = true;
+
+        assertRefused(way, S3ErrorCode.INSUFFICIENT_STORAGE.code());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"sources, s3:GetObject", "sources, s3:GetObjectTagging", "photos, s3:PutObjectTagging"})
+    void copyNeedsThePermissionsForItsSourceAndItsTags(String bucket, String action) throws Exception {
+        deny(bucket, action);
+
+        assertRefused(Write.COPY, "AccessDenied");
+        assertRefused(Write.GRPC_COPY, "AccessDenied");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"s3:GetObject, ''", "s3:GetObjectVersion, AccessDenied"})
+    void readOfAVersionHasItsOwnPermission(String denied, String expected) throws Exception {
+        String version = gateway.send("PUT", "/photos/cat", CONTENT).header("x-amz-version-id");
+        deny("photos", denied);
+        GetObjectRequest request = GetObjectRequest.newBuilder()
+                .setBucketName("photos")
+                .setObjectKey("cat")
+                .setVersionId(version)
+                .build();
+
+        assertThat(gateway.send("GET", "/photos/cat?versionId=" + version).code())
+                .isEqualTo(expected);
+        assertThat(codeOf(() -> objects.getObject(request).read())).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"s3:DeleteObject, ''", "s3:DeleteObjectVersion, AccessDenied"})
+    void deletionOfAVersionHasItsOwnPermission(String denied, String expected) throws Exception {
+        deny("photos", denied);
+
+        assertThat(deleteNewVersion()).containsOnly(expected);
+    }
+
+    @Test
+    void deletionDoesNotBypassRetentionUnasked() throws Exception {
+        lockFor30Days();
+
+        assertThat(deleteNewVersion()).containsOnly("AccessDenied");
+    }
+
+    private List<String> deleteNewVersion() throws Exception {
+        String version = gateway.send("PUT", "/photos/cat", CONTENT).header("x-amz-version-id");
+        DeleteObjectRequest request = DeleteObjectRequest.newBuilder()
+                .setBucketName("photos")
+                .setObjectKey("cat")
+                .setVersionId(version)
+                .build();
+        return List.of(
+                codeOf(() -> objects.deleteObject(request)),
+                gateway.send("DELETE", "/photos/cat?versionId=" + version).code());
+    }
+
+    private void assertRefused(Write way, String code) throws Exception {
+        assertThat(write(way)).isEqualTo(code);
+        assertThat(gateway.send("HEAD", "/photos/cat").status()).isEqualTo(404);
+    }
+
+    /** Returns the error code of S3. */
+    private String write(Write way) throws Exception {
+        return switch (way) {
+            case PUT -> gateway.send("PUT", "/photos/cat", CONTENT).code();
+            case FORM ->
+                gateway.send("POST", "/photos", form(), "content-type", "multipart/form-data; boundary=b")
+                        .code();
+            case ARCHIVE ->
+                gateway.send("PUT", "/photos/all.tar", tar(), "x-amz-meta-snowball-auto-extract", "true")
+                        .code();
+            case REPLICA ->
+                gateway.send(
+                                "PUT",
+                                "/photos/cat?versionId="
+                                        + VersionId.create(MemoryGateway.START).value(),
+                                CONTENT,
+                                "x-minio-source-replication-request",
+                                "true",
+                                "x-minio-source-mtime",
+                                MemoryGateway.START.toString())
+                        .code();
+            case COPY ->
+                gateway.send("PUT", "/photos/cat", "x-amz-copy-source", "sources/cat")
+                        .code();
+            case MULTIPART -> multipart();
+            case GRPC_PUT -> codeOf(() -> grpcPut(ObjectMetadata.newBuilder()));
+            case GRPC_COPY ->
+                codeOf(() -> objects.copyObject(CopyObjectRequest.newBuilder()
+                        .setSourceBucket("sources")
+                        .setSourceKey("cat")
+                        .setBucketName("photos")
+                        .setObjectKey("cat")
+                        .build()));
+            case GRPC_MULTIPART -> codeOf(this::grpcMultipart);
+        };
+    }
+
+    private static String form() {
+        return """
+                --b\r
+                Content-Disposition: form-data; name="key"\r
+                \r
+                cat\r
+                --b\r
+                Content-Disposition: form-data; name="file"; filename="cat"\r
+                \r
+                %s\r
+                --b--""".formatted(CONTENT);
+    }
+
+    private static byte[] tar() throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (TarArchiveOutputStream tar = new TarArchiveOutputStream(bytes)) {
+            TarArchiveEntry entry = new TarArchiveEntry("cat");
+            entry.setSize(CONTENT.length());
+            tar.putArchiveEntry(entry);
+            tar.write(CONTENT.getBytes(StandardCharsets.UTF_8));
+            tar.closeArchiveEntry();
+        }
+        return bytes.toByteArray();
+    }
+
+    private String multipart() {
+        Reply begun = gateway.send("POST", "/photos/cat?uploads");
+        if (!begun.code().equals(DONE)) {
+            return begun.code();
+        }
+        String upload = "/photos/cat?uploadId=" + begun.element("UploadId");
+        String etag = gateway.send("PUT", upload + "&partNumber=1", CONTENT).header("etag");
+        String part = "<Part><PartNumber>1</PartNumber><ETag>" + etag + "</ETag></Part>";
+        return gateway.send("POST", upload, "<CompleteMultipartUpload>" + part + "</CompleteMultipartUpload>")
+                .code();
+    }
+
+    private PutObjectResponse grpcPut(ObjectMetadata.Builder metadata) throws StatusException, InterruptedException {
+        BlockingClientCall<PutObjectRequest, PutObjectResponse> call = objects.putObject();
+        call.write(PutObjectRequest.newBuilder()
+                .setMetadata(metadata.setBucketName("photos").setObjectKey("cat"))
+                .build());
+        call.write(PutObjectRequest.newBuilder()
+                .setChunk(ByteString.copyFromUtf8(CONTENT))
+                .build());
+        call.halfClose();
+        return call.read();
+    }
+
+    private PutObjectResponse grpcMultipart() throws StatusException, InterruptedException {
+        String id = objects.beginUpload(BeginUploadRequest.newBuilder()
+                        .setBucketName("photos")
+                        .setObjectKey("cat")
+                        .build())
+                .getUploadId();
+        String etag = grpcPut(ObjectMetadata.newBuilder().setUploadId(id).setPartNumber(1))
+                .getEtag();
+        CompleteUploadRequest.Builder request = CompleteUploadRequest.newBuilder()
+                .setBucketName("photos")
+                .setObjectKey("cat")
+                .setUploadId(id);
+        request.addPartsBuilder().setPartNumber(1).setEtag(etag);
+        return objects.completeUpload(request.build());
+    }
+
+    private static String codeOf(Callable<?> call) throws Exception {
+        try {
+            call.call();
+            return DONE;
+        } catch (StatusException e) {
+            return ServiceFailureToS3ErrorConverter.translate(
+                            GrpcStatusConverter.fromStatus(e.getStatus().asRuntimeException(e.getTrailers())))
+                    .code()
+                    .code();
+        }
+    }
+
+    private void lockFor30Days() {
+        prepare("/photos?object-lock", """
+                <ObjectLockConfiguration><ObjectLockEnabled>Enabled</ObjectLockEnabled><Rule><DefaultRetention>
+                <Mode>GOVERNANCE</Mode><Days>30</Days></DefaultRetention></Rule></ObjectLockConfiguration>""");
+    }
+
+    private void deny(String bucket, String action) {
+        String policy = """
+                {"Statement":[{"Effect":"Deny","Principal":"*","Action":"%s","Resource":"arn:aws:s3:::%s/cat"}]}""".formatted(action, bucket);
+        prepare("/" + bucket + "?policy", policy);
+    }
+
+    private void prepare(String path, String... bodyAndHeaders) {
+        assertThat(gateway.send("PUT", path, bodyAndHeaders).code()).isEqualTo(DONE);
+    }
+
+    private ObjectServiceGrpc.ObjectServiceBlockingV2Stub signIn() {
+        String key = "APPAPPAPPAPPAPPAPPAP";
+        api.credentials.put(key, MemoryGateway.credential("acme", key, AdminRole.NONE, new AppPolicy("*", "*")));
+        String token = AuthServiceGrpc.newBlockingStub(api.channel)
+                .getAccessToken(GetAccessTokenRequest.newBuilder()
+                        .setClientId(key)
+                        .setClientSecret("secret")
+                        .build())
+                .getAccessToken();
+        Metadata headers = new Metadata();
+        headers.put(BearerInterceptor.AUTHORIZATION, "Bearer " + token);
+        return ObjectServiceGrpc.newBlockingV2Stub(api.channel)
+                .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers));
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.gateway.protocol.history;
+
+import org.jspecify.annotations.NullMarked;

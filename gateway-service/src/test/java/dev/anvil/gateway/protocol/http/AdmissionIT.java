@@ -1,0 +1,108 @@
+package dev.anvil.gateway.protocol.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.anvil.gateway.backend.catalogue.Credential;
+import dev.anvil.gateway.protocol.s3.S3Response;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which places requests and their responses take. */
+@RunsIn(Level.CI)
+class AdmissionIT {
+    private static final int PLACES = 16;
+    private static final int MEBIBYTE = 1 << 20;
+    private static final String FORM = "POST /public HTTP/1.1\r\nContent-Type: multipart/form-data; boundary=x\r\n";
+    private static final String SIGN_IN = "POST / HTTP/1.1\r\nContent-Type: application/x-www-form-urlencoded\r\n";
+    private static final String GET_DOCUMENT = "GET /public?tagging HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n";
+    private static TestGateway gateway;
+
+    private final List<RawClient> clients = new ArrayList<>();
+
+    @BeforeAll
+    static void start() {
+        gateway = TestGateway.start("--anvil.gateway.max-requests=" + PLACES);
+        Credential app = gateway.store().addApp("ANVILPLACESACCESSKEY", "secret", "*|*");
+        gateway.store().addBucket("public", app.tenant().id(), Map.of("policy", """
+                {"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Principal": "*", "Action": "s3:*",
+                "Resource": ["arn:aws:s3:::public", "arn:aws:s3:::public/*"]}]}"""));
+    }
+
+    @AfterAll
+    static void stop() {
+        gateway.close();
+    }
+
+    @AfterEach
+    void allPlacesAreReleased() throws IOException {
+        for (RawClient client : clients) {
+            client.close();
+        }
+        await().until(() -> requests("served") + requests("waiting") == 0);
+    }
+
+    static Stream<IntFunction<S3Response>> documents() {
+        return Stream.of(
+                size -> S3Response.ok().text("x".repeat(size)),
+                size -> S3Response.ok().xml(xml -> xml.element("Large", "x".repeat(size))));
+    }
+
+    @ParameterizedTest
+    @MethodSource("documents")
+    void anUnreadResponseHasPlacesForItsSize(IntFunction<S3Response> document) throws IOException {
+        gateway.store().tagging = document.apply(11 * MEBIBYTE);
+
+        RawClient client = send(GET_DOCUMENT);
+
+        await().until(() -> requests("served") == 8);
+        assertThat(client.receive(false).body().length()).isGreaterThanOrEqualTo(11 * MEBIBYTE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {FORM, SIGN_IN})
+    void aVisitorOvertakesRequestsThatHaveShownNoRight(String head) throws IOException {
+        gateway.store().tagging = S3Response.ok();
+        for (int i = 0; i < 2 * PLACES; i++) {
+            send(head + "Host: 127.0.0.1\r\nContent-Length: 10000\r\n\r\n--x\r\n");
+        }
+        await().until(() -> requests("waiting") > 0);
+
+        assertThat(requests("served")).isLessThanOrEqualTo(PLACES / 4);
+        assertThat(send(GET_DOCUMENT).receive(false).status()).isEqualTo(200);
+    }
+
+    @Test
+    void anAuthorizedFormLeavesThePlacesOfUnverifiedRequests() throws IOException {
+        for (int i = 0; i < PLACES / 2; i++) {
+            send(FORM + "Host: 127.0.0.1\r\nContent-Length: 5000000\r\n\r\n"
+                    + "--x\r\nContent-Disposition: form-data; name=\"key\"\r\n\r\na\r\n"
+                    + "--x\r\nContent-Disposition: form-data; name=\"file\"\r\n\r\n" + "a".repeat(100));
+        }
+        await().until(() -> requests("served") == PLACES / 2);
+    }
+
+    private RawClient send(String request) throws IOException {
+        RawClient client = RawClient.withSmallBuffer(gateway.s3Port());
+        clients.add(client);
+        client.send(request);
+        return client;
+    }
+
+    private static int requests(String state) {
+        return (int) gateway.meters().get("anvil.s3.requests." + state).gauge().value();
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.gateway.protocol.http;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.gateway.protocol.iam;
+
+import org.jspecify.annotations.NullMarked;

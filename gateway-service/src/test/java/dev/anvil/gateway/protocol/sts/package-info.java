@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.gateway.protocol.sts;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.anvil.gateway.region;
-
-import org.jspecify.annotations.NullMarked;

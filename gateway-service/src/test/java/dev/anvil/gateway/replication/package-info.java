@@ -1,4 +1,0 @@
-@NullMarked
-package dev.anvil.gateway.replication;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.anvil.gateway.s3.bucket;
-
-import org.jspecify.annotations.NullMarked;

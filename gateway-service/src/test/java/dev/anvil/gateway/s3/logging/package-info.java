@@ -1,4 +1,0 @@
-@NullMarked
-package dev.anvil.gateway.s3.logging;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.gateway.security.acl;
+
+import org.jspecify.annotations.NullMarked;

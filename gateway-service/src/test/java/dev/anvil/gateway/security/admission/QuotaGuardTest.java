@@ -1,0 +1,130 @@
+package dev.anvil.gateway.security.admission;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.gateway.backend.catalogue.Usage;
+import dev.anvil.gateway.backend.catalogue.UsageSource;
+import dev.anvil.model.BucketId;
+import dev.anvil.model.BucketName;
+import dev.anvil.model.Quota;
+import dev.anvil.model.RegionName;
+import dev.anvil.model.TenantId;
+import dev.anvil.runtime.failure.ServiceFailure;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+class QuotaGuardTest {
+    private final AtomicLong now = new AtomicLong();
+    private final Counted source = new Counted();
+    private final QuotaGuard guard = new QuotaGuard(source, now::get);
+
+    private static final class Counted implements UsageSource {
+        private Usage usage = new Usage(0, 0);
+        private int questions;
+        private boolean unavailable;
+
+        @Override
+        public Usage ofBucket(BucketName bucket) {
+            questions++;
+            if (unavailable) {
+                throw ServiceFailure.unavailable("unavailable", new IllegalStateException());
+            }
+            return usage;
+        }
+
+        @Override
+        public Usage ofTenant(TenantId tenant) {
+            return ofBucket(new BucketName("any"));
+        }
+    }
+
+    private static Bucket bucket(Quota own, Quota ofTenant) {
+        return new Bucket(
+                BucketId.create(),
+                new BucketName("photos"),
+                TenantId.create(),
+                "tenant",
+                "c".repeat(64),
+                "owner",
+                new RegionName("eu-west-1"),
+                Instant.EPOCH,
+                Map.of(),
+                new Bucket.Quotas(own, ofTenant));
+    }
+
+    private static Quota bytes(long max) {
+        return new Quota(max, null);
+    }
+
+    private static Quota objects(long max) {
+        return new Quota(null, max);
+    }
+
+    @Test
+    void ignoresBucketsWithoutQuota() {
+        guard.admit(bucket(Quota.NONE, Quota.NONE), 1, Long.MAX_VALUE);
+        assertThat(source.questions).isZero();
+    }
+
+    @Test
+    void estimatesUsageBetweenQueries() {
+        Bucket bucket = bucket(bytes(100), Quota.NONE);
+        source.usage = new Usage(1, 40);
+        guard.admit(bucket, 1, 60);
+        assertThatThrownBy(() -> guard.admit(bucket, 1, 1))
+                .isInstanceOfSatisfying(
+                        ServiceFailure.class,
+                        failure -> assertThat(failure.reason()).isEqualTo("QUOTA_EXCEEDED"))
+                .hasMessageContaining("bucket 'photos' would exceed its quota of 100 bytes (used: 100, requested: 1)");
+        assertThat(source.questions).isEqualTo(1);
+    }
+
+    @Test
+    void slowUploadsCannotUseTheSameFreeSpace() {
+        Bucket bucket = bucket(Quota.NONE, bytes(100));
+        guard.admit(bucket, 1, 90);
+        now.addAndGet(Duration.ofSeconds(2).toNanos());
+        guard.admit(bucket, 1, 90);
+
+        guard.confirm(bucket, 90);
+
+        assertThatThrownBy(() -> guard.confirm(bucket, 90)).hasMessageContaining("used: 90, requested: 90");
+    }
+
+    @Test
+    void aHugeDeclaredLengthDoesNotOverflowTheEstimate() {
+        source.usage = new Usage(1, 40);
+
+        assertThatThrownBy(() -> guard.admit(bucket(bytes(100), Quota.NONE), 1, Long.MAX_VALUE))
+                .hasMessageContaining("used: 40");
+    }
+
+    @Test
+    void noticesFreedSpaceAfterASecond() {
+        Bucket bucket = bucket(objects(1), Quota.NONE);
+        source.usage = new Usage(1, 10);
+        assertThatThrownBy(() -> guard.admit(bucket, 1, 1)).hasMessageContaining("1 objects (used: 1)");
+        source.usage = new Usage(0, 0);
+        now.addAndGet(Duration.ofSeconds(2).toNanos());
+        assertThatCode(() -> guard.admit(bucket, 1, 1)).doesNotThrowAnyException();
+    }
+
+    @Test
+    void tenantQuotaCoversAllBuckets() {
+        source.usage = new Usage(5, 50);
+        assertThatThrownBy(() -> guard.admit(bucket(Quota.NONE, bytes(50)), 1, 1))
+                .hasMessageContaining("the tenant of the bucket");
+    }
+
+    @Test
+    void acceptsUploadsDuringAnOutage() {
+        source.unavailable = true;
+        assertThatCode(() -> guard.admit(bucket(bytes(1), Quota.NONE), 1, 100)).doesNotThrowAnyException();
+    }
+}

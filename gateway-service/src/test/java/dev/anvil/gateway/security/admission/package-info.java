@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.gateway.security.admission;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.gateway.security.identityprovider;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.anvil.gateway.setting;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.anvil.gateway.sharedcache;
-
-import org.jspecify.annotations.NullMarked;

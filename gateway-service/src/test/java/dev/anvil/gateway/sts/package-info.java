@@ -1,4 +1,0 @@
-@NullMarked
-package dev.anvil.gateway.sts;
-
-import org.jspecify.annotations.NullMarked;

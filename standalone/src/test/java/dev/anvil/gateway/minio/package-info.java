@@ -1,5 +1,0 @@
-/** Test code that uses the encryption of the gateway. */
-@NullMarked
-package dev.anvil.gateway.minio;
-
-import org.jspecify.annotations.NullMarked;
