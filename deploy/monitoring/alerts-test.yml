@@ -204,9 +204,9 @@ tests:
     interval: 1m
     input_series:
       # Placement forgets a lost node after ten minutes. The alert continues until an operator acts.
-      - { series: "anvil_membership_members{role=\"storage\",state=\"down\",instance=\"m1\"}", values: "1x9 0x50" }
-      - { series: "anvil_membership_members{role=\"storage\",state=\"lost\",instance=\"m1\"}", values: "0x9 1x30 0x20" }
-      - { series: "anvil_membership_members{role=\"storage\",state=\"up\",instance=\"m1\"}", values: "5x60" }
+      - { series: "anvil_membership_services{role=\"storage\",state=\"down\",instance=\"m1\"}", values: "1x9 0x50" }
+      - { series: "anvil_membership_services{role=\"storage\",state=\"lost\",instance=\"m1\"}", values: "0x9 1x30 0x20" }
+      - { series: "anvil_membership_services{role=\"storage\",state=\"up\",instance=\"m1\"}", values: "5x60" }
     promql_expr_test:
       - expr: ALERTS{alertname="AnvilMembersDown",alertstate="firing"}
         eval_time: 9m
@@ -359,9 +359,9 @@ tests:
       # Clients with slow downloads, and gateways that were removed by scaling down.
       - { series: 'anvil_s3_requests_seconds_bucket{operation="GetObject",le="5.0"}', values: "0x60" }
       - { series: 'anvil_s3_requests_seconds_bucket{operation="GetObject",le="+Inf"}', values: "0+600x60" }
-      - { series: 'anvil_membership_members{role="gateway",state="down"}', values: "2x60" }
-      - { series: 'anvil_membership_members{role="storage",state="down"}', values: "0x60" }
-      - { series: 'anvil_membership_members{role="storage",state="lost"}', values: "0x60" }
+      - { series: 'anvil_membership_services{role="gateway",state="down"}', values: "2x60" }
+      - { series: 'anvil_membership_services{role="storage",state="down"}', values: "0x60" }
+      - { series: 'anvil_membership_services{role="storage",state="lost"}', values: "0x60" }
       - { series: 'grpc_server_seconds_count{rpc_service="anvil.v1.ObjectService",grpc_status_code="OK"}', values: "0+600x60" }
       - { series: 'grpc_server_seconds_count{rpc_service="anvil.v1.ObjectService",grpc_status_code="CANCELLED"}', values: "0+60x60" }
       - { series: 'anvil_tasks_overdue_seconds{state="pending",type="reclaim_blob"}', values: "20x60" }

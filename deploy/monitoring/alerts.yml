@@ -148,7 +148,7 @@ groups:
           description: "Full drives refuse writes."
           runbook: docs/operations/monitoring.md#anvildrivealmostfull
       - alert: AnvilMembersDown
-        expr: max(sum by (instance) (anvil_membership_members{role="storage",state=~"down|lost"})) > 0
+        expr: max(sum by (instance) (anvil_membership_services{role="storage",state=~"down|lost"})) > 0
         for: 5m
         labels: { severity: critical }
         annotations:

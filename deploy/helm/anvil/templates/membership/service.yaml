@@ -9,7 +9,7 @@ metadata:
     anvil.dev/metrics: "true"
 spec:
   clusterIP: None
-  # Members must find each other before they are ready.
+  # Peers must find each other before they are ready.
   publishNotReadyAddresses: true
   selector: {{- include "anvil.selector" $c | nindent 4 }}
   ports:

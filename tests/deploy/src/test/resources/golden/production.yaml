@@ -680,7 +680,7 @@ metadata:
     anvil.dev/metrics: "true"
 spec:
   clusterIP: None
-  # Members must find each other before they are ready.
+  # Peers must find each other before they are ready.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/name: anvil
@@ -2479,7 +2479,7 @@ spec:
             description: "Full drives refuse writes."
             runbook: docs/operations/monitoring.md#anvildrivealmostfull
         - alert: AnvilMembersDown
-          expr: max(sum by (instance) (anvil_membership_members{role="storage",state=~"down|lost"})) > 0
+          expr: max(sum by (instance) (anvil_membership_services{role="storage",state=~"down|lost"})) > 0
           for: 5m
           labels: { severity: critical }
           annotations:

@@ -451,7 +451,7 @@ metadata:
     anvil.dev/metrics: "true"
 spec:
   clusterIP: None
-  # Members must find each other before they are ready.
+  # Peers must find each other before they are ready.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/name: anvil

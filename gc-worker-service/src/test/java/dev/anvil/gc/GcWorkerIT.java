@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.google.protobuf.ByteString;
 import dev.anvil.admin.v1.Role;
 import dev.anvil.admin.v1.TaskType;
-import dev.anvil.erasure.ErasureCoderFactory;
+import dev.anvil.erasure.ErasureCoding;
 import dev.anvil.metadata.v1.BlobLayout;
 import dev.anvil.metadata.v1.BlobState;
 import dev.anvil.metadata.v1.BlobStatus;
@@ -58,7 +58,7 @@ class GcWorkerIT {
 
     @Test
     void repairUsesTheConfiguredCoder() {
-        assertThat(worker.getBean(ErasureCoderFactory.class).name()).matches("vector-[0-9]+|bytes");
+        assertThat(worker.getBean(ErasureCoding.class).name()).matches("vector-[0-9]+|bytes");
     }
 
     @Test

@@ -9,10 +9,10 @@ import dev.anvil.admin.v1.SetNodeStateRequest;
 import dev.anvil.membership.v1.MembershipServiceGrpc;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
-import dev.anvil.runtime.channel.InProcessServerRegistry;
+import dev.anvil.runtime.channel.InProcessServers;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClusterSecret;
-import dev.anvil.runtime.credential.ClusterSecretProof;
+import dev.anvil.runtime.credential.ServiceCredential;
 import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.membership.DriveView;
 import dev.anvil.runtime.membership.MembershipLink;
@@ -65,8 +65,8 @@ class MembershipServiceIT {
     private static final String SECRET = "a secret for this test only";
 
     private final ServiceChannelFactory channels = new ServiceChannelFactory(
-            new ClusterSecretProof(ClusterSecret.of(SECRET), InstantSource.system()),
-            new InProcessServerRegistry(),
+            new ServiceCredential(ClusterSecret.of(SECRET), InstantSource.system()),
+            new InProcessServers(),
             Optional.empty());
     private final List<MembershipLink> links = new ArrayList<>();
     private final NodeId node = NodeId.create();
@@ -78,7 +78,7 @@ class MembershipServiceIT {
     /** The tests share it, because each has nodes of its own. */
     private static ConfigurableApplicationContext service;
 
-    private HostPort member;
+    private HostPort peer;
 
     @BeforeAll
     static void startService() {
@@ -90,7 +90,7 @@ class MembershipServiceIT {
         if (!service.isActive()) {
             startService();
         }
-        member = address();
+        peer = address();
     }
 
     @AfterEach
@@ -119,7 +119,7 @@ class MembershipServiceIT {
         assertThat(seen.drives()).containsExactly(drive);
         until(gateway, v -> v.nodes(NodeRole.MEMBERSHIP).size() == 1);
         assertThat(gateway.current().nodes(NodeRole.MEMBERSHIP).getFirst().address())
-                .isEqualTo(member);
+                .isEqualTo(peer);
 
         storage.close();
         until(gateway, v -> is(v, NodeState.DOWN));
@@ -132,7 +132,7 @@ class MembershipServiceIT {
     void serviceWithBrokenStreamIsSuspectThenDownAndReturns() {
         MembershipLink gateway = link(new NodeAnnouncement(
                 NodeId.create(), NodeRole.GATEWAY, new HostPort("127.0.0.1", 7002), "", List.of()));
-        ManagedChannel channel = channels.open(member);
+        ManagedChannel channel = channels.open(peer);
         var requests = MembershipServiceGrpc.newStub(channel).register(new Ignoring());
         requests.onNext(dev.anvil.membership.v1.Announcement.newBuilder()
                 .setNodeId(node.toString())
@@ -151,7 +151,7 @@ class MembershipServiceIT {
 
     @Test
     void describesTheRegionAndRefusesAMalformedNodeId() {
-        ManagedChannel channel = channels.open(member);
+        ManagedChannel channel = channels.open(peer);
         var stub = MembershipServiceGrpc.newBlockingStub(channel);
         assertThat(stub.getView(GetViewRequest.getDefaultInstance()).getRegion())
                 .isEqualTo("test-region");
@@ -177,7 +177,7 @@ class MembershipServiceIT {
         String metrics = http("/actuator/prometheus");
         assertThat(metrics)
                 .contains("anvil_membership_refusals_total{reason=\"CLAIMED_TWICE\"}")
-                .containsPattern("anvil_membership_members\\{role=\"storage\",state=\"up\"} [1-9]");
+                .containsPattern("anvil_membership_services\\{role=\"storage\",state=\"up\"} [1-9]");
     }
 
     @Test
@@ -185,7 +185,7 @@ class MembershipServiceIT {
         service.close();
         int port = freePort();
         service = start(port);
-        member = address();
+        peer = address();
         MembershipLink storage = link(storageAt("127.0.0.1", 7001));
         MembershipLink gateway = link(new NodeAnnouncement(
                 NodeId.create(), NodeRole.GATEWAY, new HostPort("127.0.0.1", 7002), "", List.of()));
@@ -202,12 +202,12 @@ class MembershipServiceIT {
 
         until(gateway, v -> v.version() > whole && !v.settling() && is(v, NodeState.UP));
         assertThat(withoutTheDrive).isEmpty();
-        assertThat(storage.connectedTo()).contains(member);
+        assertThat(storage.connectedTo()).contains(peer);
     }
 
     @Test
     void refusesCallersWithoutTheClusterSecret() {
-        ManagedChannel stranger = NettyChannelBuilder.forAddress(member.host(), member.port())
+        ManagedChannel stranger = NettyChannelBuilder.forAddress(peer.host(), peer.port())
                 .usePlaintext()
                 .build();
         try {
@@ -237,8 +237,8 @@ class MembershipServiceIT {
         assertThat(http("/actuator/health")).contains("\"status\":\"UP\"");
         assertThat(http("/actuator/prometheus"))
                 .contains(
-                        "anvil_cluster_members{state=\"up\"} 1.0",
-                        "anvil_membership_members{",
+                        "anvil_cluster_peers{state=\"up\"} 1.0",
+                        "anvil_membership_services{",
                         "anvil_cluster_joins_total",
                         "anvil_cluster_leaves_total",
                         "anvil_cluster_gossip_total{",
@@ -254,7 +254,7 @@ class MembershipServiceIT {
 
     private MembershipLink link(NodeAnnouncement self) {
         MembershipLink link =
-                MembershipLinkFactory.link(channels, List.of(member), "", "node-1", () -> Optional.of(self));
+                MembershipLinkFactory.link(channels, List.of(peer), "", "node-1", () -> Optional.of(self));
         link.start();
         links.add(link);
         return link;

@@ -15,7 +15,7 @@ import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.blob.BlobPlacementStore;
 import dev.anvil.metadata.blob.BlobSqlParameters;
-import dev.anvil.metadata.blob.ShardDeletionSafetySettings;
+import dev.anvil.metadata.blob.ShardAgeSettings;
 import dev.anvil.metadata.bucket.HistorySettings;
 import dev.anvil.metadata.bucket.RegionalBucketRows;
 import dev.anvil.metadata.database.RegionalDatabase;
@@ -26,10 +26,10 @@ import dev.anvil.metadata.listing.GatewayListings;
 import dev.anvil.metadata.listing.ObjectLister;
 import dev.anvil.metadata.multipart.MultipartUploadCompleter;
 import dev.anvil.metadata.multipart.MultipartUploadStore;
-import dev.anvil.metadata.object.ObjectTagAclAndLockUpdater;
 import dev.anvil.metadata.object.ObjectVersionCommitter;
 import dev.anvil.metadata.object.ObjectVersionDeleter;
 import dev.anvil.metadata.object.ObjectVersionFinder;
+import dev.anvil.metadata.object.ObjectVersionUpdater;
 import dev.anvil.metadata.usage.RegionalUsageStore;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
@@ -58,8 +58,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 /** The catalogue of a region on a separate database, with short methods for common test steps. */
 public final class RegionalCatalogue implements AutoCloseable {
     public static final int CONNECTIONS = 24;
-    public static final ShardDeletionSafetySettings RULES =
-            new ShardDeletionSafetySettings(Duration.ofHours(24), Duration.ofHours(48), Duration.ofSeconds(30));
+    public static final ShardAgeSettings RULES =
+            new ShardAgeSettings(Duration.ofHours(24), Duration.ofHours(48), Duration.ofSeconds(30));
     public static final HistorySettings WITHOUT_HISTORY = new HistorySettings(Duration.ZERO, Duration.ofSeconds(1));
     public static final List<DriveId> DRIVES = IntStream.range(0, 6)
             .mapToObj(drive -> new DriveId(new UUID(0x4000, drive + 1)))
@@ -74,7 +74,7 @@ public final class RegionalCatalogue implements AutoCloseable {
     public final ObjectVersionCommitter commits;
     public final ObjectVersionFinder lookups;
     public final ObjectVersionDeleter deletions;
-    public final ObjectTagAclAndLockUpdater updates;
+    public final ObjectVersionUpdater updates;
     public final GatewayListings listings;
     public final MultipartUploadStore uploads;
     public final MultipartUploadCompleter completions;
@@ -86,11 +86,11 @@ public final class RegionalCatalogue implements AutoCloseable {
         this(RULES);
     }
 
-    public RegionalCatalogue(ShardDeletionSafetySettings rules) {
+    public RegionalCatalogue(ShardAgeSettings rules) {
         this(rules, new ServedDatabase(Schema.REGIONAL, CONNECTIONS));
     }
 
-    public RegionalCatalogue(ShardDeletionSafetySettings rules, ServedDatabase pool) {
+    public RegionalCatalogue(ShardAgeSettings rules, ServedDatabase pool) {
         this.pool = pool;
         jdbc = pool.jdbc();
         database = new RegionalDatabase(jdbc, pool.transactions());
@@ -99,7 +99,7 @@ public final class RegionalCatalogue implements AutoCloseable {
         commits = new ObjectVersionCommitter(database, parameters);
         lookups = new ObjectVersionFinder(database);
         deletions = new ObjectVersionDeleter(database, parameters, InstantSource.system());
-        updates = new ObjectTagAclAndLockUpdater(database);
+        updates = new ObjectVersionUpdater(database);
         listings = new GatewayListings(new ObjectLister(database));
         uploads = new MultipartUploadStore(database, parameters, InstantSource.system());
         completions = new MultipartUploadCompleter(database, parameters);

@@ -1,13 +1,13 @@
 package dev.anvil.standalone;
 
-import dev.anvil.cli.instance.InstanceVariableNames;
+import dev.anvil.cli.instance.InstanceVariables;
 import dev.anvil.cli.output.CommandOutputMixin;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.model.RegionName;
-import dev.anvil.runtime.channel.InProcessServerRegistry;
+import dev.anvil.runtime.channel.InProcessServers;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClusterSecret;
-import dev.anvil.runtime.credential.ClusterSecretProof;
+import dev.anvil.runtime.credential.ServiceCredential;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.runtime.tls.ClusterTls;
@@ -49,20 +49,20 @@ final class BootstrapCommand implements Callable<Integer> {
         List<HostPort> metadata =
                 HostPort.parseList("METADATA_ADDRS", environment.getOrDefault("METADATA_ADDRS", "127.0.0.1:50061"));
         ClusterSecret secret = ClusterSecret.of(environment.getOrDefault(
-                InstanceVariableNames.CLUSTER_SECRET, environment.getOrDefault("CLUSTER_SECRET", "")));
+                InstanceVariables.CLUSTER_SECRET, environment.getOrDefault("CLUSTER_SECRET", "")));
         RegionName region = region(environment.getOrDefault("REGION", ""));
         ManagedChannel channel = new ServiceChannelFactory(
-                        new ClusterSecretProof(secret, InstantSource.system()),
-                        new InProcessServerRegistry(),
+                        new ServiceCredential(secret, InstantSource.system()),
+                        new InProcessServers(),
                         ClusterTls.of(environment))
                 .open(metadata);
         try {
             InitialTenantCreator.InitialAccessKey key = new InitialTenantCreator(channel).run(region);
             output.show(
                     new Administrator(key.id(), key.secret(), region.value()),
-                    () -> InstanceVariableNames.ACCESS_KEY_ID + "=" + key.id() + "\n"
-                            + InstanceVariableNames.SECRET_ACCESS_KEY + "=" + key.secret() + "\n"
-                            + InstanceVariableNames.REGION + "=" + region);
+                    () -> InstanceVariables.ACCESS_KEY_ID + "=" + key.id() + "\n"
+                            + InstanceVariables.SECRET_ACCESS_KEY + "=" + key.secret() + "\n"
+                            + InstanceVariables.REGION + "=" + region);
             return 0;
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() != Status.Code.UNAVAILABLE) {

@@ -12,7 +12,7 @@ import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.runtime.setting.KnownSetting;
 import dev.anvil.runtime.setting.UnknownSetting;
 import dev.anvil.standalone.service.ServiceSettingsCheck;
-import dev.anvil.standalone.setting.PersistedStartOptions;
+import dev.anvil.standalone.setting.RememberedOptions;
 import dev.anvil.standalone.setting.SettingSources;
 import dev.anvil.standalone.setting.SettingSources.Shown;
 import dev.anvil.standalone.setting.SettingsFile;
@@ -223,8 +223,8 @@ final class ConfigCommands {
             names.addAll(now.keySet());
             // The running node records these itself.
             names.removeAll(Set.of(
-                    PersistedStartOptions.CATALOGUE,
-                    PersistedStartOptions.METADATA,
+                    RememberedOptions.CATALOGUE,
+                    RememberedOptions.METADATA,
                     KnownSetting.ANVIL_EXTERNAL_DATABASES.name()));
             return names.stream()
                     .filter(name -> !Objects.equals(started.get(name), now.get(name)))

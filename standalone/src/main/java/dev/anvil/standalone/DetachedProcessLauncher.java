@@ -2,7 +2,7 @@ package dev.anvil.standalone;
 
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.EnvFile;
-import dev.anvil.cli.instance.InstanceVariableNames;
+import dev.anvil.cli.instance.InstanceVariables;
 import dev.anvil.cli.instance.InvokedCommandName;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.model.DurableFile;
@@ -119,7 +119,7 @@ final class DetachedProcessLauncher {
 
     /** The instance only says where its secrets are, because people pass its output on when they ask for help. */
     String withSecrets(String text, EnvFile instance) throws IOException {
-        String key = InstanceVariableNames.SECRET_ENCRYPTION_KEY;
+        String key = InstanceVariables.SECRET_ENCRYPTION_KEY;
         if (text.contains(key + ", which ")) {
             DurableFile.write(folder.keyShown(), "");
         }
@@ -128,7 +128,7 @@ final class DetachedProcessLauncher {
                         key + "=" + instance.get(key).orElseThrow())
                 .replace(
                         ReadyMessage.HIDDEN_SECRET,
-                        instance.get(InstanceVariableNames.SECRET_ACCESS_KEY).orElse(ReadyMessage.HIDDEN_SECRET));
+                        instance.get(InstanceVariables.SECRET_ACCESS_KEY).orElse(ReadyMessage.HIDDEN_SECRET));
     }
 
     private static String supervisorScript() throws IOException {

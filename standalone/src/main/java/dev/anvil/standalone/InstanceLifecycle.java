@@ -1,7 +1,7 @@
 package dev.anvil.standalone;
 
 import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.cli.instance.InstanceVariableNames;
+import dev.anvil.cli.instance.InstanceVariables;
 import dev.anvil.cli.instance.ServiceAddresses;
 import dev.anvil.cli.output.Terminal;
 import dev.anvil.console.session.Credentials;
@@ -63,7 +63,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs all services in one process, from the start to the shutdown.
  * <pre>
- *   ports → secrets → PostgreSQL, services → region, tenant, app → drives found → files written: ready → console
+ *   ports → secrets → PostgreSQL, services → region, tenant, user → drives found → files written: ready → console
  *   signal → files removed → services drain → PostgreSQL stops
  * </pre>
  *
@@ -93,7 +93,7 @@ final class InstanceLifecycle {
     private final StartedComponents components = new StartedComponents();
 
     /** Null unless the instance is ready. Guarded by this. */
-    private @Nullable ReadyInstanceEnvFiles readyFiles;
+    private @Nullable ReadyFiles readyFiles;
 
     private volatile Optional<ConsoleProcessSupervisor> consoleProcess = Optional.empty();
 
@@ -131,7 +131,7 @@ final class InstanceLifecycle {
         requestedSettings.sources().write(folder);
         InstanceLogFile log = InstanceLogFile.to(folder.log(), settings.logFormat(), settings.logLevel());
         warnings.forEach(warning -> LOG.warn("Check the settings: {}", warning));
-        OutOfMemoryHeapDumps dumps = new OutOfMemoryHeapDumps(folder.dumps());
+        HeapDumps dumps = new HeapDumps(folder.dumps());
         DetachedProcessLauncher.lastExit().ifPresent(code -> reportCrash(code, dumps));
         if (dumps.setPath()) {
             BackgroundTask limit = BackgroundTask.every(Duration.ofHours(1), "heap-dumps", dumps::allowOnePerDay);
@@ -174,7 +174,7 @@ final class InstanceLifecycle {
         ReadinessWaiter.await(settings, services, progress);
         SecretCopies copies = new SecretCopies(settings, secrets, services, databases.join());
         services.rotations().serve(new NodeSecrets(services.hostId(), folder, secrets, copies));
-        setReadyFiles(new ReadyInstanceEnvFiles(
+        setReadyFiles(new ReadyFiles(
                 settings,
                 secrets,
                 databases.join()::urls,
@@ -263,7 +263,7 @@ final class InstanceLifecycle {
     }
 
     private void showEncryptionKey(Secrets secrets, boolean showSecret) throws IOException {
-        String variable = InstanceVariableNames.SECRET_ENCRYPTION_KEY;
+        String variable = InstanceVariables.SECRET_ENCRYPTION_KEY;
         boolean configured = requestedSettings.secrets().values().containsKey(variable);
         String value = showSecret ? "=" + secrets.encryptionKey() : ", which is in " + folder.secrets();
         out.printf("""
@@ -286,7 +286,7 @@ final class InstanceLifecycle {
         return new HostPort(settings.localHost(address), address.port());
     }
 
-    private static void reportCrash(String exitCode, OutOfMemoryHeapDumps dumps) {
+    private static void reportCrash(String exitCode, HeapDumps dumps) {
         LOG.error(
                 "The previous process crashed; this process replaces it. Exit code {}{}; newest heap dump: {}",
                 exitCode,
@@ -334,11 +334,11 @@ final class InstanceLifecycle {
 
     /** The metadata service may run on another node that has not started yet. */
     private static Optional<InitialTenantCreator.InitialAccessKey> runFirstStart(
-            InitialTenantCreator firstStart, UpSettings settings, List<HostPort> metadata) throws InterruptedException {
+            InitialTenantCreator creator, UpSettings settings, List<HostPort> metadata) throws InterruptedException {
         StartupWaitLog wait = new StartupWaitLog("the metadata service at " + metadata, InstantSource.system());
         try {
             return wait.await(
-                    () -> firstStart.runUnlessDeleted(settings.region()),
+                    () -> creator.runUnlessDeleted(settings.region()),
                     failure -> failure instanceof StatusRuntimeException e
                             && UNREACHABLE.contains(e.getStatus().getCode()),
                     FailureMessage::of);
@@ -389,7 +389,7 @@ final class InstanceLifecycle {
     }
 
     private synchronized void setAccessKey(Optional<InitialTenantCreator.InitialAccessKey> key) {
-        ReadyInstanceEnvFiles before = readyFiles;
+        ReadyFiles before = readyFiles;
         if (before != null && !before.with(key).env().equals(before.env())) {
             try {
                 before.with(key).write();
@@ -400,7 +400,7 @@ final class InstanceLifecycle {
         }
     }
 
-    private synchronized void setReadyFiles(ReadyInstanceEnvFiles files) throws IOException {
+    private synchronized void setReadyFiles(ReadyFiles files) throws IOException {
         readyFiles = files;
         files.write();
     }

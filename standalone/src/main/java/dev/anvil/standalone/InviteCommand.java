@@ -4,7 +4,7 @@ import dev.anvil.cli.argument.DurationConverter;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.DataFolderOwner;
 import dev.anvil.cli.instance.EnvFile;
-import dev.anvil.cli.instance.InstanceVariableNames;
+import dev.anvil.cli.instance.InstanceVariables;
 import dev.anvil.cli.instance.InvokedCommandName;
 import dev.anvil.cli.instance.ServiceAddresses;
 import dev.anvil.cli.instance.SupervisorPidFile;
@@ -135,7 +135,7 @@ final class InviteCommand implements Callable<Integer> {
     }
 
     private static int clusterPort(EnvFile instance) {
-        String address = instance.get(InstanceVariableNames.CLUSTER).orElseThrow();
+        String address = instance.get(InstanceVariables.CLUSTER).orElseThrow();
         return Integer.parseInt(address.replaceFirst(".*/udp/([0-9]+)/.*", "$1"));
     }
 }

@@ -4,7 +4,7 @@ import dev.anvil.cli.connection.ConnectionOptions;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.DataFolderOwner;
 import dev.anvil.cli.instance.EnvFile;
-import dev.anvil.cli.instance.InstanceVariableNames;
+import dev.anvil.cli.instance.InstanceVariables;
 import dev.anvil.cli.instance.InvokedCommandName;
 import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.cli.output.RedundancyFormatter;
@@ -14,10 +14,10 @@ import dev.anvil.client.Listings;
 import dev.anvil.client.StoreHealth;
 import dev.anvil.model.redundancy.CatalogueServer;
 import dev.anvil.runtime.setting.HostPort;
-import dev.anvil.standalone.join.ClusterJoinProcedure;
+import dev.anvil.standalone.join.ClusterJoin;
 import dev.anvil.standalone.join.JoinToken;
 import dev.anvil.standalone.node.OwnAddressDetector;
-import dev.anvil.standalone.setting.PersistedStartOptions;
+import dev.anvil.standalone.setting.RememberedOptions;
 import dev.anvil.standalone.setting.SettingsFile;
 import dev.anvil.standalone.setting.UpOptions;
 import dev.anvil.standalone.setting.UpSettings;
@@ -76,7 +76,7 @@ final class JoinCommand implements Callable<Integer> {
         UpSettings settings = readSettings(invitation).withFreePorts(System.out::println);
         DriveFolders drives = new DriveFolders(folder, settings.drives().folders());
         drives.requireNew();
-        ClusterJoinProcedure joining = new ClusterJoinProcedure(invitation, settings);
+        ClusterJoin joining = new ClusterJoin(invitation, settings);
         System.out.println("checking the ports of both machines");
         joining.requireReachableNode();
         Map<String, String> cluster = joining.requestSettings();
@@ -116,13 +116,12 @@ final class JoinCommand implements Callable<Integer> {
         Map<String, String> environment = new HashMap<>(System.getenv());
         OwnAddressDetector.towards(new InetSocketAddress(invitation.host(), invitation.apiPort()))
                 .filter(_ -> SettingsFile.read(options.folder())
-                        .placeOf(PersistedStartOptions.NETWORK)
+                        .placeOf(RememberedOptions.NETWORK)
                         .isEmpty())
-                .ifPresent(address -> environment.merge(
-                        PersistedStartOptions.NETWORK, address, (set, own) -> set.isBlank() ? own : set));
+                .ifPresent(address ->
+                        environment.merge(RememberedOptions.NETWORK, address, (set, own) -> set.isBlank() ? own : set));
         // Roles without metadata are invalid without an address. The one that is stored comes from the inviting node.
-        environment.put(
-                PersistedStartOptions.METADATA, new HostPort(invitation.host(), invitation.apiPort()).toString());
+        environment.put(RememberedOptions.METADATA, new HostPort(invitation.host(), invitation.apiPort()).toString());
         return environment;
     }
 
@@ -134,8 +133,8 @@ final class JoinCommand implements Callable<Integer> {
                     + ". Start it again with `" + InvokedCommandName.asTyped() + " up --data " + folder + "`");
         }
         EnvFile instance = EnvFile.read(folder.env());
-        if (instance.get(InstanceVariableNames.ENDPOINT).isEmpty()
-                || instance.get(InstanceVariableNames.ACCESS_KEY_ID).isEmpty()) {
+        if (instance.get(InstanceVariables.ENDPOINT).isEmpty()
+                || instance.get(InstanceVariables.ACCESS_KEY_ID).isEmpty()) {
             // Without a gateway and an access key, the view of the cluster cannot be requested.
             return;
         }

@@ -5,7 +5,7 @@ import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.cli.instance.InstanceLock;
 import dev.anvil.cli.instance.SupervisorPidFile;
 import dev.anvil.client.ClientFailure;
-import dev.anvil.standalone.setting.PersistedStartOptions;
+import dev.anvil.standalone.setting.RememberedOptions;
 import dev.anvil.standalone.setting.SettingsFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -60,7 +60,7 @@ final class RestartForRemoteAccess {
             boolean stopped = !SupervisorPidFile.isRunning(folder);
             if (!failed && printedSince(printedBefore).contains(FAILED)) {
                 failed = true;
-                SettingsFile.update(folder, file -> file.without(List.of(PersistedStartOptions.NETWORK)));
+                SettingsFile.update(folder, file -> file.without(List.of(RememberedOptions.NETWORK)));
             } else if (failed && (ready || late || stopped)) {
                 throw new ClientFailure("the instance does not start with --network " + address
                         + ", and has its earlier settings again: see " + folder.console());
@@ -74,7 +74,7 @@ final class RestartForRemoteAccess {
     }
 
     private void remember(String address) throws IOException {
-        SettingsFile.update(folder, file -> file.with(PersistedStartOptions.NETWORK, address));
+        SettingsFile.update(folder, file -> file.with(RememberedOptions.NETWORK, address));
     }
 
     private String printedSince(long start) throws IOException {
@@ -87,7 +87,7 @@ final class RestartForRemoteAccess {
     /** Returns the address at which others reach the instance; empty if it is not ready or not in a network. */
     static Optional<String> network(DataFolder folder) throws IOException {
         try {
-            return EnvFile.read(folder.env()).get(PersistedStartOptions.NETWORK);
+            return EnvFile.read(folder.env()).get(RememberedOptions.NETWORK);
         } catch (NoSuchFileException _) {
             return Optional.empty();
         }

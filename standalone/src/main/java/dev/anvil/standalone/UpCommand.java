@@ -9,7 +9,7 @@ import dev.anvil.client.ClientFailure;
 import dev.anvil.standalone.member.JoinedNodeRoles;
 import dev.anvil.standalone.node.NodeNetwork;
 import dev.anvil.standalone.service.AotContexts;
-import dev.anvil.standalone.setting.PersistedStartOptions;
+import dev.anvil.standalone.setting.RememberedOptions;
 import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.setting.UpOptions;
 import dev.anvil.standalone.setting.UpSettings;
@@ -86,8 +86,7 @@ final class UpCommand implements Callable<Integer> {
         if (detach) {
             return new DetachedProcessLauncher(settings.folder(), arguments(), System.out).await();
         }
-        if (settings.network().isPresent()
-                && settings.remembered().values().containsKey(PersistedStartOptions.METADATA)) {
+        if (settings.network().isPresent() && settings.remembered().values().containsKey(RememberedOptions.METADATA)) {
             updateRoles(settings);
             return run(readSettings(options, System.getenv()));
         }

@@ -180,8 +180,8 @@ class ApplyIT {
         AdminServiceBlockingStub chief =
                 gateway.withCredentials("chief-key", SECRET, "").administration();
         variables.put("SECRET", "the-second-secret");
-        String app = "{read: '*', keys: {id: app-key, secret: {env: SECRET}}}";
-        assertThat(file("users: {app: " + app + "}").apply(chief, false, false).text())
+        String user = "{read: '*', keys: {id: app-key, secret: {env: SECRET}}}";
+        assertThat(file("users: {app: " + user + "}").apply(chief, false, false).text())
                 .contains("secret: (replaced)");
         assertThat(gateway.withCredentials("app-key", "the-second-secret", "")
                         .auth()
@@ -196,7 +196,7 @@ class ApplyIT {
             assertThatThrownBy(() -> file("users: {chief: {" + change + "}}").apply(chief, false, false))
                     .hasMessageContaining("with which it is applied");
         }
-        assertThat(file("{groups: {}, users: {renamed: " + app + "}}")
+        assertThat(file("{groups: {}, users: {renamed: " + user + "}}")
                         .apply(chief, true, false)
                         .text())
                 .contains("- user app", "group staff (in use)");

@@ -3,7 +3,7 @@ package dev.anvil.standalone;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.standalone.setting.PersistedStartOptions;
+import dev.anvil.standalone.setting.RememberedOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -79,7 +79,7 @@ class ConfigCommandsTest {
                 ANVIL_EVENTS_WEBHOOKS_1_URL=https://example.com/hush
                 ANVIL_TRACING_ENDPOINT=https://user:hush@example.com
                 """);
-        assertThat(config(0, "show --all") + config(0, "show --json") + PersistedStartOptions.read(folder))
+        assertThat(config(0, "show --all") + config(0, "show --json") + RememberedOptions.read(folder))
                 .containsPattern("ANVIL_BACKUP_SECRET_KEY +\\(hidden\\) +settings.env")
                 .containsPattern("ANVIL_ADMIN_API +true +default")
                 .doesNotContain("hush");

@@ -33,7 +33,7 @@ class NodeWithoutGatewayIT {
             }
             String metrics = body(up, "prometheus");
             assertThat(metrics)
-                    .contains("anvil_cluster_members{service=\"membership\",state=\"up\"} 1.0")
+                    .contains("anvil_cluster_peers{service=\"membership\",state=\"up\"} 1.0")
                     .containsPattern("anvil_storage_drive_shards\\{[^}]*service=\"storage-node\"");
             assertThat(Stream.of(metrics.split("\n")).filter(line -> line.startsWith("jvm_info{")))
                     .hasSize(1);

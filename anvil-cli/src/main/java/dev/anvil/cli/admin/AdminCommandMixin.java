@@ -2,7 +2,7 @@ package dev.anvil.cli.admin;
 
 import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.cli.connection.ConnectionOptions;
-import dev.anvil.cli.connection.S3EndpointAndCredentials;
+import dev.anvil.cli.connection.S3Profile;
 import dev.anvil.cli.output.CommandOutputMixin;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.model.crypto.LossConfirmation;
@@ -39,7 +39,7 @@ final class AdminCommandMixin {
                 .orElse("");
     }
 
-    S3EndpointAndCredentials s3() {
+    S3Profile s3() {
         return connection.s3();
     }
 

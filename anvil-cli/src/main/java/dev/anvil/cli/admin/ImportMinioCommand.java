@@ -1,7 +1,7 @@
 package dev.anvil.cli.admin;
 
 import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
-import dev.anvil.cli.connection.S3EndpointAndCredentials;
+import dev.anvil.cli.connection.S3Profile;
 import dev.anvil.cli.minio.MinioImport;
 import dev.anvil.cli.minio.MinioImport.Mode;
 import dev.anvil.client.CaFile;
@@ -115,7 +115,7 @@ final class ImportMinioCommand implements Callable<Integer> {
         if (concurrency < 1) {
             throw new ClientFailure("--concurrency " + concurrency + ": give at least 1");
         }
-        S3EndpointAndCredentials minio = new S3EndpointAndCredentials(
+        S3Profile minio = new S3Profile(
                 address,
                 region,
                 required("MINIO_ROOT_USER"),

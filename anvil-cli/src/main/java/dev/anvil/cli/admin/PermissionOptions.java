@@ -3,7 +3,7 @@ package dev.anvil.cli.admin;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.FolderPermission;
 import dev.anvil.client.Json;
-import dev.anvil.model.AppPolicy;
+import dev.anvil.model.ShortPolicy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,7 +72,7 @@ final class PermissionOptions {
 
     private static UserPolicies.Requested policy(String argument) {
         if (argument.contains("|")) {
-            return new UserPolicies.ShortForm(AppPolicy.parse(argument));
+            return new UserPolicies.ShortForm(ShortPolicy.parse(argument));
         }
         return argument.endsWith(JSON) ? file(Path.of(argument)) : new UserPolicies.Named(argument);
     }

@@ -19,7 +19,7 @@ import dev.anvil.client.ClientFailure;
 import dev.anvil.client.Listings;
 import dev.anvil.client.MessageFields;
 import dev.anvil.client.ShortPolicies;
-import dev.anvil.model.AppPolicy;
+import dev.anvil.model.ShortPolicy;
 import dev.anvil.status.EnumWords;
 import java.time.Duration;
 import java.time.Instant;
@@ -217,7 +217,7 @@ public class UserCommands {
         TestPolicyResponse answer = admin.send(server -> server.testPolicy(PolicyRequest.newBuilder()
                 .setTenant(tenantName(tenant, server))
                 .setApp(user)
-                .setPolicy(ShortPolicies.message(new AppPolicy(action, resource)))
+                .setPolicy(ShortPolicies.message(new ShortPolicy(action, resource)))
                 .build()));
         admin.show(answer, result -> (result.getAllowed() ? "allowed: " : "denied: ") + result.getReason());
         return answer.getAllowed() ? 0 : 1;

@@ -7,7 +7,7 @@ import dev.anvil.client.FolderPermission;
 import dev.anvil.client.IamCalls;
 import dev.anvil.client.ShortPolicies;
 import dev.anvil.client.XmlResponseElement;
-import dev.anvil.model.AppPolicy;
+import dev.anvil.model.ShortPolicy;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -29,7 +29,7 @@ final class UserPolicies {
     /** A policy that exists already. */
     record Named(String name) implements Requested {}
 
-    record ShortForm(AppPolicy policy) implements Requested {
+    record ShortForm(ShortPolicy policy) implements Requested {
         @Override
         public String name() {
             return policy.name();
@@ -55,7 +55,7 @@ final class UserPolicies {
         return switch (requested) {
             case Inline(String name, String document) ->
                 () -> call("PutUserPolicy", Map.of(NAME, name, "PolicyDocument", document));
-            case ShortForm(AppPolicy policy) ->
+            case ShortForm(ShortPolicy policy) ->
                 () -> server.grantPolicy(PolicyRequest.newBuilder()
                         .setTenant(tenant)
                         .setApp(user)

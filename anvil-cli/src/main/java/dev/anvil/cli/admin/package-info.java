@@ -1,4 +1,4 @@
-/** Commands for administrators: regions, tenants, apps, policies, tasks, nodes. */
+/** Commands for administrators: regions, tenants, users, policies, tasks, nodes. */
 @NullMarked
 package dev.anvil.cli.admin;
 

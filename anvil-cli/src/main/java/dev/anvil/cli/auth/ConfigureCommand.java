@@ -3,7 +3,7 @@ package dev.anvil.cli.auth;
 import dev.anvil.cli.connection.Profiles;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.EnvFile;
-import dev.anvil.cli.instance.InstanceVariableNames;
+import dev.anvil.cli.instance.InstanceVariables;
 import dev.anvil.cli.output.Terminal;
 import dev.anvil.client.ClientFailure;
 import java.io.IOException;
@@ -59,20 +59,20 @@ public final class ConfigureCommand implements Callable<Integer> {
         Map<String, String> variables = new LinkedHashMap<>();
         Map<String, String> defaults = data == null ? System.getenv() : readInstance(data);
         variables.put(
-                InstanceVariableNames.ENDPOINT,
-                readValue(endpoint, defaults, InstanceVariableNames.ENDPOINT, "Endpoint (HOST:PORT)"));
+                InstanceVariables.ENDPOINT,
+                readValue(endpoint, defaults, InstanceVariables.ENDPOINT, "Endpoint (HOST:PORT)"));
         if (caFile != null) {
             // The path is absolute, because the profile is used from any folder.
             variables.put(
-                    InstanceVariableNames.CA_FILE,
+                    InstanceVariables.CA_FILE,
                     caFile.toAbsolutePath().normalize().toString());
-        } else if (defaults.containsKey(InstanceVariableNames.CA_FILE)) {
-            variables.put(InstanceVariableNames.CA_FILE, String.valueOf(defaults.get(InstanceVariableNames.CA_FILE)));
+        } else if (defaults.containsKey(InstanceVariables.CA_FILE)) {
+            variables.put(InstanceVariables.CA_FILE, String.valueOf(defaults.get(InstanceVariables.CA_FILE)));
         }
         variables.put(
-                InstanceVariableNames.ACCESS_KEY_ID,
-                readValue(clientId, defaults, InstanceVariableNames.ACCESS_KEY_ID, "Access key"));
-        variables.put(InstanceVariableNames.SECRET_ACCESS_KEY, readSecret(defaults));
+                InstanceVariables.ACCESS_KEY_ID,
+                readValue(clientId, defaults, InstanceVariables.ACCESS_KEY_ID, "Access key"));
+        variables.put(InstanceVariables.SECRET_ACCESS_KEY, readSecret(defaults));
         Path file = Profiles.of(System.getenv()).save(profile, new EnvFile(variables));
         System.out.println("profile '" + profile + "' saved in " + file
                 + (profile.equals(Profiles.DEFAULT) ? "" : "; use it with --profile " + profile));
@@ -99,13 +99,13 @@ public final class ConfigureCommand implements Callable<Integer> {
     }
 
     private String readSecret(Map<String, String> defaults) {
-        String fallback = defaults.get(InstanceVariableNames.SECRET_ACCESS_KEY);
+        String fallback = defaults.get(InstanceVariables.SECRET_ACCESS_KEY);
         if (data != null) {
-            return required(fallback, InstanceVariableNames.SECRET_ACCESS_KEY);
+            return required(fallback, InstanceVariables.SECRET_ACCESS_KEY);
         }
         String input = Terminal.askSecret(fallback == null ? "Secret key: " : "Secret key [from the environment]: ")
                 .orElse("");
-        return required(input.isEmpty() ? fallback : input, InstanceVariableNames.SECRET_ACCESS_KEY);
+        return required(input.isEmpty() ? fallback : input, InstanceVariables.SECRET_ACCESS_KEY);
     }
 
     private static String required(@Nullable String value, String variable) {

@@ -2,7 +2,7 @@ package dev.anvil.cli.auth;
 
 import dev.anvil.cli.connection.Profiles;
 import dev.anvil.cli.instance.EnvFile;
-import dev.anvil.cli.instance.InstanceVariableNames;
+import dev.anvil.cli.instance.InstanceVariables;
 import dev.anvil.cli.signin.SignInSession;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.Json;
@@ -40,10 +40,10 @@ final class CredentialProcessCommand implements Callable<Integer> {
         Map<String, Object> credentials = new LinkedHashMap<>();
         credentials.put("Version", 1);
         credentials.put(
-                "AccessKeyId", saved.get(InstanceVariableNames.ACCESS_KEY_ID).orElse(""));
+                "AccessKeyId", saved.get(InstanceVariables.ACCESS_KEY_ID).orElse(""));
         credentials.put(
                 "SecretAccessKey",
-                saved.get(InstanceVariableNames.SECRET_ACCESS_KEY).orElse(""));
+                saved.get(InstanceVariables.SECRET_ACCESS_KEY).orElse(""));
         SignInSession.of(saved).map(SignInSession::credentials).ifPresent(session -> {
             credentials.put("SessionToken", session.sessionToken());
             credentials.put("Expiration", session.expires().toString());

@@ -2,7 +2,7 @@ package dev.anvil.cli.auth;
 
 import dev.anvil.cli.connection.Profiles;
 import dev.anvil.cli.instance.EnvFile;
-import dev.anvil.cli.instance.InstanceVariableNames;
+import dev.anvil.cli.instance.InstanceVariables;
 import dev.anvil.cli.signin.SignInSession;
 import dev.anvil.cli.signin.TerminalOidcSignIn;
 import dev.anvil.client.CaFile;
@@ -119,19 +119,19 @@ public final class LoginCommand implements Callable<Integer> {
         String gateway = endpoint != null
                 ? endpoint
                 : savedProfile
-                        .flatMap(saved -> saved.get(InstanceVariableNames.ENDPOINT))
-                        .or(() -> Optional.ofNullable(System.getenv(InstanceVariableNames.ENDPOINT)))
+                        .flatMap(saved -> saved.get(InstanceVariables.ENDPOINT))
+                        .or(() -> Optional.ofNullable(System.getenv(InstanceVariables.ENDPOINT)))
                         .orElseThrow(() -> new ClientFailure("give the address of the gateway with --endpoint"));
         URI sts = url(
                 s3Endpoint != null || endpoint != null
                         ? Objects.requireNonNullElse(s3Endpoint, gateway)
                         : savedProfile
-                                .flatMap(saved -> saved.get(InstanceVariableNames.S3_ENDPOINT))
+                                .flatMap(saved -> saved.get(InstanceVariables.S3_ENDPOINT))
                                 .orElse(gateway));
         Path ca = caFile != null
                 ? caFile.toAbsolutePath().normalize()
                 : savedProfile
-                        .flatMap(saved -> saved.get(InstanceVariableNames.CA_FILE))
+                        .flatMap(saved -> saved.get(InstanceVariables.CA_FILE))
                         .map(Path::of)
                         .orElse(null);
         SignInProvider identityProvider =

@@ -50,7 +50,7 @@ public final class ConnectionOptions {
     }
 
     /** Returns the same server and credentials for requests of S3. */
-    public S3EndpointAndCredentials s3() {
+    public S3Profile s3() {
         return settings().s3();
     }
 

@@ -1,6 +1,6 @@
 package dev.anvil.cli.connection;
 
-import dev.anvil.cli.instance.InstanceVariableNames;
+import dev.anvil.cli.instance.InstanceVariables;
 import dev.anvil.client.CaFile;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.GatewayConnection;
@@ -39,7 +39,7 @@ record ConnectionSettings(
             boolean tls = "https".equals(uri.getScheme());
             if (uri.getHost() != null && (tls || "http".equals(uri.getScheme()))) {
                 if (!tls && caFile.isPresent()) {
-                    throw new ClientFailure("--ca-file (or " + InstanceVariableNames.CA_FILE + ") needs TLS, but '"
+                    throw new ClientFailure("--ca-file (or " + InstanceVariables.CA_FILE + ") needs TLS, but '"
                             + endpoint + "' does not use it: give https://HOST:PORT, or omit the option");
                 }
                 int port = uri.getPort() >= 0 ? uri.getPort() : tls ? 443 : 80;
@@ -64,8 +64,8 @@ record ConnectionSettings(
     }
 
     /** The gateway answers requests of S3 on the same port. */
-    S3EndpointAndCredentials s3() {
-        return new S3EndpointAndCredentials(url(), region, clientId, clientSecret, sessionToken, caFile.orElse(null));
+    S3Profile s3() {
+        return new S3Profile(url(), region, clientId, clientSecret, sessionToken, caFile.orElse(null));
     }
 
     /** Returns the address of S3 on the same port. */

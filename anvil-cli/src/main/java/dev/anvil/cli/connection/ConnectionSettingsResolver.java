@@ -2,7 +2,7 @@ package dev.anvil.cli.connection;
 
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.EnvFile;
-import dev.anvil.cli.instance.InstanceVariableNames;
+import dev.anvil.cli.instance.InstanceVariables;
 import dev.anvil.client.CaFile;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.model.FailureMessage;
@@ -33,15 +33,15 @@ final class ConnectionSettingsResolver {
     ConnectionSettings find(
             @Nullable Path data, @Nullable String profile, @Nullable String endpoint, @Nullable Path caFile) {
         EnvFile source = source(data, profile, endpoint);
-        String address = endpoint != null ? endpoint : required(source, InstanceVariableNames.ENDPOINT);
+        String address = endpoint != null ? endpoint : required(source, InstanceVariables.ENDPOINT);
         return ConnectionSettings.of(
                 address,
-                required(source, InstanceVariableNames.ACCESS_KEY_ID),
-                required(source, InstanceVariableNames.SECRET_ACCESS_KEY),
-                source.get(InstanceVariableNames.SESSION_TOKEN).orElse(""),
-                source.get(InstanceVariableNames.REGION).orElse(DEFAULT_REGION),
+                required(source, InstanceVariables.ACCESS_KEY_ID),
+                required(source, InstanceVariables.SECRET_ACCESS_KEY),
+                source.get(InstanceVariables.SESSION_TOKEN).orElse(""),
+                source.get(InstanceVariables.REGION).orElse(DEFAULT_REGION),
                 Optional.ofNullable(caFile)
-                        .or(() -> source.get(InstanceVariableNames.CA_FILE)
+                        .or(() -> source.get(InstanceVariables.CA_FILE)
                                 .filter(file -> !file.isBlank())
                                 .map(Path::of))
                         .map(CaFile::new));
@@ -53,16 +53,16 @@ final class ConnectionSettingsResolver {
             return Optional.empty();
         }
         EnvFile source = source(data, profile, null);
-        return source.get(InstanceVariableNames.PUBLIC_URL)
+        return source.get(InstanceVariables.PUBLIC_URL)
                 .filter(url -> !url.isBlank())
-                .or(() -> source.get(InstanceVariableNames.S3_ENDPOINT))
+                .or(() -> source.get(InstanceVariables.S3_ENDPOINT))
                 .map(URI::create);
     }
 
     Optional<String> clusterSecret(@Nullable Path data, @Nullable String profile, @Nullable String endpoint) {
         return source(data, profile, endpoint)
-                .get(InstanceVariableNames.CLUSTER_SECRET)
-                .or(() -> Optional.ofNullable(environment.get(InstanceVariableNames.CLUSTER_SECRET)))
+                .get(InstanceVariables.CLUSTER_SECRET)
+                .or(() -> Optional.ofNullable(environment.get(InstanceVariables.CLUSTER_SECRET)))
                 .filter(secret -> !secret.isEmpty());
     }
 
@@ -76,7 +76,7 @@ final class ConnectionSettingsResolver {
                     .orElseThrow(() -> new ClientFailure("unknown profile '" + profile + "' (" + profiles.file(profile)
                             + "): create it with `anvil configure --profile " + profile + "`"));
         }
-        if (endpoint != null || environment.containsKey(InstanceVariableNames.ENDPOINT)) {
+        if (endpoint != null || environment.containsKey(InstanceVariables.ENDPOINT)) {
             return new EnvFile(connectionVariables());
         }
         return profiles.find(Profiles.DEFAULT)
@@ -90,13 +90,13 @@ final class ConnectionSettingsResolver {
     private Map<String, String> connectionVariables() {
         Map<String, String> variables = new java.util.LinkedHashMap<>();
         for (String name : new String[] {
-            InstanceVariableNames.ENDPOINT,
-            InstanceVariableNames.PUBLIC_URL,
-            InstanceVariableNames.CA_FILE,
-            InstanceVariableNames.ACCESS_KEY_ID,
-            InstanceVariableNames.SECRET_ACCESS_KEY,
-            InstanceVariableNames.SESSION_TOKEN,
-            InstanceVariableNames.REGION
+            InstanceVariables.ENDPOINT,
+            InstanceVariables.PUBLIC_URL,
+            InstanceVariables.CA_FILE,
+            InstanceVariables.ACCESS_KEY_ID,
+            InstanceVariables.SECRET_ACCESS_KEY,
+            InstanceVariables.SESSION_TOKEN,
+            InstanceVariables.REGION
         }) {
             String value = environment.get(name);
             if (value != null) {

@@ -10,7 +10,7 @@ import dev.anvil.cli.argument.BucketNameConverter;
 import dev.anvil.cli.argument.DurationConverter;
 import dev.anvil.cli.argument.PointInTimeConverter;
 import dev.anvil.cli.argument.SizeLimitConverter;
-import dev.anvil.cli.connection.S3EndpointAndCredentials;
+import dev.anvil.cli.connection.S3Profile;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.GatewayConnection;
@@ -115,7 +115,7 @@ public final class BranchCommands {
         if (!created.hasCredentials()) {
             return summary + "\n" + review;
         }
-        S3EndpointAndCredentials s3 = history.s3();
+        S3Profile s3 = history.s3();
         return String.join(
                 "\n",
                 "# " + summary,

@@ -2,7 +2,7 @@ package dev.anvil.cli.history;
 
 import dev.anvil.api.v1.HistoryServiceGrpc.HistoryServiceBlockingStub;
 import dev.anvil.cli.connection.ConnectionOptions;
-import dev.anvil.cli.connection.S3EndpointAndCredentials;
+import dev.anvil.cli.connection.S3Profile;
 import dev.anvil.cli.instance.InvokedCommandName;
 import dev.anvil.cli.output.CommandOutputMixin;
 import dev.anvil.client.GatewayConnection;
@@ -33,7 +33,7 @@ final class HistoryCommandMixin {
         }
     }
 
-    S3EndpointAndCredentials s3() {
+    S3Profile s3() {
         return connection.s3();
     }
 

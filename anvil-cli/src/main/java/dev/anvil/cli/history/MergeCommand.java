@@ -10,7 +10,7 @@ import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.history.DifferencePages;
 import dev.anvil.client.history.ObjectSelection;
-import dev.anvil.client.history.PendingBucketChange;
+import dev.anvil.client.history.PlannedChange;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -39,7 +39,7 @@ public final class MergeCommand implements Callable<Integer> {
     private boolean overwrite;
 
     @Mixin
-    private final BulkChangeCommandMixin change = new BulkChangeCommandMixin();
+    private final ChangeMixin change = new ChangeMixin();
 
     @Override
     public Integer call() {
@@ -56,27 +56,27 @@ public final class MergeCommand implements Callable<Integer> {
         }
         String target = branch.getBaseBucket();
         String subject = name + " into " + target;
-        PendingBucketChange planned = change.withOptions(PendingBucketChange.merge(server, branch, overwrite));
+        PlannedChange planned = change.withOptions(PlannedChange.merge(server, branch, overwrite));
         if (change.isDryRun()) {
             DifferencePages.Summary summary = change.preview(planned);
-            var _ = BulkChangeCommandMixin.showPreview(history, summary, "merging " + subject);
+            var _ = ChangeMixin.showPreview(history, summary, "merging " + subject);
             if (summary.conflicts() > 0 && !overwrite) {
                 throw new ClientFailure("the merge would be refused because of "
                         + HumanReadableText.count(summary.conflicts(), "conflict") + ". " + advice(target));
             }
             return 0;
         }
-        BucketChange merged = BulkChangeCommandMixin.run(planned, target);
+        BucketChange merged = ChangeMixin.run(planned, target);
         if (merged.getState() == BucketChange.State.CONFLICT) {
             var _ = history.show(
-                    new BulkChangeCommandMixin.Report(target, merged, null),
+                    new ChangeMixin.Report(target, merged, null),
                     () -> merged.getConflictsList().stream()
                             .map(key -> "conflict: " + HumanReadableText.escaped(key))
                             .collect(Collectors.joining("\n")));
             throw new ClientFailure(
                     name + " was not merged because of conflicts; --dry-run lists all of them. " + advice(target));
         }
-        return BulkChangeCommandMixin.report(
+        return ChangeMixin.report(
                 history,
                 ObjectSelection.wholeBucket(target),
                 merged,

@@ -12,7 +12,7 @@ import dev.anvil.client.ClientFailure;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.history.DifferencePages;
 import dev.anvil.client.history.ObjectSelection;
-import dev.anvil.client.history.PendingBucketChange;
+import dev.anvil.client.history.PlannedChange;
 import dev.anvil.model.PointInTime;
 import java.time.Instant;
 import java.util.concurrent.Callable;
@@ -68,7 +68,7 @@ public final class RestoreCommand implements Callable<Integer> {
     private @Nullable String into;
 
     @Mixin
-    private final BulkChangeCommandMixin change = new BulkChangeCommandMixin();
+    private final ChangeMixin change = new ChangeMixin();
 
     @Override
     public Integer call() {
@@ -82,17 +82,17 @@ public final class RestoreCommand implements Callable<Integer> {
     }
 
     private int restore(HistoryServiceBlockingStub server, ObjectSelection objects) {
-        PendingBucketChange planned = change.withOptions(PendingBucketChange.restore(
+        PlannedChange planned = change.withOptions(PlannedChange.restore(
                 server, objects.restoreTo(to.toString()).setKeepNew(keepNew).build()));
         String subject = objects + " to " + HistoryOutputFormatter.point(to);
         if (change.isDryRun()) {
             DifferencePages.Summary summary = change.preview(planned);
-            return BulkChangeCommandMixin.showPreview(history, summary, "restoring " + subject);
+            return ChangeMixin.showPreview(history, summary, "restoring " + subject);
         }
-        return BulkChangeCommandMixin.report(
+        return ChangeMixin.report(
                 history,
                 objects,
-                BulkChangeCommandMixin.run(planned, objects.bucket()),
+                ChangeMixin.run(planned, objects.bucket()),
                 "restored " + subject,
                 "nothing to restore: " + objects + (keepNew ? " has lost nothing since " : " has not changed since ")
                         + HistoryOutputFormatter.point(to));
@@ -101,7 +101,7 @@ public final class RestoreCommand implements Callable<Integer> {
     private int restoreInto(GatewayConnection server, ObjectSelection objects, String target) {
         if (change.isDryRun()) {
             DifferencePages.Summary summary = change.preview(server.objects(), objects, to);
-            return BulkChangeCommandMixin.showPreview(
+            return ChangeMixin.showPreview(
                     history,
                     summary,
                     "restoring " + objects + " as of " + HistoryOutputFormatter.point(to) + " into " + target);
@@ -110,20 +110,20 @@ public final class RestoreCommand implements Callable<Integer> {
             throw new ClientFailure("--into needs the name of a new bucket; omit it to restore " + target + " itself");
         }
         // An invalid bucket or point in time is refused here, before an empty bucket is left behind.
-        var _ = PendingBucketChange.restore(
+        var _ = PlannedChange.restore(
                         server.history(), objects.restoreTo(to.toString()).build())
                 .dryRun()
                 .summarize(0, _ -> false);
         var _ = server.buckets()
                 .createBucket(
                         CreateBucketRequest.newBuilder().setBucketName(target).build());
-        BucketChange restored = BulkChangeCommandMixin.run(
-                PendingBucketChange.restore(
+        BucketChange restored = ChangeMixin.run(
+                PlannedChange.restore(
                         server.history(),
                         objects.restoreTo(to.toString()).setTargetBucket(target).build()),
                 target);
         return history.show(
-                new BulkChangeCommandMixin.Report(target, restored, null),
+                new ChangeMixin.Report(target, restored, null),
                 () -> "created bucket " + target + " with " + HumanReadableText.count(restored.getAdded(), "object")
                         + " ("
                         + new HumanReadableBytes(restored.getBytes()) + ") from " + objects + " as of "

@@ -13,7 +13,7 @@ import dev.anvil.cli.output.Table;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.RefusalReasonTrailer;
 import dev.anvil.client.history.ObjectSelection;
-import dev.anvil.client.history.PendingBucketChange;
+import dev.anvil.client.history.PlannedChange;
 import dev.anvil.model.PointInTime;
 import io.grpc.StatusRuntimeException;
 import java.util.List;
@@ -75,8 +75,8 @@ public final class UndeleteBucketCommand implements Callable<Integer> {
                 UndeleteBucketRequest.newBuilder().setBucket(name).build());
         BucketChange undeleted;
         try {
-            undeleted = BulkChangeCommandMixin.run(
-                    PendingBucketChange.undelete(
+            undeleted = ChangeMixin.run(
+                    PlannedChange.undelete(
                             server, ObjectSelection.wholeBucket(name), since == null ? "" : since.toString()),
                     name);
         } catch (StatusRuntimeException e) {
@@ -88,7 +88,7 @@ public final class UndeleteBucketCommand implements Callable<Integer> {
                     e);
         }
         return history.show(
-                new BulkChangeCommandMixin.Report(name, undeleted, null),
+                new ChangeMixin.Report(name, undeleted, null),
                 () -> "brought back bucket " + name + " with " + HumanReadableText.count(undeleted.getAdded(), "object")
                         + " (" + new HumanReadableBytes(undeleted.getBytes()) + ")"
                         + "\nif it had replication or a snapshot schedule, set them up again: they ended with its deletion");

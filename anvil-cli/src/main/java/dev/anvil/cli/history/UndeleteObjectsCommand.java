@@ -10,7 +10,7 @@ import dev.anvil.client.ClientFailure;
 import dev.anvil.client.history.DifferencePages;
 import dev.anvil.client.history.HistoryMessages;
 import dev.anvil.client.history.ObjectSelection;
-import dev.anvil.client.history.PendingBucketChange;
+import dev.anvil.client.history.PlannedChange;
 import dev.anvil.model.PointInTime;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +57,7 @@ public final class UndeleteObjectsCommand implements Callable<Integer> {
     private @Nullable PointInTime since;
 
     @Mixin
-    private final BulkChangeCommandMixin change = new BulkChangeCommandMixin();
+    private final ChangeMixin change = new ChangeMixin();
 
     @Override
     public Integer call() {
@@ -71,19 +71,19 @@ public final class UndeleteObjectsCommand implements Callable<Integer> {
     }
 
     private int undelete(HistoryServiceBlockingStub server, ObjectSelection objects) {
-        PendingBucketChange planned = change.withOptions(
-                PendingBucketChange.undelete(server, objects, since == null ? "" : since.toString()));
+        PlannedChange planned =
+                change.withOptions(PlannedChange.undelete(server, objects, since == null ? "" : since.toString()));
         if (change.isDryRun()) {
             DifferencePages.Summary summary = change.preview(planned);
-            return BulkChangeCommandMixin.showPreview(history, summary, "undeleting " + objects);
+            return ChangeMixin.showPreview(history, summary, "undeleting " + objects);
         }
-        BucketChange undeleted = BulkChangeCommandMixin.run(planned, objects.bucket());
+        BucketChange undeleted = ChangeMixin.run(planned, objects.bucket());
         if (HistoryMessages.objects(undeleted) == 0) {
             throw new ClientFailure(nothingFound(objects));
         }
         String undo = history.restoreCommand(objects, undeleted.getUndoAt());
         return history.show(
-                new BulkChangeCommandMixin.Report(objects.bucket(), undeleted, undo),
+                new ChangeMixin.Report(objects.bucket(), undeleted, undo),
                 () -> "brought back "
                         + (recursive ? HumanReadableText.count(undeleted.getAdded(), "object") + " in " : "") + objects
                         + " (" + new HumanReadableBytes(undeleted.getBytes()) + ")\nto undo this: " + undo);

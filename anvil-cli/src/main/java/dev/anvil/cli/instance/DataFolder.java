@@ -44,7 +44,7 @@ public record DataFolder(Path root) {
         return root.resolve("anvil.lock");
     }
 
-    /** Secrets created by the first start. Without this file, the app secrets in the database cannot be decrypted. */
+    /** Secrets created by the first start. Without this file, the user secrets in the database cannot be decrypted. */
     public Path secrets() {
         return root.resolve("secrets.env");
     }

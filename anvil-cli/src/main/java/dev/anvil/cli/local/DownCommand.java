@@ -83,7 +83,7 @@ public final class DownCommand implements Callable<Integer> {
 
     private static void repeatOutageWarning(DataFolder folder, Instant since) {
         try {
-            LastLogWarningFinder.in(folder.log(), since, OUTAGE_WARNING)
+            LastWarning.in(folder.log(), since, OUTAGE_WARNING)
                     .ifPresent(warning -> System.err.println("WARNING: " + warning + "."));
         } catch (IOException e) {
             System.err.println("WARNING: Cannot read the log: " + FailureMessage.of(e));

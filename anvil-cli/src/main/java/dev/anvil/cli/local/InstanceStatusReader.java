@@ -8,7 +8,7 @@ import dev.anvil.cli.connection.ConnectionOptions;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.cli.instance.InstanceLock;
-import dev.anvil.cli.instance.InstanceVariableNames;
+import dev.anvil.cli.instance.InstanceVariables;
 import dev.anvil.cli.instance.ServiceAddresses;
 import dev.anvil.cli.instance.SupervisorPidFile;
 import dev.anvil.client.GatewayConnection;
@@ -52,12 +52,12 @@ final class InstanceStatusReader {
                     folder.toString(),
                     "starting or stopping",
                     pid,
-                    LastLogWarningFinder.in(folder.log(), startOf(pid.getAsLong())));
+                    LastWarning.in(folder.log(), startOf(pid.getAsLong())));
         }
         EnvFile env = EnvFile.read(folder.env());
         // A node without a gateway cannot report the cluster, and one without an access key cannot be asked.
-        boolean hasView = env.get(InstanceVariableNames.ENDPOINT).isPresent()
-                && env.get(InstanceVariableNames.ACCESS_KEY_ID).isPresent();
+        boolean hasView = env.get(InstanceVariables.ENDPOINT).isPresent()
+                && env.get(InstanceVariables.ACCESS_KEY_ID).isPresent();
         Optional<ClusterView> view = Optional.empty();
         Optional<RebalancingStatus> rebalancing = Optional.empty();
         Optional<RedundancyReport> redundancy = Optional.empty();
@@ -85,21 +85,21 @@ final class InstanceStatusReader {
         List<InstanceStatus.Drive> drives =
                 view.map(InstanceStatusReader::drives).orElse(List.of());
         InstanceHealth health =
-                InstanceHealth.fetch(env.get(InstanceVariableNames.MANAGEMENT).orElse(""));
+                InstanceHealth.fetch(env.get(InstanceVariables.MANAGEMENT).orElse(""));
         return new InstanceStatus(
                 true,
                 state,
                 pid.getAsLong(),
                 folder.toString(),
-                env.get(InstanceVariableNames.ENDPOINT).orElse(""),
-                env.get(InstanceVariableNames.PUBLIC_URL)
-                        .or(() -> env.get(InstanceVariableNames.S3_ENDPOINT))
+                env.get(InstanceVariables.ENDPOINT).orElse(""),
+                env.get(InstanceVariables.PUBLIC_URL)
+                        .or(() -> env.get(InstanceVariables.S3_ENDPOINT))
                         .orElse(""),
-                env.get(InstanceVariableNames.MANAGEMENT).orElse(""),
-                env.get(InstanceVariableNames.REGION).orElse(""),
+                env.get(InstanceVariables.MANAGEMENT).orElse(""),
+                env.get(InstanceVariables.REGION).orElse(""),
                 view.map(ClusterView::getClusterAddress)
                         .filter(address -> !address.isEmpty())
-                        .or(() -> env.get(InstanceVariableNames.CLUSTER))
+                        .or(() -> env.get(InstanceVariables.CLUSTER))
                         .orElse(""),
                 services(view, health),
                 health.tasks(),

@@ -12,8 +12,8 @@ import dev.anvil.admin.v1.IamBatchRequest.Action;
 import dev.anvil.admin.v1.IamBatchResponse;
 import dev.anvil.cli.manifest.StoredIdentities.Kind;
 import dev.anvil.client.FolderPermission;
-import dev.anvil.model.AppPolicy;
 import dev.anvil.model.HumanDurationFormat;
+import dev.anvil.model.ShortPolicy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -226,7 +226,7 @@ final class IdentityBatch {
             Stream.concat(
                             inline.stream().filter(from::containsKey),
                             onlyIn(before, after, "shortPolicies")
-                                    .map(text -> AppPolicy.parse(text).name()))
+                                    .map(text -> ShortPolicy.parse(text).name()))
                     .forEach(policy -> call(source, "Delete*Policy", "PolicyName", policy));
 
             onlyIn(after, before, "groups")

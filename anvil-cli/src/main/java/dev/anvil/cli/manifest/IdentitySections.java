@@ -15,8 +15,8 @@ import dev.anvil.cli.manifest.StoredIdentities.Kind;
 import dev.anvil.client.FolderPermission;
 import dev.anvil.client.IamCalls;
 import dev.anvil.client.XmlResponseElement;
-import dev.anvil.model.AppPolicy;
 import dev.anvil.model.HumanDurationFormat;
+import dev.anvil.model.ShortPolicy;
 import dev.anvil.status.EnumWords;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -302,7 +302,8 @@ final class IdentitySections {
             case POLICIES -> sorted(value, this::arn);
             case "boundary" -> value.parse(this::arn);
             case "groups" -> sorted(value, this::group);
-            case "shortPolicies" -> sorted(value, text -> AppPolicy.parse(text).toString());
+            case "shortPolicies" ->
+                sorted(value, text -> ShortPolicy.parse(text).toString());
             case "inlinePolicies" -> entries(value, policy -> references.policy(policy, tenant.name()));
             case "policy", "trustPolicy" -> references.policy(value, tenant.name());
             case "tags" -> entries(value, YamlValue::text);

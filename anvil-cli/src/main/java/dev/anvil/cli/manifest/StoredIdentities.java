@@ -12,8 +12,8 @@ import dev.anvil.client.FolderPermission;
 import dev.anvil.client.Listings;
 import dev.anvil.client.ShortPolicies;
 import dev.anvil.client.XmlResponseElement;
-import dev.anvil.model.AppPolicy;
 import dev.anvil.model.HumanDurationFormat;
+import dev.anvil.model.ShortPolicy;
 import dev.anvil.status.EnumWords;
 import java.time.Duration;
 import java.time.Instant;
@@ -65,14 +65,14 @@ final class StoredIdentities {
     private final Map<String, Policy> policies = new TreeMap<>();
     private final Map<Kind, Map<String, Map<String, Object>>> identities = new EnumMap<>(Kind.class);
     private final Map<String, LinkedHashMap<String, Map<String, Object>>> keys = new HashMap<>();
-    private final Map<String, App> apps = new HashMap<>();
+    private final Map<String, App> users = new HashMap<>();
 
     StoredIdentities(ManifestTenant tenant) {
         this.tenant = tenant;
         if (!tenant.exists()) {
             return;
         }
-        Listings.users(tenant.server(), tenant.name()).forEach(app -> apps.put(app.getName(), app));
+        Listings.users(tenant.server(), tenant.name()).forEach(details -> users.put(details.getName(), details));
         List<XmlResponseElement> pages = tenant.pages("GetAccountAuthorizationDetails");
         pages.forEach(page -> page.members("Policies").forEach(this::addPolicy));
         for (Kind kind : Kind.values()) {
@@ -97,7 +97,7 @@ final class StoredIdentities {
 
     /** IAM does not list the root user. */
     Optional<String> rootUser() {
-        return apps.keySet().stream()
+        return users.keySet().stream()
                 .filter(name -> !all(Kind.USER).containsKey(name))
                 .findFirst();
     }
@@ -136,20 +136,21 @@ final class StoredIdentities {
         identity.members(kind.title + "PolicyList")
                 .forEach(policy -> inline.put(policy.text("PolicyName"), policy.decoded("PolicyDocument")));
         fields.put("path", identity.text("Path").equals("/") ? UNSET : identity.text("Path"));
-        App app = kind == Kind.USER ? apps.get(name) : null;
-        if (app != null) {
+        App details = kind == Kind.USER ? users.get(name) : null;
+        if (details != null) {
             fields.put(
-                    "role", app.getAdminRole() == AdminRole.ADMIN_ROLE_NONE ? UNSET : EnumWords.of(app.getAdminRole()));
+                    "role",
+                    details.getAdminRole() == AdminRole.ADMIN_ROLE_NONE ? UNSET : EnumWords.of(details.getAdminRole()));
             fields.put(
                     "expires",
-                    app.getExpiresMillis() == 0 ? UNSET : time(Instant.ofEpochMilli(app.getExpiresMillis())));
+                    details.getExpiresMillis() == 0 ? UNSET : time(Instant.ofEpochMilli(details.getExpiresMillis())));
             fields.put(
                     "shortPolicies",
-                    ShortPolicies.of(app).stream()
-                            .map(AppPolicy::toString)
+                    ShortPolicies.of(details).stream()
+                            .map(ShortPolicy::toString)
                             .sorted()
                             .toList());
-            ShortPolicies.of(app).forEach(policy -> inline.remove(policy.name()));
+            ShortPolicies.of(details).forEach(policy -> inline.remove(policy.name()));
         }
         if (kind == Kind.ROLE) {
             fields.put("description", identity.text("Description"));
@@ -201,8 +202,8 @@ final class StoredIdentities {
         fields.put("description", key.text("Description"));
         fields.put("policy", fromJson(key.decoded("PolicyDocument")));
         String user = key.text("UserName");
-        App app = apps.get(user);
-        if (app != null && app.getClientId().equals(id)) {
+        App details = users.get(user);
+        if (details != null && details.getClientId().equals(id)) {
             keysOf(user).putFirst(id, withoutUnset(fields));
         } else {
             keysOf(user).putLast(id, withoutUnset(fields));

@@ -3,7 +3,7 @@ package dev.anvil.cli.minio;
 import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.admin.v1.GetTenantRequest;
 import dev.anvil.admin.v1.ImportIdentityRequest;
-import dev.anvil.cli.connection.S3EndpointAndCredentials;
+import dev.anvil.cli.connection.S3Profile;
 import dev.anvil.cli.minio.S3Store.RefusedException;
 import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.cli.output.Table;
@@ -145,8 +145,7 @@ public final class MinioImport implements AutoCloseable {
      * @param concurrency the number of objects that are copied at the same time
      * @param log receives lines about the progress
      */
-    public MinioImport(
-            S3EndpointAndCredentials minio, S3EndpointAndCredentials anvil, int concurrency, Consumer<String> log) {
+    public MinioImport(S3Profile minio, S3Profile anvil, int concurrency, Consumer<String> log) {
         // A copy can ask for tags while its download is open, and the listing needs a connection too.
         int connections = 2 * concurrency + 1;
         this.minio = new S3Store(minio, connections);

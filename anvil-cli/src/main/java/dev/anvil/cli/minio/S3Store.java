@@ -1,6 +1,6 @@
 package dev.anvil.cli.minio;
 
-import dev.anvil.cli.connection.S3EndpointAndCredentials;
+import dev.anvil.cli.connection.S3Profile;
 import dev.anvil.client.CaFile;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.model.FailureMessage;
@@ -82,14 +82,14 @@ final class S3Store implements AutoCloseable {
      */
     private static final String NO_KEY = UUID.randomUUID().toString();
 
-    private final S3EndpointAndCredentials access;
+    private final S3Profile profile;
     private final SdkHttpClient http;
     private final S3Client client;
     private final S3Client uploads;
 
-    S3Store(S3EndpointAndCredentials access, int connections) {
-        this.access = access;
-        CaFile caFile = access.caFile();
+    S3Store(S3Profile profile, int connections) {
+        this.profile = profile;
+        CaFile caFile = profile.caFile();
         this.http = Apache5HttpClient.builder()
                 .maxConnections(connections)
                 .connectionTimeout(CONNECT_TIMEOUT)
@@ -111,11 +111,11 @@ final class S3Store implements AutoCloseable {
                 .build();
         return S3Client.builder()
                 // With a slash at the end of the address, the SDK would drop a slash at the beginning of a key.
-                .endpointOverride(URI.create(access.endpoint().getScheme() + "://"
-                        + access.endpoint().getRawAuthority()))
-                .region(Region.of(access.region()))
+                .endpointOverride(URI.create(profile.endpoint().getScheme() + "://"
+                        + profile.endpoint().getRawAuthority()))
+                .region(Region.of(profile.region()))
                 .serviceConfiguration(s3 -> s3.pathStyleAccessEnabled(true).expectContinueEnabled(false))
-                .credentialsProvider(access::credentials)
+                .credentialsProvider(profile::credentials)
                 // The checksums of the originals are sent.
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
@@ -187,7 +187,7 @@ final class S3Store implements AutoCloseable {
 
     @Override
     public String toString() {
-        return access.endpoint().toString();
+        return profile.endpoint().toString();
     }
 
     private static final class KeyRemover implements ExecutionInterceptor {
@@ -214,10 +214,10 @@ final class S3Store implements AutoCloseable {
                 String bucket = request.getValueForField("Bucket", String.class).orElse("");
                 String reason = Objects.toString(e.awsErrorDetails().errorMessage(), "");
                 throw new RefusedException(
-                        code + " from " + access.endpoint().getRawAuthority() + "/" + bucket + ": " + reason, e);
+                        code + " from " + profile.endpoint().getRawAuthority() + "/" + bucket + ": " + reason, e);
             } catch (SdkException | UncheckedIOException e) {
                 String reason = FailureMessage.of(Objects.requireNonNullElse(e.getCause(), e));
-                throw new ClientFailure(access.endpoint() + " cannot be reached, or is no S3 store: " + reason, e);
+                throw new ClientFailure(profile.endpoint() + " cannot be reached, or is no S3 store: " + reason, e);
             }
         }
     }

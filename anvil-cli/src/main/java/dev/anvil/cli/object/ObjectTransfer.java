@@ -146,7 +146,7 @@ final class ObjectTransfer {
             throws IOException, InterruptedException {
         file.requireUnchanged();
         UploadPartSizes sizes = new UploadPartSizes(file.size(), settings.partBytes());
-        ResumableUploadIdStore resumableUploads = new ResumableUploadIdStore(System.getenv());
+        ResumableUploads resumableUploads = new ResumableUploads(System.getenv());
         Path entry = resumableUploads.entry(server, target, file.path(), sizes);
         ParallelUpload upload =
                 new ParallelUpload(objects, target, file, sizes, settings.parallel(), partStreams, progress);

@@ -1,7 +1,7 @@
 package dev.anvil.cli.signin;
 
 import dev.anvil.cli.instance.EnvFile;
-import dev.anvil.cli.instance.InstanceVariableNames;
+import dev.anvil.cli.instance.InstanceVariables;
 import dev.anvil.client.CaFile;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.signin.OpenIdClient;
@@ -56,9 +56,9 @@ public record SignInSession(
         }
         try {
             return Optional.of(new SignInSession(
-                    value(profile, InstanceVariableNames.ENDPOINT),
-                    URI.create(value(profile, InstanceVariableNames.S3_ENDPOINT)),
-                    profile.get(InstanceVariableNames.CA_FILE).map(Path::of).orElse(null),
+                    value(profile, InstanceVariables.ENDPOINT),
+                    URI.create(value(profile, InstanceVariables.S3_ENDPOINT)),
+                    profile.get(InstanceVariables.CA_FILE).map(Path::of).orElse(null),
                     new SignInProvider(
                             value(profile, PROVIDER),
                             value(profile, ISSUER),
@@ -69,9 +69,9 @@ public record SignInSession(
                     Duration.parse(value(profile, DURATION)),
                     value(profile, REFRESH_TOKEN),
                     new TemporaryCredentials(
-                            value(profile, InstanceVariableNames.ACCESS_KEY_ID),
-                            value(profile, InstanceVariableNames.SECRET_ACCESS_KEY),
-                            value(profile, InstanceVariableNames.SESSION_TOKEN),
+                            value(profile, InstanceVariables.ACCESS_KEY_ID),
+                            value(profile, InstanceVariables.SECRET_ACCESS_KEY),
+                            value(profile, InstanceVariables.SESSION_TOKEN),
                             Instant.parse(value(profile, EXPIRES)),
                             value(profile, ARN))));
         } catch (DateTimeException | IllegalArgumentException e) {
@@ -85,14 +85,14 @@ public record SignInSession(
 
     public EnvFile toProfile() {
         Map<String, String> lines = new LinkedHashMap<>();
-        lines.put(InstanceVariableNames.ENDPOINT, endpoint);
-        lines.put(InstanceVariableNames.S3_ENDPOINT, sts.toString());
+        lines.put(InstanceVariables.ENDPOINT, endpoint);
+        lines.put(InstanceVariables.S3_ENDPOINT, sts.toString());
         if (caFile != null) {
-            lines.put(InstanceVariableNames.CA_FILE, caFile.toString());
+            lines.put(InstanceVariables.CA_FILE, caFile.toString());
         }
-        lines.put(InstanceVariableNames.ACCESS_KEY_ID, credentials.accessKeyId());
-        lines.put(InstanceVariableNames.SECRET_ACCESS_KEY, credentials.secretAccessKey());
-        lines.put(InstanceVariableNames.SESSION_TOKEN, credentials.sessionToken());
+        lines.put(InstanceVariables.ACCESS_KEY_ID, credentials.accessKeyId());
+        lines.put(InstanceVariables.SECRET_ACCESS_KEY, credentials.secretAccessKey());
+        lines.put(InstanceVariables.SESSION_TOKEN, credentials.sessionToken());
         lines.put(EXPIRES, credentials.expires().toString());
         lines.put(ARN, credentials.sessionArn());
         lines.put(DURATION, duration.toString());

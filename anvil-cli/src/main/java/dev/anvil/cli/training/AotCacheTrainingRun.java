@@ -4,7 +4,7 @@ import dev.anvil.cli.AnvilCli;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.cli.instance.InstanceLock;
-import dev.anvil.cli.instance.InstanceVariableNames;
+import dev.anvil.cli.instance.InstanceVariables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,13 +54,13 @@ public final class AotCacheTrainingRun {
         try (AotTrainingStubServer server = new AotTrainingStubServer();
                 InstanceLock _ = InstanceLock.acquire(data).orElseThrow()) {
             new EnvFile(Map.of(
-                            InstanceVariableNames.ENDPOINT,
+                            InstanceVariables.ENDPOINT,
                             server.endpoint(),
-                            InstanceVariableNames.MANAGEMENT,
+                            InstanceVariables.MANAGEMENT,
                             server.endpoint(),
-                            InstanceVariableNames.ACCESS_KEY_ID,
+                            InstanceVariables.ACCESS_KEY_ID,
                             "training",
-                            InstanceVariableNames.SECRET_ACCESS_KEY,
+                            InstanceVariables.SECRET_ACCESS_KEY,
                             "training"))
                     .write(data.env());
             for (String command : COMMANDS) {

@@ -22,7 +22,7 @@ import dev.anvil.api.v1.GetAccessTokenResponse;
 import dev.anvil.cli.AnvilCli;
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.EnvFile;
-import dev.anvil.cli.instance.InstanceVariableNames;
+import dev.anvil.cli.instance.InstanceVariables;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import io.grpc.Server;
@@ -59,11 +59,11 @@ class AdminCommandsIT {
                 .build()
                 .start();
         new EnvFile(Map.of(
-                        InstanceVariableNames.ENDPOINT,
+                        InstanceVariables.ENDPOINT,
                         "127.0.0.1:" + server.getPort(),
-                        InstanceVariableNames.ACCESS_KEY_ID,
+                        InstanceVariables.ACCESS_KEY_ID,
                         "id",
-                        InstanceVariableNames.SECRET_ACCESS_KEY,
+                        InstanceVariables.SECRET_ACCESS_KEY,
                         "secret"))
                 .write(new DataFolder(data).env());
     }
@@ -122,7 +122,7 @@ class AdminCommandsIT {
     }
 
     @Test
-    void revokingAPolicyThatTheAppDoesNotHaveListsItsPolicies() {
+    void revokingAPolicyThatTheUserDoesNotHaveListsItsPolicies() {
         assertThat(run("policies revoke --tenant acme --app web --action object:write --resource photos/*"))
                 .isEqualTo(1);
 

@@ -45,7 +45,7 @@ class ChangedFileTest {
     }
 
     private Path uploadEntry() throws IOException {
-        return new ResumableUploadIdStore(Map.of())
+        return new ResumableUploads(Map.of())
                 .entry(
                         "server",
                         new TransferLocation.Remote("b", "k"),

@@ -6,14 +6,14 @@ import dev.anvil.admin.v1.GetViewRequest;
 import dev.anvil.api.v1.Bucket;
 import dev.anvil.api.v1.BucketServiceGrpc.BucketServiceBlockingStub;
 import dev.anvil.api.v1.History;
-import dev.anvil.client.BucketUsageAndPermissions;
+import dev.anvil.client.BucketOverview;
 import dev.anvil.client.Listings;
 import dev.anvil.client.MessageTimes;
 import dev.anvil.client.StoreHealth;
 import dev.anvil.console.limit.ReservesMemory;
 import dev.anvil.console.peer.EmptyIfAccessDenied;
+import dev.anvil.console.peer.GatewayClient;
 import dev.anvil.console.peer.GatewaySettings;
-import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.session.ConsoleSession;
 import dev.anvil.model.finding.Finding;
 import dev.anvil.model.redundancy.RedundancyReport;
@@ -39,7 +39,7 @@ final class AdminHomeController {
     private static final int MAX_ROWS = 5;
     private static final int MAX_FINDINGS = 8;
 
-    private final SignedInGatewayClient client;
+    private final GatewayClient gateway;
     private final InstantSource clock;
     private final GatewaySettings settings;
 
@@ -47,20 +47,20 @@ final class AdminHomeController {
      * A bucket on the home page. Its usage is null if the person may not list the files. That of a branch counts only
      * what was written in it.
      */
-    public record RecentBucket(String name, @Nullable BucketUsageAndPermissions usage, boolean isBranch) {}
+    public record RecentBucket(String name, @Nullable BucketOverview usage, boolean isBranch) {}
 
-    AdminHomeController(SignedInGatewayClient client, InstantSource clock, GatewaySettings settings) {
-        this.client = client;
+    AdminHomeController(GatewayClient gateway, InstantSource clock, GatewaySettings settings) {
+        this.gateway = gateway;
         this.settings = settings;
         this.clock = clock;
     }
 
     @GetMapping("/")
     String home(ConsoleSession session, Model model) {
-        if (!client.isAdministrator(session)) {
+        if (!gateway.isAdministrator(session)) {
             return "redirect:/buckets";
         }
-        AdminServiceBlockingStub server = client.administration(session);
+        AdminServiceBlockingStub server = gateway.administration(session);
         List<Finding> findings = StoreHealth.findings(server);
         if (findings.stream().anyMatch(finding -> finding.kind() == Finding.Kind.CATALOGUE_UNREACHABLE)) {
             // Only that page can show the findings and the nodes without the catalogue.
@@ -69,7 +69,7 @@ final class AdminHomeController {
         DriveSpace space = addStatus(server, findings, model);
         model.addAttribute("forecast", SpaceForecast.text(Listings.traffic(server, Instant.EPOCH), space.freeBytes()));
         model.addAttribute(
-                "changes", AuditSentence.newest(client, session, MAX_ROWS).toList());
+                "changes", AuditSentence.newest(gateway, session, MAX_ROWS).toList());
         model.addAttribute("grafana", settings.grafana());
         return "admin/home";
     }
@@ -77,7 +77,7 @@ final class AdminHomeController {
     /** The part of the page that is refreshed. It does not read the traffic of the whole hour. */
     @GetMapping("/admin/home/status")
     String status(ConsoleSession session, Model model) {
-        AdminServiceBlockingStub server = client.administration(session);
+        AdminServiceBlockingStub server = gateway.administration(session);
         DriveSpace _ = addStatus(server, StoreHealth.findings(server), model);
         return "admin/home :: status";
     }
@@ -105,7 +105,7 @@ final class AdminHomeController {
     @GetMapping("/admin/home/buckets")
     @ReservesMemory
     String recentBuckets(@RequestParam(defaultValue = "") List<String> opened, ConsoleSession session, Model model) {
-        BucketServiceBlockingStub buckets = client.buckets(session);
+        BucketServiceBlockingStub buckets = gateway.buckets(session);
         List<String> first = opened.stream().limit(MAX_ROWS).toList();
         model.addAttribute(
                 "buckets",
@@ -121,10 +121,10 @@ final class AdminHomeController {
     }
 
     private RecentBucket recentBucket(ConsoleSession session, String name) {
-        Optional<BucketUsageAndPermissions> usage = EmptyIfAccessDenied.get(
-                        () -> BucketUsageAndPermissions.of(client.buckets(session), name, ""))
+        Optional<BucketOverview> usage = EmptyIfAccessDenied.get(
+                        () -> BucketOverview.of(gateway.buckets(session), name, ""))
                 .filter(access -> access.allows("object:list"));
-        boolean isBranch = usage.flatMap(access -> client.historyOf(session, name, access))
+        boolean isBranch = usage.flatMap(access -> gateway.historyOf(session, name, access))
                 .filter(History::hasBranch)
                 .isPresent();
         return new RecentBucket(name, usage.orElse(null), isBranch);
@@ -135,7 +135,7 @@ final class AdminHomeController {
     @ResponseBody
     List<TrafficChartPoint> traffic(ConsoleSession session, @RequestParam(defaultValue = "0") long after) {
         return Listings.traffic(
-                        client.administration(session), Instant.ofEpochSecond(Math.clamp(after, 0, Integer.MAX_VALUE)))
+                        gateway.administration(session), Instant.ofEpochSecond(Math.clamp(after, 0, Integer.MAX_VALUE)))
                 .stream()
                 .map(TrafficChartPoint::of)
                 .toList();

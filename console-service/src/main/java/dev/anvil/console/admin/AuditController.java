@@ -2,7 +2,7 @@ package dev.anvil.console.admin;
 
 import dev.anvil.admin.v1.AuditEntry;
 import dev.anvil.console.limit.ReservesMemory;
-import dev.anvil.console.peer.SignedInGatewayClient;
+import dev.anvil.console.peer.GatewayClient;
 import dev.anvil.console.session.ConsoleSession;
 import java.util.List;
 import java.util.Locale;
@@ -18,16 +18,16 @@ final class AuditController {
     private static final int MAX_SHOWN = 100;
     private static final int MAX_SEARCHED = 5_000;
 
-    private final SignedInGatewayClient client;
+    private final GatewayClient gateway;
 
-    AuditController(SignedInGatewayClient client) {
-        this.client = client;
+    AuditController(GatewayClient gateway) {
+        this.gateway = gateway;
     }
 
     @GetMapping("/admin/audit")
     @ReservesMemory
     String audit(@RequestParam(defaultValue = "") String q, ConsoleSession session, Model model) {
-        List<AuditSentence> lines = AuditSentence.newest(client, session, q.isBlank() ? MAX_SHOWN : MAX_SEARCHED)
+        List<AuditSentence> lines = AuditSentence.newest(gateway, session, q.isBlank() ? MAX_SHOWN : MAX_SEARCHED)
                 .filter(line -> matches(line, q.strip().toLowerCase(Locale.ROOT)))
                 .limit(MAX_SHOWN)
                 .toList();

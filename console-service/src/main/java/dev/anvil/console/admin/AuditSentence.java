@@ -5,7 +5,7 @@ import dev.anvil.admin.v1.AuditEntry;
 import dev.anvil.admin.v1.GetTenantRequest;
 import dev.anvil.admin.v1.Tenant;
 import dev.anvil.client.Listings;
-import dev.anvil.console.peer.SignedInGatewayClient;
+import dev.anvil.console.peer.GatewayClient;
 import dev.anvil.console.session.ConsoleSession;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -139,11 +139,11 @@ public record AuditSentence(String actor, List<Fragment> parts, AuditEntry entry
     public record Fragment(String text, boolean name) {}
 
     /** Returns the newest entries. */
-    static Stream<AuditSentence> newest(SignedInGatewayClient client, ConsoleSession session, int limit) {
-        AdminServiceBlockingStub server = client.administration(session);
+    static Stream<AuditSentence> newest(GatewayClient gateway, ConsoleSession session, int limit) {
+        AdminServiceBlockingStub server = gateway.administration(session);
         Stream<AuditEntry> entries = Listings.audit(server, limit);
         Tenant own = server.getTenant(GetTenantRequest.newBuilder()
-                .setName(client.profile(session).tenant())
+                .setName(gateway.profile(session).tenant())
                 .build());
         return entries.map(entry -> of(entry, own.getName(), own.getAccountId()));
     }

@@ -22,7 +22,7 @@ import dev.anvil.client.Listings;
 import dev.anvil.client.StoreHealth;
 import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.ProblemException;
-import dev.anvil.console.peer.SignedInGatewayClient;
+import dev.anvil.console.peer.GatewayClient;
 import dev.anvil.console.session.ConsoleSession;
 import dev.anvil.model.finding.Finding;
 import dev.anvil.status.DrainDelays;
@@ -48,24 +48,24 @@ import org.springframework.web.bind.annotation.RequestParam;
 final class ClusterController {
     private static final Set<NodeInfo.State> WORKING = Set.of(NodeInfo.State.UP, NodeInfo.State.DRAINING);
 
-    private final SignedInGatewayClient client;
+    private final GatewayClient gateway;
     private final InstantSource clock;
 
-    ClusterController(SignedInGatewayClient client, InstantSource clock) {
-        this.client = client;
+    ClusterController(GatewayClient gateway, InstantSource clock) {
+        this.gateway = gateway;
         this.clock = clock;
     }
 
     @GetMapping("/admin/cluster")
     String cluster(ConsoleSession session, Model model) {
-        ClusterView cluster = client.administration(session).getClusterView(GetViewRequest.getDefaultInstance());
+        ClusterView cluster = gateway.administration(session).getClusterView(GetViewRequest.getDefaultInstance());
         List<NodeInfo> nodes = NodeInfo.active(cluster);
         List<NodeInfo.Drive> drives =
                 nodes.stream().flatMap(node -> node.drives().stream()).toList();
         model.addAttribute("region", cluster.getRegion());
         model.addAttribute(
                 "problems",
-                StoreHealth.findings(client.administration(session)).stream()
+                StoreHealth.findings(gateway.administration(session)).stream()
                         .filter(finding -> finding.isProblem() && finding.page().startsWith(Finding.CLUSTER_PAGE))
                         .toList());
         model.addAttribute("zones", Zone.of(nodes));
@@ -90,11 +90,11 @@ final class ClusterController {
                         .filter(drive -> drive.state() == NodeInfo.State.DRAINING)
                         .count());
         model.addAttribute("space", DriveSpace.of(nodes));
-        model.addAttribute("redundancy", StoreHealth.redundancy(client.administration(session)));
+        model.addAttribute("redundancy", StoreHealth.redundancy(gateway.administration(session)));
         model.addAttribute("loopback", cluster.getClusterAddress().startsWith("/ip4/127."));
         model.addAttribute(
                 "canInvite",
-                client.administration(session)
+                gateway.administration(session)
                         .getCaller(GetCallerRequest.getDefaultInstance())
                         .getCanInviteNodes());
         return "admin/cluster";
@@ -104,7 +104,7 @@ final class ClusterController {
     @PostMapping("/admin/cluster/invitations")
     String invite(ConsoleSession session, Model model) {
         InviteNodeResponse invitation =
-                client.administration(session).inviteNode(InviteNodeRequest.getDefaultInstance());
+                gateway.administration(session).inviteNode(InviteNodeRequest.getDefaultInstance());
         model.addAttribute("invitation", invitation.getCommand());
         model.addAttribute("expires", clock.instant().plus(Duration.ofSeconds(invitation.getValidSeconds())));
         return "admin/node :: invitation";
@@ -116,7 +116,7 @@ final class ClusterController {
         addNode(id, session, model);
         model.addAttribute(
                 "plan",
-                client.administration(session)
+                gateway.administration(session)
                         .getDrainPreview(GetDrainPreviewRequest.newBuilder()
                                 .setNodeId(id)
                                 .build()));
@@ -131,11 +131,11 @@ final class ClusterController {
     }
 
     private void addNode(String id, ConsoleSession session, Model model) {
-        List<NodeInfo> nodes = Listings.nodes(client.administration(session));
+        List<NodeInfo> nodes = Listings.nodes(gateway.administration(session));
         NodeInfo chosen = find(nodes, id);
         model.addAttribute("node", chosen);
 
-        model.addAttribute("redundancy", StoreHealth.redundancy(client.administration(session)));
+        model.addAttribute("redundancy", StoreHealth.redundancy(gateway.administration(session)));
     }
 
     private static NodeInfo find(List<NodeInfo> nodes, String id) {
@@ -148,7 +148,7 @@ final class ClusterController {
 
     @GetMapping("/admin/cluster/repairs")
     String failedRepairs(ConsoleSession session, Model model) {
-        CountTasksResponse tasks = client.administration(session).countTasks(CountTasksRequest.getDefaultInstance());
+        CountTasksResponse tasks = gateway.administration(session).countTasks(CountTasksRequest.getDefaultInstance());
         model.addAttribute(
                 "failed", TaskMessages.count(tasks, TaskType.TASK_TYPE_REPAIR_BLOB, TaskState.TASK_STATE_DEAD_LETTER));
         return "admin/progress :: failedRepairs";
@@ -157,7 +157,7 @@ final class ClusterController {
     @GetMapping("/admin/cluster/rebalancing")
     String rebalancing(ConsoleSession session, Model model) {
         RebalancingStatus rebalancing =
-                client.administration(session).getRebalancing(GetRebalancingRequest.getDefaultInstance());
+                gateway.administration(session).getRebalancing(GetRebalancingRequest.getDefaultInstance());
         model.addAttribute("rebalancing", rebalancing);
         model.addAttribute("remaining", Duration.ofSeconds(rebalancing.getRemainingSeconds()));
         model.addAttribute("keepsOldShards", rebalancing.getKeepsOldShards());
@@ -166,7 +166,7 @@ final class ClusterController {
 
     @PostMapping("/admin/cluster/rebalancing")
     String pauseRebalancing(@RequestParam boolean paused, ConsoleSession session, HttpServletResponse response) {
-        var _ = client.administration(session)
+        var _ = gateway.administration(session)
                 .pauseRebalancing(
                         PauseRebalancingRequest.newBuilder().setPaused(paused).build());
         FlashMessage.success(response, paused ? "Rebalancing was paused" : "Rebalancing was resumed");
@@ -181,7 +181,7 @@ final class ClusterController {
             @RequestParam(defaultValue = "0") long first,
             ConsoleSession session,
             Model model) {
-        AdminServiceBlockingStub server = client.administration(session);
+        AdminServiceBlockingStub server = gateway.administration(session);
         model.addAttribute(
                 "isDrive",
                 Listings.nodes(server).stream().noneMatch(any -> any.nodeId().equals(node)));
@@ -212,7 +212,7 @@ final class ClusterController {
                 throw new ProblemException(
                         HttpStatus.BAD_REQUEST, "Unknown state '" + state + "'", "Use the buttons of the page.");
         };
-        var _ = client.administration(session)
+        var _ = gateway.administration(session)
                 .setNodeState(SetNodeStateRequest.newBuilder()
                         .setNodeId(node)
                         .setState(EnumWords.parse(NodeState.class, state).orElseThrow())

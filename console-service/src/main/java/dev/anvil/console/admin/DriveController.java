@@ -12,7 +12,7 @@ import dev.anvil.client.Listings;
 import dev.anvil.client.StoreHealth;
 import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.ProblemException;
-import dev.anvil.console.peer.SignedInGatewayClient;
+import dev.anvil.console.peer.GatewayClient;
 import dev.anvil.console.session.ConsoleSession;
 import dev.anvil.model.RedundancyScheme;
 import dev.anvil.status.EnumWords;
@@ -32,19 +32,19 @@ import org.springframework.web.bind.annotation.RequestParam;
 /** One drive: where it is, what is wrong with it, what is at risk, and how to replace it. */
 @Controller
 final class DriveController {
-    private final SignedInGatewayClient client;
+    private final GatewayClient gateway;
     private final InstantSource clock;
 
     private record DriveOfNode(NodeInfo node, NodeInfo.Drive drive) {}
 
-    DriveController(SignedInGatewayClient client, InstantSource clock) {
-        this.client = client;
+    DriveController(GatewayClient gateway, InstantSource clock) {
+        this.gateway = gateway;
         this.clock = clock;
     }
 
     @GetMapping("/admin/cluster/drives/{id}")
     String drive(@PathVariable String id, ConsoleSession session, Model model) {
-        List<NodeInfo> nodes = Listings.activeNodes(client.administration(session));
+        List<NodeInfo> nodes = Listings.activeNodes(gateway.administration(session));
         DriveOfNode found = find(nodes, id)
                 .orElseThrow(() -> new ProblemException(
                         HttpStatus.NOT_FOUND,
@@ -60,7 +60,7 @@ final class DriveController {
                         .filter(other -> other.disk().equals(found.drive().disk())
                                 && !other.driveId().equals(id))
                         .count());
-        model.addAttribute("redundancy", StoreHealth.redundancy(client.administration(session)));
+        model.addAttribute("redundancy", StoreHealth.redundancy(gateway.administration(session)));
         return "admin/drive";
     }
 
@@ -75,7 +75,7 @@ final class DriveController {
             @RequestParam(defaultValue = "0") long first,
             ConsoleSession session,
             Model model) {
-        AdminServiceBlockingStub server = client.administration(session);
+        AdminServiceBlockingStub server = gateway.administration(session);
         List<NodeInfo> nodes = Listings.activeNodes(server);
         Optional<DriveOfNode> missing =
                 find(nodes, id).filter(found -> !found.drive().isReadable());
@@ -112,7 +112,7 @@ final class DriveController {
             @RequestParam String path,
             ConsoleSession session,
             HttpServletResponse response) {
-        String _ = client.administration(session)
+        String _ = gateway.administration(session)
                 .addDrive(AddDriveRequest.newBuilder()
                         .setNodeId(node)
                         .setPath(path.strip())
@@ -124,7 +124,7 @@ final class DriveController {
 
     @PostMapping("/admin/cluster/drives/{id}/release")
     String release(@PathVariable String id, ConsoleSession session, HttpServletResponse response) {
-        var _ = client.administration(session)
+        var _ = gateway.administration(session)
                 .releaseDrive(ReleaseDriveRequest.newBuilder().setDriveId(id).build());
         FlashMessage.success(response, "The drive was released: unmount it, and mount an empty disk");
         return "redirect:/admin/cluster";
@@ -133,7 +133,7 @@ final class DriveController {
     /** Returns the content of the dialog that says what a drain costs, or that removes a drive without shards. */
     @GetMapping("/admin/cluster/drives/{id}/remove")
     String removeDialog(@PathVariable String id, ConsoleSession session, Model model) {
-        AdminServiceBlockingStub server = client.administration(session);
+        AdminServiceBlockingStub server = gateway.administration(session);
         model.addAttribute(
                 "plan",
                 server.getDrainPreview(
@@ -161,7 +161,7 @@ final class DriveController {
                 throw new ProblemException(
                         HttpStatus.BAD_REQUEST, "Unknown state '" + state + "'", "Use the buttons of the page.");
         };
-        var _ = client.administration(session)
+        var _ = gateway.administration(session)
                 .setNodeState(SetNodeStateRequest.newBuilder()
                         .setNodeId(id)
                         .setState(EnumWords.parse(NodeState.class, state).orElseThrow())

@@ -12,7 +12,7 @@ import dev.anvil.client.SizeLimitParser;
 import dev.anvil.console.bucket.SettingsOverview;
 import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.ProblemException;
-import dev.anvil.console.peer.SignedInGatewayClient;
+import dev.anvil.console.peer.GatewayClient;
 import dev.anvil.console.session.ConsoleSession;
 import dev.anvil.status.QuotaProtoConverter;
 import jakarta.servlet.http.HttpServletResponse;
@@ -27,17 +27,17 @@ import org.springframework.web.bind.annotation.RequestParam;
 /** The quotas of tenants and buckets. */
 @Controller
 final class QuotaController {
-    private final SignedInGatewayClient client;
+    private final GatewayClient gateway;
     private final SettingsOverview overview;
 
-    QuotaController(SignedInGatewayClient client, SettingsOverview overview) {
-        this.client = client;
+    QuotaController(GatewayClient gateway, SettingsOverview overview) {
+        this.gateway = gateway;
         this.overview = overview;
     }
 
     @GetMapping("/buckets/{bucket}/settings/quota")
     String ofBucket(@PathVariable String bucket, ConsoleSession session, Model model) {
-        AdminServiceBlockingStub server = client.administration(session);
+        AdminServiceBlockingStub server = gateway.administration(session);
         overview.add(bucket, session, model);
         model.addAttribute(
                 "detail",
@@ -57,7 +57,7 @@ final class QuotaController {
             @RequestParam(defaultValue = "") String objects,
             ConsoleSession session,
             HttpServletResponse response) {
-        var _ = client.administration(session)
+        var _ = gateway.administration(session)
                 .updateBucket(UpdateBucketRequest.newBuilder()
                         .setName(bucket)
                         .setQuota(QuotaChange.newBuilder()
@@ -78,7 +78,7 @@ final class QuotaController {
             @RequestParam(defaultValue = "unlimited") String maxLock,
             ConsoleSession session,
             HttpServletResponse response) {
-        var _ = client.administration(session)
+        var _ = gateway.administration(session)
                 .updateTenant(UpdateTenantRequest.newBuilder()
                         .setName(tenant)
                         .setQuota(QuotaChange.newBuilder()

@@ -14,7 +14,7 @@ import dev.anvil.console.bucket.SettingsOverview;
 import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.EmptyIfAccessDenied;
-import dev.anvil.console.peer.SignedInGatewayClient;
+import dev.anvil.console.peer.GatewayClient;
 import dev.anvil.console.session.ConsoleSession;
 import jakarta.servlet.http.HttpServletResponse;
 import java.net.URI;
@@ -33,23 +33,23 @@ import org.springframework.web.bind.annotation.RequestParam;
 final class ReplicationsController {
     private static final int MAX_SUGGESTIONS = 200;
 
-    private final SignedInGatewayClient client;
+    private final GatewayClient gateway;
     private final SettingsOverview overview;
 
-    ReplicationsController(SignedInGatewayClient client, SettingsOverview overview) {
-        this.client = client;
+    ReplicationsController(GatewayClient gateway, SettingsOverview overview) {
+        this.gateway = gateway;
         this.overview = overview;
     }
 
     @GetMapping("/admin/replications")
     String replications(ConsoleSession session, Model model) {
-        model.addAttribute("replications", Listings.replications(client.administration(session)));
-        model.addAttribute("targets", Listings.replicationTargets(client.administration(session)));
+        model.addAttribute("replications", Listings.replications(gateway.administration(session)));
+        model.addAttribute("targets", Listings.replicationTargets(gateway.administration(session)));
         // Buckets of other tenants can be typed.
         model.addAttribute(
                 "buckets",
-                EmptyIfAccessDenied.get(() ->
-                                Listings.ownBuckets(client.buckets(session), "").toList())
+                EmptyIfAccessDenied.get(() -> Listings.ownBuckets(gateway.buckets(session), "")
+                                .toList())
                         .orElse(List.of())
                         .stream()
                         .map(Bucket::getName)
@@ -78,7 +78,7 @@ final class ReplicationsController {
             @RequestParam(defaultValue = "false") boolean inSettings,
             ConsoleSession session,
             HttpServletResponse response) {
-        Replication created = client.administration(session)
+        Replication created = gateway.administration(session)
                 .putReplication(PutReplicationRequest.newBuilder()
                         .setBucket(bucket.strip())
                         .setTarget(Replications.target(
@@ -112,7 +112,7 @@ final class ReplicationsController {
             @RequestParam(defaultValue = "false") boolean inSettings,
             ConsoleSession session,
             HttpServletResponse response) {
-        var _ = client.administration(session)
+        var _ = gateway.administration(session)
                 .deleteReplication(DeleteReplicationRequest.newBuilder()
                         .setBucket(bucket)
                         .setTarget(to)
@@ -132,7 +132,7 @@ final class ReplicationsController {
             @RequestParam(defaultValue = "false") boolean objectLock,
             ConsoleSession session,
             HttpServletResponse response) {
-        AdminServiceBlockingStub admin = client.administration(session);
+        AdminServiceBlockingStub admin = gateway.administration(session);
         TenantReplicationTarget created = admin.putReplicationTarget(TenantReplicationTarget.newBuilder()
                 .setTenant(
                         tenant.isBlank()
@@ -155,7 +155,7 @@ final class ReplicationsController {
             @RequestParam String name,
             ConsoleSession session,
             HttpServletResponse response) {
-        var _ = client.administration(session)
+        var _ = gateway.administration(session)
                 .deleteReplicationTarget(DeleteReplicationTargetRequest.newBuilder()
                         .setTenant(tenant)
                         .setName(name)

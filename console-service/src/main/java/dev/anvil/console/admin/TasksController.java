@@ -13,7 +13,7 @@ import dev.anvil.admin.v1.TaskType;
 import dev.anvil.client.Listings;
 import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.ProblemException;
-import dev.anvil.console.peer.SignedInGatewayClient;
+import dev.anvil.console.peer.GatewayClient;
 import dev.anvil.console.session.ConsoleSession;
 import dev.anvil.status.EnumWords;
 import jakarta.servlet.http.HttpServletResponse;
@@ -32,10 +32,10 @@ final class TasksController {
     private static final int MAX_SHOWN = 200;
     private static final List<String> STATES = List.of("dead-letter", "running", "pending");
 
-    private final SignedInGatewayClient client;
+    private final GatewayClient gateway;
 
-    TasksController(SignedInGatewayClient client) {
-        this.client = client;
+    TasksController(GatewayClient gateway) {
+        this.gateway = gateway;
     }
 
     @GetMapping("/admin/tasks")
@@ -44,7 +44,7 @@ final class TasksController {
             @RequestParam(defaultValue = "") String type,
             ConsoleSession session,
             Model model) {
-        AdminServiceBlockingStub server = client.administration(session);
+        AdminServiceBlockingStub server = gateway.administration(session);
         model.addAttribute("counts", server.countTasks(CountTasksRequest.getDefaultInstance()));
         model.addAttribute("sweep", server.getSweepState(GetSweepStateRequest.getDefaultInstance()));
         model.addAttribute("tasks", Listings.tasks(server, filter(state, type)));
@@ -75,7 +75,7 @@ final class TasksController {
             @RequestParam String action,
             ConsoleSession session,
             HttpServletResponse response) {
-        AdminServiceBlockingStub server = client.administration(session);
+        AdminServiceBlockingStub server = gateway.administration(session);
         if (action.equals("cancel")) {
             var _ = server.cancelTask(
                     CancelTaskRequest.newBuilder().setTaskId(task).build());
@@ -92,7 +92,7 @@ final class TasksController {
     @PostMapping("/admin/tasks")
     String retryAll(
             @RequestParam(defaultValue = "") String type, ConsoleSession session, HttpServletResponse response) {
-        AdminServiceBlockingStub server = client.administration(session);
+        AdminServiceBlockingStub server = gateway.administration(session);
         List<Task> failed = Listings.tasks(server, filter("dead-letter", type));
         for (Task task : failed) {
             var _ = server.retryTask(
@@ -104,7 +104,7 @@ final class TasksController {
 
     @PostMapping("/admin/tasks/sweep")
     String resumeSweep(ConsoleSession session, HttpServletResponse response) {
-        var _ = client.administration(session).resumeSweep(ResumeSweepRequest.getDefaultInstance());
+        var _ = gateway.administration(session).resumeSweep(ResumeSweepRequest.getDefaultInstance());
         FlashMessage.success(response, "Deletion of unused data was resumed");
         return "redirect:/admin/tasks";
     }

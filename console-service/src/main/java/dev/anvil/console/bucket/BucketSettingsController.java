@@ -3,9 +3,9 @@ package dev.anvil.console.bucket;
 import dev.anvil.api.v1.SetPublicAccessRequest;
 import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.ProblemException;
+import dev.anvil.console.peer.GatewayClient;
 import dev.anvil.console.peer.GatewaySettings;
 import dev.anvil.console.peer.S3ClientFactory;
-import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.session.ConsoleSession;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.Map;
@@ -23,15 +23,15 @@ import software.amazon.awssdk.services.s3.S3Client;
 @Controller
 final class BucketSettingsController {
     private final S3ClientFactory s3;
-    private final SignedInGatewayClient api;
-    private final GatewaySettings gateway;
+    private final GatewayClient gateway;
+    private final GatewaySettings gatewaySettings;
     private final SettingsOverview overview;
 
     BucketSettingsController(
-            S3ClientFactory s3, SignedInGatewayClient api, GatewaySettings gateway, SettingsOverview overview) {
+            S3ClientFactory s3, GatewayClient gateway, GatewaySettings gatewaySettings, SettingsOverview overview) {
         this.s3 = s3;
-        this.api = api;
         this.gateway = gateway;
+        this.gatewaySettings = gatewaySettings;
         this.overview = overview;
     }
 
@@ -51,7 +51,7 @@ final class BucketSettingsController {
         model.addAttribute("json", document.isEmpty() ? "" : AwsCliJson.write(document));
         model.addAttribute("examples", BucketPolicyExamples.of(bucket));
         model.addAttribute("tags", SettingFormConverter.tagLines(document));
-        model.addAttribute("command", setting.command(bucket, gateway.publicS3Endpoint()));
+        model.addAttribute("command", setting.command(bucket, gatewaySettings.publicS3Endpoint()));
         return settings(bucket, session, model);
     }
 
@@ -95,7 +95,7 @@ final class BucketSettingsController {
             @RequestParam boolean open,
             ConsoleSession session,
             HttpServletResponse response) {
-        var _ = api.buckets(session)
+        var _ = gateway.buckets(session)
                 .setPublicAccess(SetPublicAccessRequest.newBuilder()
                         .setBucketName(bucket)
                         .setPublic(open)

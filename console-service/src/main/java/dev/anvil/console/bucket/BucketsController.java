@@ -7,14 +7,14 @@ import dev.anvil.api.v1.History;
 import dev.anvil.api.v1.ListAllowedFoldersRequest;
 import dev.anvil.api.v1.ListBucketsRequest;
 import dev.anvil.api.v1.ListDeletedBucketsRequest;
-import dev.anvil.client.BucketUsageAndPermissions;
+import dev.anvil.client.BucketOverview;
 import dev.anvil.client.Listings;
 import dev.anvil.console.limit.ReservesMemory;
 import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.EmptyIfAccessDenied;
+import dev.anvil.console.peer.GatewayClient;
 import dev.anvil.console.peer.S3ClientFactory;
-import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.session.ConsoleSession;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
@@ -43,17 +43,17 @@ final class BucketsController {
     private static final int MAX_WITHOUT_SEARCH = 10;
 
     private final S3ClientFactory s3;
-    private final SignedInGatewayClient api;
+    private final GatewayClient gateway;
 
-    BucketsController(S3ClientFactory s3, SignedInGatewayClient api) {
+    BucketsController(S3ClientFactory s3, GatewayClient gateway) {
         this.s3 = s3;
-        this.api = api;
+        this.gateway = gateway;
     }
 
     @GetMapping("/buckets")
     @ReservesMemory
     String buckets(@RequestParam(defaultValue = "") String q, ConsoleSession session, Model model) {
-        BucketServiceBlockingStub buckets = api.buckets(session);
+        BucketServiceBlockingStub buckets = gateway.buckets(session);
         // Some people may only read objects whose names they know.
         List<Bucket> all = EmptyIfAccessDenied.get(
                         () -> Listings.ownBuckets(buckets, "").toList())
@@ -85,7 +85,7 @@ final class BucketsController {
     }
 
     private List<DeletedBucket> deleted(ConsoleSession session, String query) {
-        return EmptyIfAccessDenied.get(() -> api.history(session)
+        return EmptyIfAccessDenied.get(() -> gateway.history(session)
                         .listDeletedBuckets(ListDeletedBucketsRequest.getDefaultInstance())
                         .getBucketsList())
                 .orElse(List.of())
@@ -98,12 +98,12 @@ final class BucketsController {
     /** The rest of a row, which is loaded when the row becomes visible. */
     @GetMapping("/buckets/{bucket}/summary")
     String summary(@PathVariable String bucket, ConsoleSession session, Model model) {
-        Optional<BucketUsageAndPermissions> usage =
-                EmptyIfAccessDenied.get(() -> BucketUsageAndPermissions.of(api.buckets(session), bucket, ""));
+        Optional<BucketOverview> usage =
+                EmptyIfAccessDenied.get(() -> BucketOverview.of(gateway.buckets(session), bucket, ""));
         model.addAttribute("bucket", usage.orElse(null));
         model.addAttribute(
                 "branch",
-                usage.flatMap(access -> api.historyOf(session, bucket, access))
+                usage.flatMap(access -> gateway.historyOf(session, bucket, access))
                         .filter(History::hasBranch)
                         .map(History::getBranch)
                         .orElse(null));

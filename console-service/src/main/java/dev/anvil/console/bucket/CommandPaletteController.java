@@ -3,8 +3,8 @@ package dev.anvil.console.bucket;
 import dev.anvil.client.Listings;
 import dev.anvil.console.limit.ReservesMemory;
 import dev.anvil.console.peer.EmptyIfAccessDenied;
+import dev.anvil.console.peer.GatewayClient;
 import dev.anvil.console.peer.IamClientFactory;
-import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.session.ConsoleSession;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,11 +19,11 @@ final class CommandPaletteController {
 
     private static final int MAX_NAMES = 1_000;
 
-    private final SignedInGatewayClient api;
+    private final GatewayClient gateway;
     private final IamClientFactory iam;
 
-    CommandPaletteController(SignedInGatewayClient api, IamClientFactory iam) {
-        this.api = api;
+    CommandPaletteController(GatewayClient gateway, IamClientFactory iam) {
+        this.gateway = gateway;
         this.iam = iam;
     }
 
@@ -42,12 +42,12 @@ final class CommandPaletteController {
         for (BucketSettingDocument setting : BucketSettingDocument.values()) {
             settings.put(setting.path(), setting.title());
         }
-        if (api.isAdministrator(session)) {
+        if (gateway.isAdministrator(session)) {
             settings.put("replication", "Replication");
             settings.put("quota", "Quota");
         }
         return new PaletteNames(
-                EmptyIfAccessDenied.get(() -> Listings.ownBuckets(api.buckets(session), "")
+                EmptyIfAccessDenied.get(() -> Listings.ownBuckets(gateway.buckets(session), "")
                                 .limit(MAX_NAMES)
                                 .map(bucket -> bucket.getName())
                                 .toList())

@@ -5,14 +5,14 @@ import static dev.anvil.console.bucket.SettingSummaries.OFF;
 import dev.anvil.admin.v1.LookUpBucketRequest;
 import dev.anvil.admin.v1.Replication;
 import dev.anvil.api.v1.History;
-import dev.anvil.client.BucketUsageAndPermissions;
+import dev.anvil.client.BucketOverview;
 import dev.anvil.client.Listings;
 import dev.anvil.client.MessageTimes;
 import dev.anvil.client.Replications;
 import dev.anvil.client.history.HistoryMessages;
 import dev.anvil.console.page.TemplateValueFormatter;
+import dev.anvil.console.peer.GatewayClient;
 import dev.anvil.console.peer.S3ClientFactory;
-import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.session.ConsoleSession;
 import dev.anvil.model.Quota;
 import dev.anvil.status.QuotaProtoConverter;
@@ -32,28 +32,28 @@ public final class SettingsOverview {
     private static final TemplateValueFormatter FORMAT = new TemplateValueFormatter();
 
     private final S3ClientFactory s3;
-    private final SignedInGatewayClient api;
+    private final GatewayClient gateway;
 
-    SettingsOverview(S3ClientFactory s3, SignedInGatewayClient api) {
+    SettingsOverview(S3ClientFactory s3, GatewayClient gateway) {
         this.s3 = s3;
-        this.api = api;
+        this.gateway = gateway;
     }
 
     /** Sets {@code sections} and {@code access}, and returns the latter. */
-    public BucketUsageAndPermissions add(String bucket, ConsoleSession session, Model model) {
-        BucketUsageAndPermissions access = BucketUsageAndPermissions.of(api.buckets(session), bucket, "");
+    public BucketOverview add(String bucket, ConsoleSession session, Model model) {
+        BucketOverview overview = BucketOverview.of(gateway.buckets(session), bucket, "");
         S3Client client = s3.as(session);
         BiFunction<BucketSettingDocument, String, SettingRow.Source> row = (setting, icon) -> new SettingRow.Source(
                 setting.path(),
                 setting.title(),
                 icon,
-                () -> SettingSummaries.of(setting, setting.read(client, bucket), access.isPublic()));
+                () -> SettingSummaries.of(setting, setting.read(client, bucket), overview.isPublic()));
         List<SettingRow.Source> protection = new ArrayList<>(List.of(
                 new SettingRow.Source(
                         "history",
                         "History",
                         "history",
-                        () -> api.historyOf(session, bucket, access)
+                        () -> gateway.historyOf(session, bucket, overview)
                                 .map(SettingsOverview::summary)
                                 .orElse(SettingRow.HIDDEN)),
                 row.apply(BucketSettingDocument.VERSIONING, "copy"),
@@ -64,7 +64,7 @@ public final class SettingsOverview {
                 row.apply(BucketSettingDocument.EVENTS, "activity"),
                 row.apply(BucketSettingDocument.ACCESS_LOGS, "audit"),
                 row.apply(BucketSettingDocument.TAGS, "tag")));
-        if (api.isAdministrator(session)) {
+        if (gateway.isAdministrator(session)) {
             protection.add(new SettingRow.Source(
                     "replication",
                     "Replication",
@@ -77,7 +77,7 @@ public final class SettingsOverview {
                     "quota",
                     "Quota",
                     "drive",
-                    () -> summary(QuotaProtoConverter.quota(api.administration(session)
+                    () -> summary(QuotaProtoConverter.quota(gateway.administration(session)
                             .getBucket(LookUpBucketRequest.newBuilder()
                                     .setName(bucket)
                                     .build())
@@ -94,13 +94,13 @@ public final class SettingsOverview {
                         row.apply(BucketSettingDocument.WEBSITE, "text")));
         sections.put("Management", management);
         model.addAttribute("sections", SettingRow.load(sections));
-        model.addAttribute("access", access);
-        return access;
+        model.addAttribute("access", overview);
+        return overview;
     }
 
     /** Needs an admin role. */
     public List<Replication> replicationsOf(String bucket, ConsoleSession session) {
-        return Listings.replications(api.administration(session)).stream()
+        return Listings.replications(gateway.administration(session)).stream()
                 .filter(each -> each.getBucket().equals(bucket))
                 .toList();
     }

@@ -11,16 +11,16 @@ import dev.anvil.api.v1.History;
 import dev.anvil.api.v1.HistoryServiceGrpc.HistoryServiceBlockingStub;
 import dev.anvil.api.v1.ListBranchesRequest;
 import dev.anvil.api.v1.ListBucketsRequest;
-import dev.anvil.client.BucketUsageAndPermissions;
+import dev.anvil.client.BucketOverview;
 import dev.anvil.client.MessageTimes;
 import dev.anvil.client.SizeLimitParser;
 import dev.anvil.client.history.HistoryMessages;
-import dev.anvil.client.history.PendingBucketChange;
+import dev.anvil.client.history.PlannedChange;
 import dev.anvil.console.limit.ReservesMemory;
 import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.EmptyIfAccessDenied;
-import dev.anvil.console.peer.SignedInGatewayClient;
+import dev.anvil.console.peer.GatewayClient;
 import dev.anvil.console.session.ConsoleSession;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Duration;
@@ -42,27 +42,27 @@ import org.springframework.web.bind.annotation.ResponseBody;
 final class BranchesController {
     private static final int MAX_LISTED = 200;
 
-    private final SignedInGatewayClient api;
+    private final GatewayClient gateway;
 
-    BranchesController(SignedInGatewayClient api) {
-        this.api = api;
+    BranchesController(GatewayClient gateway) {
+        this.gateway = gateway;
     }
 
     record MergeOptions(boolean overwrite) {}
 
     @GetMapping("/buckets/{bucket}/branches")
     String branches(@PathVariable String bucket, ConsoleSession session, Model model) {
-        BucketServiceBlockingStub buckets = api.buckets(session);
+        BucketServiceBlockingStub buckets = gateway.buckets(session);
         model.addAttribute(
                 "branches",
-                api.history(session)
+                gateway.history(session)
                         .listBranches(ListBranchesRequest.newBuilder()
                                 .setBucket(bucket)
                                 .build())
                         .getBranchesList());
         model.addAttribute(
                 "mayCreate",
-                BucketUsageAndPermissions.of(buckets, bucket, "").allows("bucket:branch")
+                BucketOverview.of(buckets, bucket, "").allows("bucket:branch")
                         && EmptyIfAccessDenied.get(() -> buckets.listBuckets(ListBucketsRequest.newBuilder()
                                                 .setPageSize(1)
                                                 .build())
@@ -96,7 +96,7 @@ final class BranchesController {
             request.setExpiresAfter(MessageTimes.message(Duration.ofHours(hours)));
         }
         sizeLimit(limit).ifPresent(request::setQuotaBytes);
-        CreateBranchResponse created = api.history(session).createBranch(request.build());
+        CreateBranchResponse created = gateway.history(session).createBranch(request.build());
         if (created.hasCredentials()) {
             model.addAttribute("created", created);
             return "history/branch-key";
@@ -118,22 +118,19 @@ final class BranchesController {
     @GetMapping("/buckets/{bucket}/merge")
     @ReservesMemory
     String review(@PathVariable String bucket, ConsoleSession session, Model model) {
-        HistoryServiceBlockingStub history = api.history(session);
+        HistoryServiceBlockingStub history = gateway.history(session);
         Branch branch = branch(history, bucket);
         model.addAttribute("branch", branch);
-        model.addAttribute(
-                "summary",
-                TimeLimitedRestoreAndMergeRunner.preview(
-                        PendingBucketChange.merge(history, branch, false), MAX_LISTED));
-        BucketUsageAndPermissions own = BucketUsageAndPermissions.of(api.buckets(session), bucket, "");
-        BucketUsageAndPermissions base = BucketUsageAndPermissions.of(api.buckets(session), branch.getBaseBucket(), "");
+        model.addAttribute("summary", ChangeRunner.preview(PlannedChange.merge(history, branch, false), MAX_LISTED));
+        BucketOverview own = BucketOverview.of(gateway.buckets(session), bucket, "");
+        BucketOverview base = BucketOverview.of(gateway.buckets(session), branch.getBaseBucket(), "");
         model.addAttribute("mayDelete", own.allows("bucket:branch") && own.allows("bucket:delete"));
         model.addAttribute(
                 "mayMerge", base.allows("bucket:merge") && base.allows("object:write") && base.allows("object:delete"));
         model.addAttribute(
                 "undoable",
                 base.allowsRestores()
-                        && api.historyOf(session, branch.getBaseBucket(), base)
+                        && gateway.historyOf(session, branch.getBaseBucket(), base)
                                 .filter(HistoryMessages::isOn)
                                 .isPresent());
         return "history/merge";
@@ -141,15 +138,15 @@ final class BranchesController {
 
     @PostMapping("/buckets/{bucket}/merge")
     @ResponseBody
-    RestoreOrMergeResult merge(
+    ChangeResult merge(
             @PathVariable String bucket,
             @RequestParam(defaultValue = "false") boolean keepEncryption,
             @RequestBody MergeOptions options,
             ConsoleSession session) {
-        HistoryServiceBlockingStub history = api.history(session);
+        HistoryServiceBlockingStub history = gateway.history(session);
         Branch branch = branch(history, bucket);
-        BucketChange merged = TimeLimitedRestoreAndMergeRunner.run(
-                PendingBucketChange.merge(history, branch, options.overwrite()).keepingEncryption(keepEncryption));
+        BucketChange merged = ChangeRunner.run(
+                PlannedChange.merge(history, branch, options.overwrite()).keepingEncryption(keepEncryption));
         if (merged.getState() == BucketChange.State.CONFLICT) {
             throw new ProblemException(
                     HttpStatus.CONFLICT,
@@ -157,12 +154,12 @@ final class BranchesController {
                     "Some of the files were also changed in " + branch.getBaseBucket()
                             + ". Reload the page to see them.");
         }
-        return RestoreOrMergeResult.of(List.of(merged), List.of());
+        return ChangeResult.of(List.of(merged), List.of());
     }
 
     @PostMapping("/buckets/{bucket}/delete-branch")
     String delete(@PathVariable String bucket, ConsoleSession session, HttpServletResponse response) {
-        HistoryServiceBlockingStub history = api.history(session);
+        HistoryServiceBlockingStub history = gateway.history(session);
         Branch branch = branch(history, bucket);
         var _ = history.deleteBranch(
                 DeleteBranchRequest.newBuilder().setBucket(bucket).build());

@@ -7,7 +7,7 @@ import dev.anvil.client.MessageTimes;
 import dev.anvil.client.history.HistoryMessages;
 import dev.anvil.console.bucket.SettingsOverview;
 import dev.anvil.console.page.FlashMessage;
-import dev.anvil.console.peer.SignedInGatewayClient;
+import dev.anvil.console.peer.GatewayClient;
 import dev.anvil.console.session.ConsoleSession;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Duration;
@@ -29,17 +29,17 @@ final class HistoryRetentionController {
             .map(Duration::ofHours)
             .toList();
 
-    private final SignedInGatewayClient api;
+    private final GatewayClient gateway;
     private final SettingsOverview overview;
 
-    HistoryRetentionController(SignedInGatewayClient api, SettingsOverview overview) {
-        this.api = api;
+    HistoryRetentionController(GatewayClient gateway, SettingsOverview overview) {
+        this.gateway = gateway;
         this.overview = overview;
     }
 
     @GetMapping("/buckets/{bucket}/settings/history")
     String show(@PathVariable String bucket, ConsoleSession session, Model model) {
-        Optional<History> history = api.historyOf(session, bucket, overview.add(bucket, session, model));
+        Optional<History> history = gateway.historyOf(session, bucket, overview.add(bucket, session, model));
         model.addAttribute("history", history.orElse(null));
         model.addAttribute(
                 "retentions",
@@ -62,7 +62,7 @@ final class HistoryRetentionController {
             @RequestParam(required = false) @Nullable Integer seconds,
             ConsoleSession session,
             HttpServletResponse response) {
-        HistoryServiceBlockingStub history = api.history(session);
+        HistoryServiceBlockingStub history = gateway.history(session);
         var _ = seconds == null
                 ? history.putHistorySettings(PutHistorySettingsRequest.newBuilder()
                         .setBucket(bucket)

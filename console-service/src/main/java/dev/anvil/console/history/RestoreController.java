@@ -10,11 +10,11 @@ import dev.anvil.client.RefusalReasonTrailer;
 import dev.anvil.client.history.DifferencePages;
 import dev.anvil.client.history.HistoryMessages;
 import dev.anvil.client.history.ObjectSelection;
-import dev.anvil.client.history.PendingBucketChange;
+import dev.anvil.client.history.PlannedChange;
 import dev.anvil.console.limit.ReservesMemory;
 import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.ProblemException;
-import dev.anvil.console.peer.SignedInGatewayClient;
+import dev.anvil.console.peer.GatewayClient;
 import dev.anvil.console.session.ConsoleSession;
 import dev.anvil.model.PointInTime;
 import io.grpc.StatusRuntimeException;
@@ -44,10 +44,10 @@ final class RestoreController {
     /** The number of keys that a dry run keeps in memory to compare them with a selection. */
     private static final int MAX_COMPARED = 2_000;
 
-    private final SignedInGatewayClient api;
+    private final GatewayClient gateway;
 
-    RestoreController(SignedInGatewayClient api) {
-        this.api = api;
+    RestoreController(GatewayClient gateway) {
+        this.gateway = gateway;
     }
 
     /**
@@ -73,7 +73,7 @@ final class RestoreController {
             @RequestParam(defaultValue = "false") boolean keepNew,
             ConsoleSession session,
             Model model) {
-        HistoryServiceBlockingStub history = api.history(session);
+        HistoryServiceBlockingStub history = gateway.history(session);
         ObjectSelection objects = new ObjectSelection(bucket, prefix, false);
         model.addAttribute("objects", objects);
         model.addAttribute("at", at);
@@ -84,8 +84,8 @@ final class RestoreController {
                         GetHistoryRequest.newBuilder().setBucket(bucket).build())));
         model.addAttribute(
                 "summary",
-                TimeLimitedRestoreAndMergeRunner.preview(
-                        PendingBucketChange.restore(
+                ChangeRunner.preview(
+                        PlannedChange.restore(
                                 history,
                                 objects.restoreTo(at.toString())
                                         .setKeepNew(keepNew)
@@ -98,7 +98,7 @@ final class RestoreController {
     @GetMapping("/buckets/{bucket}/history/now")
     @ResponseBody
     CatalogueTime now(@PathVariable String bucket, ConsoleSession session) {
-        return new CatalogueTime(MessageTimes.instant(api.history(session)
+        return new CatalogueTime(MessageTimes.instant(gateway.history(session)
                         .getHistory(
                                 GetHistoryRequest.newBuilder().setBucket(bucket).build())
                         .getNow())
@@ -108,7 +108,7 @@ final class RestoreController {
     @PostMapping("/buckets/{bucket}/history/restore")
     @ReservesMemory
     @ResponseBody
-    RestoreOrMergeResult restore(
+    ChangeResult restore(
             @PathVariable String bucket,
             @RequestParam(defaultValue = "false") boolean keepEncryption,
             @RequestParam(defaultValue = "false") boolean keepNew,
@@ -117,8 +117,8 @@ final class RestoreController {
         return change(
                 bucket,
                 selection,
-                objects -> PendingBucketChange.restore(
-                                api.history(session),
+                objects -> PlannedChange.restore(
+                                gateway.history(session),
                                 objects.restoreTo(selection.at())
                                         .setKeepNew(keepNew)
                                         .build())
@@ -128,7 +128,7 @@ final class RestoreController {
     @PostMapping("/buckets/{bucket}/history/undelete")
     @ReservesMemory
     @ResponseBody
-    RestoreOrMergeResult undelete(
+    ChangeResult undelete(
             @PathVariable String bucket,
             @RequestParam(defaultValue = "false") boolean keepEncryption,
             @RequestBody Selection selection,
@@ -136,32 +136,31 @@ final class RestoreController {
         return change(
                 bucket,
                 selection,
-                objects -> PendingBucketChange.undelete(api.history(session), objects, selection.at())
+                objects -> PlannedChange.undelete(gateway.history(session), objects, selection.at())
                         .keepingEncryption(keepEncryption));
     }
 
-    private static RestoreOrMergeResult change(
-            String bucket, Selection selection, Function<ObjectSelection, PendingBucketChange> plan) {
+    private static ChangeResult change(
+            String bucket, Selection selection, Function<ObjectSelection, PlannedChange> plan) {
         List<String> keys = selection.keys();
-        PendingBucketChange wholeFolder = plan.apply(new ObjectSelection(bucket, selection.prefix(), false));
+        PlannedChange wholeFolder = plan.apply(new ObjectSelection(bucket, selection.prefix(), false));
         if (keys.isEmpty() || (keys.size() > MAX_CHANGES && changesOnlySelected(wholeFolder, selection))) {
-            return RestoreOrMergeResult.of(List.of(TimeLimitedRestoreAndMergeRunner.run(wholeFolder)), List.of());
+            return ChangeResult.of(List.of(ChangeRunner.run(wholeFolder)), List.of());
         }
         List<BucketChange> changes = new ArrayList<>();
         // A bucket has one change at a time, so the next one cannot start before a large one has ended.
         while (changes.size() < Math.min(keys.size(), MAX_CHANGES)
                 && (changes.isEmpty() || HistoryMessages.hasEnded(changes.getLast()))) {
             String key = keys.get(changes.size());
-            changes.add(TimeLimitedRestoreAndMergeRunner.run(
-                    plan.apply(new ObjectSelection(bucket, key, !key.endsWith("/")))));
+            changes.add(ChangeRunner.run(plan.apply(new ObjectSelection(bucket, key, !key.endsWith("/")))));
         }
-        return RestoreOrMergeResult.of(changes, keys.subList(changes.size(), keys.size()));
+        return ChangeResult.of(changes, keys.subList(changes.size(), keys.size()));
     }
 
     /** After "Select all", one change of the folder usually has the same effect as thousands for its files. */
-    private static boolean changesOnlySelected(PendingBucketChange wholeFolder, Selection selection) {
+    private static boolean changesOnlySelected(PlannedChange wholeFolder, Selection selection) {
         Set<String> selected = Set.copyOf(selection.keys());
-        DifferencePages.Summary summary = TimeLimitedRestoreAndMergeRunner.preview(wholeFolder, MAX_COMPARED);
+        DifferencePages.Summary summary = ChangeRunner.preview(wholeFolder, MAX_COMPARED);
         return summary.complete()
                 && summary.omitted() == 0
                 && summary.differences().stream().map(Difference::getKey).allMatch(key -> {
@@ -173,13 +172,12 @@ final class RestoreController {
     /** Brings a deleted bucket back with the files that its history still has. */
     @PostMapping("/buckets/{bucket}/history/undelete-bucket")
     String undeleteBucket(@PathVariable String bucket, ConsoleSession session, HttpServletResponse response) {
-        HistoryServiceBlockingStub history = api.history(session);
+        HistoryServiceBlockingStub history = gateway.history(session);
         var _ = history.undeleteBucket(
                 UndeleteBucketRequest.newBuilder().setBucket(bucket).build());
         BucketChange files;
         try {
-            files = TimeLimitedRestoreAndMergeRunner.run(
-                    PendingBucketChange.undelete(history, ObjectSelection.wholeBucket(bucket), ""));
+            files = ChangeRunner.run(PlannedChange.undelete(history, ObjectSelection.wholeBucket(bucket), ""));
         } catch (StatusRuntimeException e) {
             if (!RefusalReasonTrailer.isEncryptionRefused(e)) {
                 throw e;

@@ -9,12 +9,12 @@ import dev.anvil.api.v1.ListSnapshotsRequest;
 import dev.anvil.api.v1.LockSnapshotRequest;
 import dev.anvil.api.v1.PutHistorySettingsRequest;
 import dev.anvil.api.v1.Snapshot;
-import dev.anvil.client.BucketUsageAndPermissions;
+import dev.anvil.client.BucketOverview;
 import dev.anvil.client.MessageTimes;
 import dev.anvil.client.history.SnapshotSchedule;
 import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.ProblemException;
-import dev.anvil.console.peer.SignedInGatewayClient;
+import dev.anvil.console.peer.GatewayClient;
 import dev.anvil.console.session.ConsoleSession;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.DateTimeException;
@@ -35,18 +35,18 @@ import org.springframework.web.bind.annotation.RequestParam;
 final class SnapshotsController {
     private static final String LIST = "redirect:/buckets/{bucket}/snapshots";
 
-    private final SignedInGatewayClient api;
+    private final GatewayClient gateway;
 
-    SnapshotsController(SignedInGatewayClient api) {
-        this.api = api;
+    SnapshotsController(GatewayClient gateway) {
+        this.gateway = gateway;
     }
 
     @GetMapping("/buckets/{bucket}/snapshots")
     String snapshots(@PathVariable String bucket, ConsoleSession session, Model model) {
-        HistoryServiceBlockingStub client = api.history(session);
+        HistoryServiceBlockingStub client = gateway.history(session);
         History history = client.getHistory(
                 GetHistoryRequest.newBuilder().setBucket(bucket).build());
-        model.addAttribute("access", BucketUsageAndPermissions.of(api.buckets(session), bucket, ""));
+        model.addAttribute("access", BucketOverview.of(gateway.buckets(session), bucket, ""));
         model.addAttribute("history", history);
         model.addAttribute(
                 "schedule",
@@ -66,7 +66,7 @@ final class SnapshotsController {
             @RequestParam(defaultValue = "") String name,
             ConsoleSession session,
             HttpServletResponse response) {
-        Snapshot created = api.history(session)
+        Snapshot created = gateway.history(session)
                 .createSnapshot(CreateSnapshotRequest.newBuilder()
                         .setBucket(bucket)
                         .setName(name.strip())
@@ -98,7 +98,7 @@ final class SnapshotsController {
             throw new ProblemException(
                     HttpStatus.BAD_REQUEST, "The date is not valid", "Choose a date and a time in the future.");
         }
-        var _ = api.history(session)
+        var _ = gateway.history(session)
                 .lockSnapshot(LockSnapshotRequest.newBuilder()
                         .setBucket(bucket)
                         .setName(name)
@@ -114,7 +114,7 @@ final class SnapshotsController {
             @PathVariable String name,
             ConsoleSession session,
             HttpServletResponse response) {
-        var _ = api.history(session)
+        var _ = gateway.history(session)
                 .deleteSnapshot(DeleteSnapshotRequest.newBuilder()
                         .setBucket(bucket)
                         .setName(name)
@@ -135,7 +135,7 @@ final class SnapshotsController {
         } catch (IllegalArgumentException e) {
             throw new ProblemException(HttpStatus.BAD_REQUEST, "The schedule is not valid", e.getMessage() + ".");
         }
-        var _ = api.history(session)
+        var _ = gateway.history(session)
                 .putHistorySettings(PutHistorySettingsRequest.newBuilder()
                         .setBucket(bucket)
                         .setSchedules(SnapshotSchedule.message(schedules))

@@ -1,7 +1,7 @@
 package dev.anvil.console.iam;
 
+import dev.anvil.console.peer.GatewayClient;
 import dev.anvil.console.peer.IamClientFactory;
-import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.session.ConsoleSession;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
@@ -19,11 +19,11 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 /** Passes the {@link SelectedAccount} to the methods of controllers that declare it as a parameter. */
 @Configuration(proxyBeanMethods = false)
 class AccountArgumentConfiguration implements WebMvcConfigurer, HandlerMethodArgumentResolver {
-    private final SignedInGatewayClient api;
+    private final GatewayClient gateway;
     private final IamClientFactory iam;
 
-    AccountArgumentConfiguration(SignedInGatewayClient api, IamClientFactory iam) {
-        this.api = api;
+    AccountArgumentConfiguration(GatewayClient gateway, IamClientFactory iam) {
+        this.gateway = gateway;
         this.iam = iam;
     }
 
@@ -52,7 +52,7 @@ class AccountArgumentConfiguration implements WebMvcConfigurer, HandlerMethodArg
             @Nullable WebDataBinderFactory binders) {
         HttpServletRequest request = (HttpServletRequest) web.getNativeRequest();
         SelectedAccount account = new SelectedAccount(
-                ConsoleSession.of(request).orElseThrow(), ChosenTenantFilter.tenant(request), api, iam);
+                ConsoleSession.of(request).orElseThrow(), ChosenTenantFilter.tenant(request), gateway, iam);
         request.setAttribute("account", account);
         return account;
     }

@@ -17,10 +17,10 @@ public record IamIdentityInfo(
         String description,
         String boundary,
         String trustPolicy) {
-    static IamIdentityInfo of(IamIdentityType kind, XmlResponseElement element) {
+    static IamIdentityInfo of(IamIdentityType type, XmlResponseElement element) {
         return new IamIdentityInfo(
-                kind,
-                element.text(kind.title() + "Name"),
+                type,
+                element.text(type.title() + "Name"),
                 element.text("Arn"),
                 element.time("CreateDate"),
                 element.text("Description"),

@@ -27,40 +27,40 @@ final class IdentityClient {
     }
 
     /** Returns parameters that name an identity, and one more. */
-    private static Map<String, String> with(IamIdentityType kind, String name, String parameter, String value) {
-        Map<String, String> parameters = new HashMap<>(kind.nameParameter(name));
+    private static Map<String, String> with(IamIdentityType type, String name, String parameter, String value) {
+        Map<String, String> parameters = new HashMap<>(type.nameParameter(name));
         parameters.put(parameter, value);
         return parameters;
     }
 
-    Stream<IamIdentityInfo> list(IamIdentityType kind) {
-        return iam.list("List" + kind.title() + "s", kind.title() + "s", Map.of())
-                .map(element -> IamIdentityInfo.of(kind, element));
+    Stream<IamIdentityInfo> list(IamIdentityType type) {
+        return iam.list("List" + type.title() + "s", type.title() + "s", Map.of())
+                .map(element -> IamIdentityInfo.of(type, element));
     }
 
-    IamIdentityInfo get(IamIdentityType kind, String name) {
+    IamIdentityInfo get(IamIdentityType type, String name) {
         return IamIdentityInfo.of(
-                kind, iam.call("Get" + kind.title(), kind.nameParameter(name)).child(kind.title()));
+                type, iam.call("Get" + type.title(), type.nameParameter(name)).child(type.title()));
     }
 
-    void create(IamIdentityType kind, String name, String trustPolicy) {
+    void create(IamIdentityType type, String name, String trustPolicy) {
         XmlResponseElement _ = iam.call(
-                "Create" + kind.title(),
-                kind == IamIdentityType.ROLE
-                        ? with(kind, name, "AssumeRolePolicyDocument", trustPolicy)
-                        : kind.nameParameter(name));
+                "Create" + type.title(),
+                type == IamIdentityType.ROLE
+                        ? with(type, name, "AssumeRolePolicyDocument", trustPolicy)
+                        : type.nameParameter(name));
     }
 
     /** IAM deletes only identities without keys, policies and members, so this deletes those first. */
-    void delete(IamIdentityType kind, String name) {
-        if (kind == IamIdentityType.USER) {
+    void delete(IamIdentityType type, String name) {
+        if (type == IamIdentityType.USER) {
             keys(name).forEach(key -> deleteKey(name, key.id()));
-        } else if (kind == IamIdentityType.GROUP) {
+        } else if (type == IamIdentityType.GROUP) {
             members(name).forEach(user -> removeMember(name, user));
         }
-        attachedPolicies(kind, name).forEach(arn -> detach(kind, name, arn));
-        inlinePolicies(kind, name).forEach(policy -> deletePolicy(kind, name, policy));
-        XmlResponseElement _ = iam.call("Delete" + kind.title(), kind.nameParameter(name));
+        attachedPolicies(type, name).forEach(arn -> detach(type, name, arn));
+        inlinePolicies(type, name).forEach(policy -> deletePolicy(type, name, policy));
+        XmlResponseElement _ = iam.call("Delete" + type.title(), type.nameParameter(name));
     }
 
     void updateTrustPolicy(String role, String document) {
@@ -69,48 +69,48 @@ final class IdentityClient {
     }
 
     /** Returns the ARNs of the attached policies. */
-    List<String> attachedPolicies(IamIdentityType kind, String name) {
-        return iam.list("ListAttached" + kind.title() + "Policies", "AttachedPolicies", kind.nameParameter(name))
+    List<String> attachedPolicies(IamIdentityType type, String name) {
+        return iam.list("ListAttached" + type.title() + "Policies", "AttachedPolicies", type.nameParameter(name))
                 .map(policy -> policy.text(POLICY_ARN))
                 .toList();
     }
 
-    void attach(IamIdentityType kind, String name, String arn) {
-        XmlResponseElement _ = iam.call("Attach" + kind.title() + POLICY, with(kind, name, POLICY_ARN, arn));
+    void attach(IamIdentityType type, String name, String arn) {
+        XmlResponseElement _ = iam.call("Attach" + type.title() + POLICY, with(type, name, POLICY_ARN, arn));
     }
 
-    void detach(IamIdentityType kind, String name, String arn) {
-        XmlResponseElement _ = iam.call("Detach" + kind.title() + POLICY, with(kind, name, POLICY_ARN, arn));
+    void detach(IamIdentityType type, String name, String arn) {
+        XmlResponseElement _ = iam.call("Detach" + type.title() + POLICY, with(type, name, POLICY_ARN, arn));
     }
 
-    List<String> inlinePolicies(IamIdentityType kind, String name) {
-        return iam.list("List" + kind.title() + "Policies", "PolicyNames", kind.nameParameter(name))
+    List<String> inlinePolicies(IamIdentityType type, String name) {
+        return iam.list("List" + type.title() + "Policies", "PolicyNames", type.nameParameter(name))
                 .map(XmlResponseElement::text)
                 .toList();
     }
 
-    String policy(IamIdentityType kind, String name, String policy) {
-        return iam.call("Get" + kind.title() + POLICY, with(kind, name, POLICY_NAME, policy))
+    String policy(IamIdentityType type, String name, String policy) {
+        return iam.call("Get" + type.title() + POLICY, with(type, name, POLICY_NAME, policy))
                 .decoded("PolicyDocument");
     }
 
-    void putPolicy(IamIdentityType kind, String name, String policy, String document) {
-        Map<String, String> parameters = with(kind, name, POLICY_NAME, policy);
+    void putPolicy(IamIdentityType type, String name, String policy, String document) {
+        Map<String, String> parameters = with(type, name, POLICY_NAME, policy);
         parameters.put("PolicyDocument", document);
-        XmlResponseElement _ = iam.call("Put" + kind.title() + POLICY, parameters);
+        XmlResponseElement _ = iam.call("Put" + type.title() + POLICY, parameters);
     }
 
     /**
      * Adds a policy whose name the console has chosen. An existing policy with that name may have been edited, so the
      * new one gets another name unless both are known to be equal.
      */
-    void addPolicy(IamIdentityType kind, String name, String policy, String document) {
+    void addPolicy(IamIdentityType type, String name, String policy, String document) {
         boolean isFree = EmptyIfAccessDenied.get(
-                        () -> !inlinePolicies(kind, name).contains(policy)
-                                || haveEqualContent(policy(kind, name, policy), document))
+                        () -> !inlinePolicies(type, name).contains(policy)
+                                || haveEqualContent(policy(type, name, policy), document))
                 .orElse(false);
         putPolicy(
-                kind,
+                type,
                 name,
                 isFree ? policy : policy + "-" + UUID.randomUUID().toString().substring(0, 8),
                 document);
@@ -127,15 +127,15 @@ final class IdentityClient {
         }
     }
 
-    void deletePolicy(IamIdentityType kind, String name, String policy) {
-        XmlResponseElement _ = iam.call("Delete" + kind.title() + POLICY, with(kind, name, POLICY_NAME, policy));
+    void deletePolicy(IamIdentityType type, String name, String policy) {
+        XmlResponseElement _ = iam.call("Delete" + type.title() + POLICY, with(type, name, POLICY_NAME, policy));
     }
 
     /** Sets the permissions boundary, or removes it if the ARN is empty. */
-    void setPermissionsBoundary(IamIdentityType kind, String name, String arn) {
+    void setPermissionsBoundary(IamIdentityType type, String name, String arn) {
         XmlResponseElement _ = arn.isEmpty()
-                ? iam.call("Delete" + kind.title() + "PermissionsBoundary", kind.nameParameter(name))
-                : iam.call("Put" + kind.title() + "PermissionsBoundary", with(kind, name, "PermissionsBoundary", arn));
+                ? iam.call("Delete" + type.title() + "PermissionsBoundary", type.nameParameter(name))
+                : iam.call("Put" + type.title() + "PermissionsBoundary", with(type, name, "PermissionsBoundary", arn));
     }
 
     List<String> groupsOf(String user) {
@@ -146,9 +146,9 @@ final class IdentityClient {
         return names(IamIdentityType.USER, "GetGroup", "Users", IamIdentityType.GROUP.nameParameter(group));
     }
 
-    private List<String> names(IamIdentityType kind, String action, String element, Map<String, String> parameters) {
+    private List<String> names(IamIdentityType type, String action, String element, Map<String, String> parameters) {
         return iam.list(action, element, parameters)
-                .map(item -> item.text(kind.title() + "Name"))
+                .map(item -> item.text(type.title() + "Name"))
                 .toList();
     }
 

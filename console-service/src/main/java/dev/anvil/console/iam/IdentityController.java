@@ -56,12 +56,12 @@ final class IdentityController {
             @RequestParam(defaultValue = "") String q,
             SelectedAccount account,
             Model model) {
-        IamIdentityType kind = IamIdentityType.of(kinds);
-        model.addAttribute("kind", kind);
+        IamIdentityType type = IamIdentityType.of(kinds);
+        model.addAttribute("kind", type);
         model.addAttribute("q", q);
         model.addAttribute("most", MAX_SHOWN);
         model.addAttribute("may", account.may(SelectedAccount.ANY_RESOURCE));
-        EmptyIfAccessDenied.get(() -> account.identities().list(kind))
+        EmptyIfAccessDenied.get(() -> account.identities().list(type))
                 .ifPresent(all -> model.addAttribute("identities", matching(all, q)));
         return "access/identities";
     }
@@ -98,30 +98,30 @@ final class IdentityController {
             @RequestParam String name,
             SelectedAccount account,
             HttpServletResponse response) {
-        IamIdentityType kind = IamIdentityType.of(kinds);
+        IamIdentityType type = IamIdentityType.of(kinds);
         IamClient client = account.iam();
         new IdentityClient(client)
-                .create(kind, name, kind == IamIdentityType.ROLE ? TRUST_ACCOUNT.formatted(client.accountId()) : "");
-        FlashMessage.success(response, "Created the " + kind.word() + " " + name);
+                .create(type, name, type == IamIdentityType.ROLE ? TRUST_ACCOUNT.formatted(client.accountId()) : "");
+        FlashMessage.success(response, "Created the " + type.word() + " " + name);
         return "redirect:/access/" + kinds + "/" + name;
     }
 
     @GetMapping("/access/{kinds}/{name}")
     @ReservesMemory
     String show(@PathVariable String kinds, @PathVariable String name, SelectedAccount account, Model model) {
-        IamIdentityType kind = IamIdentityType.of(kinds);
+        IamIdentityType type = IamIdentityType.of(kinds);
         IdentityClient identities = account.identities();
-        IamIdentityInfo identity = identities.get(kind, name);
+        IamIdentityInfo identity = identities.get(type, name);
         model.addAttribute("identity", identity);
         model.addAttribute("may", account.may(identity.arn()));
-        model.addAttribute("attached", identities.attachedPolicies(kind, name));
-        model.addAttribute("inline", inlinePolicies(identities, kind, name, MAX_SUMMARIES));
+        model.addAttribute("attached", identities.attachedPolicies(type, name));
+        model.addAttribute("inline", inlinePolicies(identities, type, name, MAX_SUMMARIES));
         model.addAttribute(
                 "policies",
                 EmptyIfAccessDenied.get(() -> account.policies().list(MAX_SHOWN))
                         .orElse(List.of()));
-        if (kind != IamIdentityType.ROLE) {
-            boolean user = kind == IamIdentityType.USER;
+        if (type != IamIdentityType.ROLE) {
+            boolean user = type == IamIdentityType.USER;
             List<String> related = user ? identities.groupsOf(name) : identities.members(name);
             model.addAttribute("related", related);
             if (user) {
@@ -135,13 +135,13 @@ final class IdentityController {
                             .limit(MAX_SHOWN)
                             .toList());
         }
-        if (kind == IamIdentityType.USER) {
+        if (type == IamIdentityType.USER) {
             List<AccessKeyInfo> keys = identities.keys(name);
             model.addAttribute("keys", keys);
             // The administration API knows only users with an access key.
             if (!account.tenant().isEmpty() && !keys.isEmpty()) {
                 model.addAttribute(
-                        "app",
+                        "userInfo",
                         account.administration()
                                 .getApp(GetAppRequest.newBuilder()
                                         .setTenant(account.tenant())
@@ -168,11 +168,11 @@ final class IdentityController {
     }
 
     private static List<PolicyInWords> inlinePolicies(
-            IdentityClient identities, IamIdentityType kind, String name, int maxSummaries) {
+            IdentityClient identities, IamIdentityType type, String name, int maxSummaries) {
         List<PolicyInWords> summaries = new ArrayList<>();
-        for (String policy : identities.inlinePolicies(kind, name)) {
+        for (String policy : identities.inlinePolicies(type, name)) {
             Optional<String> document = summaries.size() < maxSummaries
-                    ? EmptyIfAccessDenied.get(() -> identities.policy(kind, name, policy))
+                    ? EmptyIfAccessDenied.get(() -> identities.policy(type, name, policy))
                     : Optional.empty();
             summaries.add(document.map(json -> PolicyInWords.of(policy, json))
                     .orElseGet(() -> new PolicyInWords(policy, List.of())));
@@ -189,23 +189,23 @@ final class IdentityController {
             @RequestParam(defaultValue = "") String value,
             SelectedAccount account,
             HttpServletResponse response) {
-        IamIdentityType kind = IamIdentityType.of(kinds);
+        IamIdentityType type = IamIdentityType.of(kinds);
         IdentityClient identities = account.identities();
-        String group = kind == IamIdentityType.GROUP ? name : value;
-        String member = kind == IamIdentityType.GROUP ? value : name;
+        String group = type == IamIdentityType.GROUP ? name : value;
+        String member = type == IamIdentityType.GROUP ? value : name;
         switch (action) {
-            case "attach" -> identities.attach(kind, name, value);
-            case "detach" -> identities.detach(kind, name, value);
-            case "delete-policy" -> identities.deletePolicy(kind, name, value);
-            case "limit" -> identities.setPermissionsBoundary(kind, name, value);
+            case "attach" -> identities.attach(type, name, value);
+            case "detach" -> identities.detach(type, name, value);
+            case "delete-policy" -> identities.deletePolicy(type, name, value);
+            case "limit" -> identities.setPermissionsBoundary(type, name, value);
             case "join" -> identities.addMember(group, member);
             case "leave" -> identities.removeMember(group, member);
             case "enable-key" -> identities.enableKey(name, value, true);
             case "disable-key" -> identities.enableKey(name, value, false);
             case "delete-key" -> identities.deleteKey(name, value);
             case "delete" -> {
-                identities.delete(kind, name);
-                FlashMessage.success(response, "Deleted the " + kind.word() + " " + name);
+                identities.delete(type, name);
+                FlashMessage.success(response, "Deleted the " + type.word() + " " + name);
                 return "redirect:/access/{kinds}";
             }
             default ->

@@ -28,9 +28,9 @@ final class IdentityPolicyController {
             @RequestParam(defaultValue = "") String policy,
             SelectedAccount account,
             Model model) {
-        IamIdentityType kind = IamIdentityType.of(kinds);
+        IamIdentityType type = IamIdentityType.of(kinds);
         IdentityClient identities = account.identities();
-        Set<String> may = account.may(identities.get(kind, name).arn());
+        Set<String> may = account.may(identities.get(type, name).arn());
         boolean exists = !policy.isEmpty();
         String back = "/access/" + kinds + "/" + name;
         String query = exists ? "?policy=" + URLEncoder.encode(policy, StandardCharsets.UTF_8) : "";
@@ -42,13 +42,13 @@ final class IdentityPolicyController {
                         name,
                         back,
                         back + "/policy" + query,
-                        exists ? identities.policy(kind, name, policy) : "",
+                        exists ? identities.policy(type, name, policy) : "",
                         false,
                         "aws iam put-%1$s-policy --%1$s-name %2$s --policy-name %3$s"
-                                        .formatted(kind.word(), name, exists ? policy : "NAME")
+                                        .formatted(type.word(), name, exists ? policy : "NAME")
                                 + PolicyEditorModel.FILE,
-                        may.contains("iam:Put" + kind.title() + "Policy"),
-                        exists && may.contains("iam:Delete" + kind.title() + "Policy")));
+                        may.contains("iam:Put" + type.title() + "Policy"),
+                        exists && may.contains("iam:Delete" + type.title() + "Policy")));
         return "access/policy";
     }
 
@@ -62,21 +62,21 @@ final class IdentityPolicyController {
             @RequestParam(defaultValue = "false") boolean isNew,
             SelectedAccount account,
             HttpServletResponse response) {
-        IamIdentityType kind = IamIdentityType.of(kinds);
+        IamIdentityType type = IamIdentityType.of(kinds);
         IdentityClient identities = account.identities();
         if (isNew
                 && EmptyIfAccessDenied.get(
-                                () -> identities.inlinePolicies(kind, name).contains(policy))
+                                () -> identities.inlinePolicies(type, name).contains(policy))
                         .orElse(false)) {
             throw new ProblemException(
                     HttpStatus.CONFLICT, "The policy " + policy + " exists already", "Choose another name.");
         }
-        identities.putPolicy(kind, name, policy, document);
+        identities.putPolicy(type, name, policy, document);
         FlashMessage.success(response, "Saved the policy");
         return "redirect:/access/{kinds}/{name}";
     }
 
-    /** Adds a {@link PolicyForDeniedRequest}. */
+    /** Adds a {@link SuggestedPolicy}. */
     @PostMapping(path = "/access/{kinds}/{name}/policy", params = "proposal")
     String allow(
             @PathVariable String kinds,

@@ -43,10 +43,10 @@ final class ManagedPolicyClient {
     Map<String, String> attachedIdentities(String arn) {
         XmlResponseElement entities = iam.call("ListEntitiesForPolicy", Map.of(ARN, arn, "MaxItems", "200"));
         Map<String, String> links = new LinkedHashMap<>();
-        for (IamIdentityType kind : IamIdentityType.values()) {
-            for (XmlResponseElement entity : entities.members("Policy" + kind.title() + "s")) {
-                String name = entity.text(kind.title() + "Name");
-                links.put(kind.title() + " " + name, "/access/" + kind.path() + "/" + name);
+        for (IamIdentityType type : IamIdentityType.values()) {
+            for (XmlResponseElement entity : entities.members("Policy" + type.title() + "s")) {
+                String name = entity.text(type.title() + "Name");
+                links.put(type.title() + " " + name, "/access/" + type.path() + "/" + name);
             }
         }
         return links;

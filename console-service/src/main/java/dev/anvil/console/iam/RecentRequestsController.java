@@ -6,7 +6,7 @@ import dev.anvil.api.v1.ListRequestsRequest;
 import dev.anvil.api.v1.RecentRequest;
 import dev.anvil.client.Listings;
 import dev.anvil.console.page.ProblemException;
-import dev.anvil.console.peer.SignedInGatewayClient;
+import dev.anvil.console.peer.GatewayClient;
 import dev.anvil.console.session.ConsoleSession;
 import java.util.List;
 import org.springframework.http.HttpStatus;
@@ -44,10 +44,10 @@ final class RecentRequestsController {
         }
     }
 
-    private final SignedInGatewayClient api;
+    private final GatewayClient gateway;
 
-    RecentRequestsController(SignedInGatewayClient api) {
-        this.api = api;
+    RecentRequestsController(GatewayClient gateway) {
+        this.gateway = gateway;
     }
 
     /** @param tenant for administrators; empty for all tenants */
@@ -77,8 +77,8 @@ final class RecentRequestsController {
         model.addAttribute("tenant", tenant);
         model.addAttribute(
                 "tenants",
-                api.isAdministrator(session)
-                        ? Listings.tenantNames(api.administration(session), MAX_TENANTS)
+                gateway.isAdministrator(session)
+                        ? Listings.tenantNames(gateway.administration(session), MAX_TENANTS)
                         : List.of());
         return "access/requests";
     }
@@ -97,22 +97,22 @@ final class RecentRequestsController {
                 .findFirst()
                 .orElseThrow(() -> new ProblemException(
                         HttpStatus.NOT_FOUND, "The request is no longer kept", "Newer requests have replaced it."));
-        IamIdentityType kind = request.getSession().isEmpty() ? IamIdentityType.USER : IamIdentityType.ROLE;
+        IamIdentityType type = request.getSession().isEmpty() ? IamIdentityType.USER : IamIdentityType.ROLE;
         model.addAttribute("shown", request);
-        model.addAttribute("kind", kind);
+        model.addAttribute("kind", type);
         model.addAttribute("advice", advice(request));
         Denial denial = request.getDenial();
         if (request.hasDenial()) {
             boolean ofThisAccount =
-                    !api.isAdministrator(session) || account.tenant().equals(request.getTenant());
+                    !gateway.isAdministrator(session) || account.tenant().equals(request.getTenant());
             model.addAttribute("statement", formatted(denial.getStatement()));
-            model.addAttribute("proposals", PolicyForDeniedRequest.of(denial));
-            model.addAttribute("warnings", PolicyForDeniedRequest.warnings(denial, kind == IamIdentityType.ROLE));
-            model.addAttribute("policy", PolicyForDeniedRequest.name(denial));
+            model.addAttribute("proposals", SuggestedPolicy.of(denial));
+            model.addAttribute("warnings", SuggestedPolicy.warnings(denial, type == IamIdentityType.ROLE));
+            model.addAttribute("policy", SuggestedPolicy.name(denial));
             model.addAttribute(
                     "mayAllow",
                     ofThisAccount
-                            && account.may(SelectedAccount.ANY_RESOURCE).contains("iam:Put" + kind.title() + "Policy"));
+                            && account.may(SelectedAccount.ANY_RESOURCE).contains("iam:Put" + type.title() + "Policy"));
         }
         return "access/requests :: explanation";
     }
@@ -142,13 +142,13 @@ final class RecentRequestsController {
     }
 
     private List<RecentRequest> find(ConsoleSession session, String tenant, ListRequestsRequest filter) {
-        return api.isAdministrator(session)
-                ? api.administration(session)
+        return gateway.isAdministrator(session)
+                ? gateway.administration(session)
                         .listRequests(ListTenantRequestsRequest.newBuilder()
                                 .setTenant(tenant)
                                 .setFilter(filter)
                                 .build())
                         .getRequestsList()
-                : api.requests(session, filter);
+                : gateway.requests(session, filter);
     }
 }

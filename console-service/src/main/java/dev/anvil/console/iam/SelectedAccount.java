@@ -6,9 +6,9 @@ import dev.anvil.admin.v1.GetCallerRequest;
 import dev.anvil.admin.v1.ListAllBucketsRequest;
 import dev.anvil.client.Listings;
 import dev.anvil.console.peer.EmptyIfAccessDenied;
+import dev.anvil.console.peer.GatewayClient;
 import dev.anvil.console.peer.IamClient;
 import dev.anvil.console.peer.IamClientFactory;
-import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.session.ConsoleSession;
 import java.util.List;
 import java.util.Set;
@@ -25,7 +25,7 @@ public final class SelectedAccount {
     private static final int MAX_CHOICES = 200;
 
     private final ConsoleSession session;
-    private final SignedInGatewayClient api;
+    private final GatewayClient gateway;
     private final AdminRole role;
     private final String tenant;
     /** Whether the admin role decides what is allowed, and not the person's policies. */
@@ -34,12 +34,12 @@ public final class SelectedAccount {
     private final IamClient iam;
 
     /** @param chosen the name of a tenant, or empty */
-    SelectedAccount(ConsoleSession session, String chosen, SignedInGatewayClient api, IamClientFactory clients) {
+    SelectedAccount(ConsoleSession session, String chosen, GatewayClient gateway, IamClientFactory clients) {
         this.session = session;
-        this.api = api;
-        this.role = api.role(session);
-        String own = api.isAdministrator(session)
-                ? api.administration(session)
+        this.gateway = gateway;
+        this.role = gateway.role(session);
+        String own = gateway.isAdministrator(session)
+                ? gateway.administration(session)
                         .getCaller(GetCallerRequest.getDefaultInstance())
                         .getTenant()
                 : "";
@@ -48,9 +48,9 @@ public final class SelectedAccount {
         this.byAdminRole = !tenant.equals(own)
                 || role == AdminRole.ADMIN_ROLE_SUPER_ADMIN
                 || (role == AdminRole.ADMIN_ROLE_READ_ONLY_VIEWER
-                        && api.allowed(session, List.of("iam:ListUsers"), ANY_RESOURCE)
+                        && gateway.allowed(session, List.of("iam:ListUsers"), ANY_RESOURCE)
                                 .isEmpty());
-        this.iam = byAdminRole ? IamClientFactory.of(api.administration(session), tenant) : clients.as(session);
+        this.iam = byAdminRole ? IamClientFactory.of(gateway.administration(session), tenant) : clients.as(session);
     }
 
     /** Returns the name of the tenant, or an empty string if the person is not an administrator. */
@@ -60,7 +60,7 @@ public final class SelectedAccount {
 
     /** Returns the first tenants that an administrator can choose. */
     public List<String> tenants() {
-        return api.isAdministrator(session) ? Listings.tenantNames(administration(), MAX_CHOICES) : List.of();
+        return gateway.isAdministrator(session) ? Listings.tenantNames(administration(), MAX_CHOICES) : List.of();
     }
 
     /** Returns the actions that fields suggest. */
@@ -80,7 +80,7 @@ public final class SelectedAccount {
                         .stream()
                         .map(bucket -> bucket.getName())
                         .toList()
-                : EmptyIfAccessDenied.get(() -> Listings.ownBuckets(api.buckets(session), "")
+                : EmptyIfAccessDenied.get(() -> Listings.ownBuckets(gateway.buckets(session), "")
                                 .limit(MAX_CHOICES)
                                 .map(bucket -> bucket.getName())
                                 .toList())
@@ -90,7 +90,7 @@ public final class SelectedAccount {
     /** Returns the actions of IAM that the person may perform, so that pages show no button that would fail. */
     Set<String> may(String arn) {
         if (!byAdminRole) {
-            return api.allowed(session, KnownPolicyActions.IAM, arn);
+            return gateway.allowed(session, KnownPolicyActions.IAM, arn);
         }
         return KnownPolicyActions.IAM.stream()
                 .filter(action ->
@@ -111,6 +111,6 @@ public final class SelectedAccount {
     }
 
     AdminServiceBlockingStub administration() {
-        return api.administration(session);
+        return gateway.administration(session);
     }
 }

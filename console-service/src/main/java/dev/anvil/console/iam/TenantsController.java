@@ -9,7 +9,7 @@ import dev.anvil.admin.v1.Tenant;
 import dev.anvil.client.Listings;
 import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.ProblemException;
-import dev.anvil.console.peer.SignedInGatewayClient;
+import dev.anvil.console.peer.GatewayClient;
 import dev.anvil.console.session.ConsoleSession;
 import dev.anvil.status.QuotaProtoConverter;
 import jakarta.servlet.http.HttpServletResponse;
@@ -28,10 +28,10 @@ final class TenantsController {
     /** The size of the table. */
     private static final int MAX_SHOWN = 200;
 
-    private final SignedInGatewayClient client;
+    private final GatewayClient gateway;
 
-    TenantsController(SignedInGatewayClient client) {
-        this.client = client;
+    TenantsController(GatewayClient gateway) {
+        this.gateway = gateway;
     }
 
     @GetMapping("/access/tenants")
@@ -39,7 +39,7 @@ final class TenantsController {
         String words = q.strip().toLowerCase(Locale.ROOT);
         model.addAttribute(
                 "tenants",
-                Listings.tenants(client.administration(session)).stream()
+                Listings.tenants(gateway.administration(session)).stream()
                         .filter(tenant -> (tenant.getName() + " " + tenant.getEmail())
                                 .toLowerCase(Locale.ROOT)
                                 .contains(words))
@@ -56,7 +56,7 @@ final class TenantsController {
             @RequestParam(defaultValue = "") String email,
             ConsoleSession session,
             HttpServletResponse response) {
-        Tenant created = client.administration(session)
+        Tenant created = gateway.administration(session)
                 .createTenant(CreateTenantRequest.newBuilder()
                         .setName(name.strip())
                         .setEmail(email.strip())
@@ -70,7 +70,7 @@ final class TenantsController {
     String summary(@PathVariable String name, ConsoleSession session, Model model) {
         model.addAttribute(
                 "usage",
-                client.administration(session)
+                gateway.administration(session)
                         .getTenantUsage(
                                 GetTenantUsageRequest.newBuilder().setName(name).build()));
         return "access/tenants :: usage";
@@ -78,13 +78,13 @@ final class TenantsController {
 
     @GetMapping("/access/tenants/{name}/quota")
     String quota(@PathVariable String name, ConsoleSession session, Model model) {
-        Tenant tenant = client.administration(session)
+        Tenant tenant = gateway.administration(session)
                 .getTenant(GetTenantRequest.newBuilder().setName(name).build());
         model.addAttribute("quota", QuotaProtoConverter.quota(tenant.getQuota()));
         model.addAttribute("limits", QuotaProtoConverter.limits(tenant.getRetentionLimits()));
         model.addAttribute(
                 "usage",
-                client.administration(session)
+                gateway.administration(session)
                         .getTenantUsage(
                                 GetTenantUsageRequest.newBuilder().setName(name).build()));
         return "access/tenants :: quota";
@@ -92,13 +92,13 @@ final class TenantsController {
 
     @PostMapping("/access/tenants/{tenant}/delete")
     String delete(@PathVariable String tenant, ConsoleSession session, HttpServletResponse response) {
-        if (tenant.equals(client.administration(session)
+        if (tenant.equals(gateway.administration(session)
                 .getCaller(GetCallerRequest.getDefaultInstance())
                 .getTenant())) {
             throw new ProblemException(
                     HttpStatus.CONFLICT, "You belong to this tenant", "Deleting it would delete your own access key.");
         }
-        var _ = client.administration(session)
+        var _ = gateway.administration(session)
                 .deleteTenant(DeleteTenantRequest.newBuilder().setName(tenant).build());
         FlashMessage.success(response, "Deleted the tenant " + tenant);
         return "redirect:/access/tenants";

@@ -1,6 +1,6 @@
 package dev.anvil.console.limit;
 
-import dev.anvil.runtime.http.ConnectionEvictingHttp11Protocol;
+import dev.anvil.runtime.http.EvictingHttp11Protocol;
 import dev.anvil.runtime.memory.MemoryBudget;
 import dev.anvil.runtime.tls.PublicTlsBundleName;
 import jakarta.servlet.Filter;
@@ -56,7 +56,7 @@ class LimitConfiguration {
                 factory.setSslBundles(bundles);
                 factory.setSsl(Ssl.forBundle(PublicTlsBundleName.BUNDLE));
             }
-            factory.setProtocol(ConnectionEvictingHttp11Protocol.class.getName());
+            factory.setProtocol(EvictingHttp11Protocol.class.getName());
             factory.addContextValves(new FormBufferingValve());
             factory.addConnectorCustomizers(connector -> limit(connector, connections));
         };

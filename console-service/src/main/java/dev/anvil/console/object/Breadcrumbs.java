@@ -1,7 +1,7 @@
 package dev.anvil.console.object;
 
 import dev.anvil.api.v1.BucketServiceGrpc.BucketServiceBlockingStub;
-import dev.anvil.client.BucketUsageAndPermissions;
+import dev.anvil.client.BucketOverview;
 import dev.anvil.console.peer.EmptyIfAccessDenied;
 import java.util.List;
 import java.util.function.Predicate;
@@ -16,17 +16,17 @@ final class Breadcrumbs {
     /**
      * Sets {@code closedCrumbs}.
      *
-     * @param access the permissions in this folder
+     * @param overview the permissions in this folder
      */
-    static void add(Folder folder, BucketUsageAndPermissions access, BucketServiceBlockingStub buckets, Model model) {
+    static void add(Folder folder, BucketOverview overview, BucketServiceBlockingStub buckets, Model model) {
         model.addAttribute(
                 "closedCrumbs",
                 countClosed(
                         folder,
                         prefix -> prefix.equals(folder.prefix())
-                                ? opensFolder(access)
-                                : EmptyIfAccessDenied.get(() -> opensFolder(
-                                                BucketUsageAndPermissions.of(buckets, folder.bucket(), prefix)))
+                                ? opensFolder(overview)
+                                : EmptyIfAccessDenied.get(
+                                                () -> opensFolder(BucketOverview.of(buckets, folder.bucket(), prefix)))
                                         .orElse(false)));
     }
 
@@ -42,7 +42,7 @@ final class Breadcrumbs {
     }
 
     /** People who may only upload have a page too. */
-    private static boolean opensFolder(BucketUsageAndPermissions access) {
-        return access.allows("object:list") || access.allows("object:write");
+    private static boolean opensFolder(BucketOverview overview) {
+        return overview.allows("object:list") || overview.allows("object:write");
     }
 }

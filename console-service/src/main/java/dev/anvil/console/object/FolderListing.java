@@ -3,8 +3,8 @@ package dev.anvil.console.object;
 import dev.anvil.api.v1.HistoryServiceGrpc.HistoryServiceBlockingStub;
 import dev.anvil.client.history.DifferencePages;
 import dev.anvil.client.history.ObjectSelection;
-import dev.anvil.client.history.PendingBucketChange;
-import dev.anvil.console.history.TimeLimitedRestoreAndMergeRunner;
+import dev.anvil.client.history.PlannedChange;
+import dev.anvil.console.history.ChangeRunner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -87,8 +87,8 @@ public record FolderListing(
     /** Lists the first files in a folder and below it that an undeletion would bring back. */
     static FolderListing deletedInHistory(FolderQuery query, HistoryServiceBlockingStub history) {
         Folder folder = query.folder();
-        DifferencePages.Summary deleted = TimeLimitedRestoreAndMergeRunner.preview(
-                PendingBucketChange.undelete(
+        DifferencePages.Summary deleted = ChangeRunner.preview(
+                PlannedChange.undelete(
                         history, new ObjectSelection(folder.bucket(), folder.prefix() + query.filter(), false), ""),
                 MAX_SORTED);
         return new FolderListing(

@@ -1,12 +1,12 @@
 package dev.anvil.console.object;
 
-import dev.anvil.client.BucketUsageAndPermissions;
+import dev.anvil.client.BucketOverview;
 import dev.anvil.console.limit.ConsoleMemoryLimits;
 import dev.anvil.console.page.Problem;
 import dev.anvil.console.page.ProblemException;
 import dev.anvil.console.peer.EmptyIfAccessDenied;
+import dev.anvil.console.peer.GatewayClient;
 import dev.anvil.console.peer.S3ClientFactory;
-import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.session.ConsoleSession;
 import dev.anvil.model.PointInTime;
 import jakarta.servlet.http.HttpServletRequest;
@@ -33,12 +33,12 @@ final class FolderListingController {
     private static final int MAX_MATCHES = 20;
 
     private final S3ClientFactory s3;
-    private final SignedInGatewayClient api;
+    private final GatewayClient gateway;
     private final ConsoleMemoryLimits memory;
 
-    FolderListingController(S3ClientFactory s3, SignedInGatewayClient api, ConsoleMemoryLimits memory) {
+    FolderListingController(S3ClientFactory s3, GatewayClient gateway, ConsoleMemoryLimits memory) {
         this.s3 = s3;
-        this.api = api;
+        this.gateway = gateway;
         this.memory = memory;
     }
 
@@ -64,12 +64,12 @@ final class FolderListingController {
             Model model) {
         FolderQuery query = new FolderQuery(new Folder(bucket, prefix, at), filter, order, deleted && at == null);
         list(query, "", session, request, model);
-        BucketUsageAndPermissions description = BucketUsageAndPermissions.of(
-                api.buckets(session), bucket, query.folder().prefix());
+        BucketOverview description = BucketOverview.of(
+                gateway.buckets(session), bucket, query.folder().prefix());
         model.addAttribute("bucket", at == null ? description : description.withoutObjectChanges());
         model.addAttribute(
-                "history", api.historyOf(session, bucket, description).orElse(null));
-        Breadcrumbs.add(query.folder(), description, api.buckets(session), model);
+                "history", gateway.historyOf(session, bucket, description).orElse(null));
+        Breadcrumbs.add(query.folder(), description, gateway.buckets(session), model);
         model.addAttribute("mayRestore", description.allowsRestores());
         Optional<BucketVersioningStatus> versioning = versioning(session, bucket);
         model.addAttribute("versioned", versioning.equals(Optional.of(BucketVersioningStatus.ENABLED)));
@@ -172,13 +172,13 @@ final class FolderListingController {
         model.addAttribute(
                 "listing",
                 fromHistory
-                        ? FolderListing.deletedInHistory(query, api.history(session))
+                        ? FolderListing.deletedInHistory(query, gateway.history(session))
                         : listOrOfferUploads(query, after, session, model));
         model.addAttribute(
                 "laterChanges",
                 at == null
                         ? LaterChanges.NONE
-                        : EmptyIfAccessDenied.get(() -> LaterChanges.of(query.folder(), at, api.history(session)))
+                        : EmptyIfAccessDenied.get(() -> LaterChanges.of(query.folder(), at, gateway.history(session)))
                                 .orElse(LaterChanges.NONE));
     }
 
@@ -188,8 +188,8 @@ final class FolderListingController {
         return EmptyIfAccessDenied.get(() -> FolderListing.of(query, after, s3.at(session, folder.at())))
                 .orElseGet(() -> {
                     boolean mayUpload = !folder.isPast()
-                            && EmptyIfAccessDenied.get(() -> BucketUsageAndPermissions.of(
-                                            api.buckets(session), folder.bucket(), folder.prefix()))
+                            && EmptyIfAccessDenied.get(() -> BucketOverview.of(
+                                            gateway.buckets(session), folder.bucket(), folder.prefix()))
                                     .filter(access -> access.allows("object:write") && !access.allows("object:list"))
                                     .isPresent();
                     if (!mayUpload) {

@@ -60,7 +60,7 @@ final class ObjectDownloadController {
             HttpServletRequest request,
             HttpServletResponse response)
             throws IOException {
-        ContentFetchByScriptGuard.refuseScripts(request);
+        ScriptFetchGuard.refuseScripts(request);
         memory.transfers().reserve(request, MEMORY_BYTES);
         GetObjectRequest objectRequest = GetObjectRequest.builder()
                 .bucket(bucket)

@@ -1,11 +1,11 @@
 package dev.anvil.console.object;
 
-import dev.anvil.client.BucketUsageAndPermissions;
+import dev.anvil.client.BucketOverview;
 import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.NameValueLinesCodec;
 import dev.anvil.console.page.ProblemException;
+import dev.anvil.console.peer.GatewayClient;
 import dev.anvil.console.peer.S3ClientFactory;
-import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.preview.FileKind;
 import dev.anvil.console.session.ConsoleSession;
 import dev.anvil.model.PointInTime;
@@ -43,14 +43,13 @@ final class ObjectPageController {
     private static final int DAY_SECONDS = 86_400;
 
     private final S3ClientFactory s3;
-    private final SignedInGatewayClient api;
-    private final MemoryLimitedPreviewRenderer previews;
+    private final GatewayClient gateway;
+    private final PreviewRenderer previews;
     private final InstantSource clock;
 
-    ObjectPageController(
-            S3ClientFactory s3, SignedInGatewayClient api, MemoryLimitedPreviewRenderer previews, InstantSource clock) {
+    ObjectPageController(S3ClientFactory s3, GatewayClient gateway, PreviewRenderer previews, InstantSource clock) {
         this.s3 = s3;
-        this.api = api;
+        this.gateway = gateway;
         this.previews = previews;
         this.clock = clock;
     }
@@ -68,20 +67,19 @@ final class ObjectPageController {
             throws IOException {
         S3Client client = s3.at(session, at);
         Folder folder = Folder.of(bucket, key).shownAt(at);
-        BucketUsageAndPermissions bucketAccess =
-                BucketUsageAndPermissions.of(api.buckets(session), bucket, folder.prefix());
+        BucketOverview bucketAccess = BucketOverview.of(gateway.buckets(session), bucket, folder.prefix());
         List<VersionEntry> versions = folder.isPast()
                 ? List.of()
                 : permitted(() -> VersionEntry.list(client, bucket, key)).orElse(List.of());
         model.addAttribute("folder", folder);
-        Breadcrumbs.add(folder, bucketAccess, api.buckets(session), model);
+        Breadcrumbs.add(folder, bucketAccess, gateway.buckets(session), model);
         model.addAttribute("key", key);
         model.addAttribute("order", order);
         model.addAttribute("name", Folder.nameOf(key));
         model.addAttribute("version", version);
         model.addAttribute("bucket", folder.isPast() ? bucketAccess.withoutObjectChanges() : bucketAccess);
         model.addAttribute(
-                "history", api.historyOf(session, bucket, bucketAccess).orElse(null));
+                "history", gateway.historyOf(session, bucket, bucketAccess).orElse(null));
         model.addAttribute("mayRestore", bucketAccess.allowsRestores());
         model.addAttribute("versions", versions);
         FileKind kind = FileKind.of(key);
@@ -106,8 +104,7 @@ final class ObjectPageController {
         model.addAttribute(
                 "lockable",
                 !folder.isPast() && permitted(() -> isLockable(client, bucket)).orElse(false));
-        previews.add(
-                new ObjectByteRangeReader(client, bucket, key, versionId), kind, head.contentLength(), request, model);
+        previews.add(new ObjectRangeReader(client, bucket, key, versionId), kind, head.contentLength(), request, model);
         return "object";
     }
 

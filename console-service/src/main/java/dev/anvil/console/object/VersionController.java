@@ -1,10 +1,10 @@
 package dev.anvil.console.object;
 
-import dev.anvil.client.BucketUsageAndPermissions;
+import dev.anvil.client.BucketOverview;
 import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.ProblemException;
+import dev.anvil.console.peer.GatewayClient;
 import dev.anvil.console.peer.S3ClientFactory;
-import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.preview.Preview;
 import dev.anvil.console.session.ConsoleSession;
 import jakarta.servlet.http.HttpServletRequest;
@@ -26,12 +26,12 @@ import software.amazon.awssdk.services.s3.S3Client;
 @Controller
 final class VersionController {
     private final S3ClientFactory s3;
-    private final SignedInGatewayClient api;
-    private final MemoryLimitedPreviewRenderer previews;
+    private final GatewayClient gateway;
+    private final PreviewRenderer previews;
 
-    VersionController(S3ClientFactory s3, SignedInGatewayClient api, MemoryLimitedPreviewRenderer previews) {
+    VersionController(S3ClientFactory s3, GatewayClient gateway, PreviewRenderer previews) {
         this.s3 = s3;
-        this.api = api;
+        this.gateway = gateway;
         this.previews = previews;
     }
 
@@ -81,9 +81,9 @@ final class VersionController {
                         ? previews.compare(before.get(), after.get(), request)
                         : null);
         model.addAttribute("truncated", Math.max(earlier.size(), later.size()) > Preview.MAX_BYTES);
-        BucketUsageAndPermissions access = BucketUsageAndPermissions.of(api.buckets(session), bucket, folder.prefix());
-        model.addAttribute("bucket", access);
-        Breadcrumbs.add(folder, access, api.buckets(session), model);
+        BucketOverview overview = BucketOverview.of(gateway.buckets(session), bucket, folder.prefix());
+        model.addAttribute("bucket", overview);
+        Breadcrumbs.add(folder, overview, gateway.buckets(session), model);
         return "compare";
     }
 
@@ -102,8 +102,7 @@ final class VersionController {
             throws IOException {
         return version.size() == 0
                 ? Optional.of("")
-                : Preview.decode(
-                        new ObjectByteRangeReader(client, bucket, key, version.id()).read(0, Preview.MAX_BYTES));
+                : Preview.decode(new ObjectRangeReader(client, bucket, key, version.id()).read(0, Preview.MAX_BYTES));
     }
 
     /** Copies an earlier version, which becomes the newest one. */

@@ -65,7 +65,7 @@ final class ZipController {
             HttpServletRequest request,
             HttpServletResponse response)
             throws IOException {
-        ContentFetchByScriptGuard.refuseScripts(request);
+        ScriptFetchGuard.refuseScripts(request);
         memory.transfers().reserve(request, BUFFER_BYTES);
         List<String> selection = List.of(request.getParameterMap().getOrDefault("key", new String[0]));
         S3Client client = s3.at(session, at);

@@ -1,8 +1,8 @@
 package dev.anvil.console.page;
 
 import dev.anvil.admin.v1.AdminRole;
+import dev.anvil.console.peer.GatewayClient;
 import dev.anvil.console.peer.GatewaySettings;
-import dev.anvil.console.peer.SignedInGatewayClient;
 import dev.anvil.console.session.ConsoleSession;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -26,11 +26,11 @@ final class CommonTemplateVariables extends OncePerRequestFilter {
     private static final Set<String> THEMES = Set.of("light", "dark");
 
     private final VersionedAssetsPath assets;
-    private final ObjectProvider<SignedInGatewayClient> administration;
-    private final GatewaySettings gateway;
+    private final ObjectProvider<GatewayClient> administration;
+    private final GatewaySettings gatewaySettings;
 
     /** The signed-in person, as the navigation shows it. */
-    public record Person(ConsoleSession session, ObjectProvider<SignedInGatewayClient> client) {
+    public record Person(ConsoleSession session, ObjectProvider<GatewayClient> client) {
         public String accessKeyId() {
             return session.credentials().accessKeyId();
         }
@@ -58,10 +58,10 @@ final class CommonTemplateVariables extends OncePerRequestFilter {
     }
 
     CommonTemplateVariables(
-            VersionedAssetsPath assets, ObjectProvider<SignedInGatewayClient> administration, GatewaySettings gateway) {
+            VersionedAssetsPath assets, ObjectProvider<GatewayClient> administration, GatewaySettings gatewaySettings) {
         this.assets = assets;
         this.administration = administration;
-        this.gateway = gateway;
+        this.gatewaySettings = gatewaySettings;
     }
 
     @Override
@@ -70,7 +70,7 @@ final class CommonTemplateVariables extends OncePerRequestFilter {
         request.setAttribute("assets", assets.path());
         request.setAttribute("format", FORMAT);
         request.setAttribute("path", request.getRequestURI());
-        request.setAttribute("s3", gateway.publicS3Endpoint());
+        request.setAttribute("s3", gatewaySettings.publicS3Endpoint());
         request.setAttribute("theme", theme(WebUtils.getCookie(request, "anvil_theme")));
         ConsoleSession.of(request)
                 .ifPresent(session -> request.setAttribute("person", new Person(session, administration)));

@@ -1,7 +1,7 @@
 package dev.anvil.console.page;
 
+import dev.anvil.console.peer.GatewayClient;
 import dev.anvil.console.peer.GatewaySettings;
-import dev.anvil.console.peer.SignedInGatewayClient;
 import java.io.IOException;
 import java.time.Duration;
 import org.springframework.beans.factory.ObjectProvider;
@@ -49,9 +49,9 @@ class PageConfiguration {
 
     @Bean
     static FilterRegistrationBean<CommonTemplateVariables> pageAttributes(
-            VersionedAssetsPath assets, ObjectProvider<SignedInGatewayClient> administration, GatewaySettings gateway) {
+            VersionedAssetsPath assets, ObjectProvider<GatewayClient> administration, GatewaySettings gatewaySettings) {
         FilterRegistrationBean<CommonTemplateVariables> filter =
-                new FilterRegistrationBean<>(new CommonTemplateVariables(assets, administration, gateway));
+                new FilterRegistrationBean<>(new CommonTemplateVariables(assets, administration, gatewaySettings));
         filter.setOrder(Ordered.HIGHEST_PRECEDENCE + 20);
         return filter;
     }

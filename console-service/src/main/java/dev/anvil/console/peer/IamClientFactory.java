@@ -13,15 +13,15 @@ import software.amazon.awssdk.http.SdkHttpClient;
 @Component
 public final class IamClientFactory {
     private final SdkHttpClient httpClient;
-    private final GatewaySettings gateway;
+    private final GatewaySettings gatewaySettings;
 
-    IamClientFactory(SdkHttpClient httpClient, GatewaySettings gateway) {
+    IamClientFactory(SdkHttpClient httpClient, GatewaySettings gatewaySettings) {
         this.httpClient = httpClient;
-        this.gateway = gateway;
+        this.gatewaySettings = gatewaySettings;
     }
 
     public IamClient as(ConsoleSession session) {
-        return new SignedIamClient(httpClient, gateway, S3ClientFactory.credentials(session));
+        return new SignedIamClient(httpClient, gatewaySettings, S3ClientFactory.credentials(session));
     }
 
     /** Returns IAM of any tenant, for administrators of the installation. */

@@ -27,11 +27,11 @@ class ServiceClientConfiguration {
     private static final Duration SOCKET_TIMEOUT = Duration.ofSeconds(60);
 
     @Bean
-    SignedInGatewayClient adminClient(GatewaySettings settings, ConsoleMemoryLimits memory) {
+    GatewayClient adminClient(GatewaySettings settings, ConsoleMemoryLimits memory) {
         URI api = settings.api();
         boolean tls = "https".equals(api.getScheme());
         int port = api.getPort() >= 0 ? api.getPort() : tls ? 443 : 80;
-        return new SignedInGatewayClient(
+        return new GatewayClient(
                 GatewayConnection.ofConsole(api.getHost(), port, tls), memory.sessions(), memory.roles());
     }
 

@@ -28,12 +28,12 @@ final class SignedIamClient implements IamClient {
     private static final int MAX_BYTES = 8 << 20;
 
     private final SdkHttpClient httpClient;
-    private final GatewaySettings gateway;
+    private final GatewaySettings gatewaySettings;
     private final AwsCredentials credentials;
 
-    SignedIamClient(SdkHttpClient httpClient, GatewaySettings gateway, AwsCredentials credentials) {
+    SignedIamClient(SdkHttpClient httpClient, GatewaySettings gatewaySettings, AwsCredentials credentials) {
         this.httpClient = httpClient;
-        this.gateway = gateway;
+        this.gatewaySettings = gatewaySettings;
         this.credentials = credentials;
     }
 
@@ -74,13 +74,13 @@ final class SignedIamClient implements IamClient {
         SignedRequest signed = SIGNER.sign(sign -> sign.identity(credentials)
                 .request(SdkHttpRequest.builder()
                         .method(SdkHttpMethod.POST)
-                        .uri(URI.create(gateway.s3Endpoint()).resolve("/"))
+                        .uri(URI.create(gatewaySettings.s3Endpoint()).resolve("/"))
                         .putHeader("Content-Type", "application/x-www-form-urlencoded; charset=utf-8")
                         .putHeader("Content-Length", Integer.toString(form.length()))
                         .build())
                 .payload(ContentStreamProvider.fromUtf8String(form))
                 .putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, service)
-                .putProperty(AwsV4HttpSigner.REGION_NAME, gateway.region()));
+                .putProperty(AwsV4HttpSigner.REGION_NAME, gatewaySettings.region()));
         return HttpExecuteRequest.builder()
                 .request(signed.request())
                 .contentStreamProvider(signed.payload().orElseThrow())

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.anvil.api.v1.Denial;
 import dev.anvil.client.FolderPermission;
 import dev.anvil.console.page.ProblemException;
-import dev.anvil.model.AppPolicy;
+import dev.anvil.model.ShortPolicy;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,7 +37,7 @@ class FolderPermissionTest {
         assertThat(PolicyInWords.of("", edited).sentences().getFirst())
                 .startsWith("Allows s3:*, ")
                 .endsWith(" on inbox/*");
-        assertThat(PolicyInWords.of("", new AppPolicy("*", "*").document()).sentences())
+        assertThat(PolicyInWords.of("", new ShortPolicy("*", "*").document()).sentences())
                 .containsExactly("Allows everything");
     }
 
@@ -76,12 +76,11 @@ class FolderPermissionTest {
                 .setAllowable(true)
                 .build();
 
-        assertThat(PolicyForDeniedRequest.of(read).getFirst().document()).contains("photos/${*}/${*}\"");
-        assertThat(PolicyForDeniedRequest.of(read).getLast().document()).contains("photos/${*}/*\"");
-        assertThat(PolicyForDeniedRequest.of(listing).getFirst().document())
+        assertThat(SuggestedPolicy.of(read).getFirst().document()).contains("photos/${*}/${*}\"");
+        assertThat(SuggestedPolicy.of(read).getLast().document()).contains("photos/${*}/*\"");
+        assertThat(SuggestedPolicy.of(listing).getFirst().document())
                 .contains("StringEquals\":{\"s3:prefix\":\"${?}/a\"");
-        assertThat(PolicyForDeniedRequest.of(listing).getLast().document())
-                .contains("StringLike\":{\"s3:prefix\":\"${?}/*\"");
+        assertThat(SuggestedPolicy.of(listing).getLast().document()).contains("StringLike\":{\"s3:prefix\":\"${?}/*\"");
     }
 
     @Test
@@ -97,12 +96,12 @@ class FolderPermissionTest {
                 .setAllowable(true)
                 .build();
 
-        assertThat(PolicyForDeniedRequest.warnings(read, false)).isEmpty();
-        assertThat(PolicyForDeniedRequest.warnings(read, true))
+        assertThat(SuggestedPolicy.warnings(read, false)).isEmpty();
+        assertThat(SuggestedPolicy.warnings(read, true))
                 .singleElement()
                 .asString()
                 .contains("all of its sessions");
-        assertThat(PolicyForDeniedRequest.warnings(policy, false))
+        assertThat(SuggestedPolicy.warnings(policy, false))
                 .singleElement()
                 .asString()
                 .contains("all files");

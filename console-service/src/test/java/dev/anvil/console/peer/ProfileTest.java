@@ -3,7 +3,7 @@ package dev.anvil.console.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.admin.v1.AdminRole;
-import dev.anvil.console.peer.SignedInGatewayClient.Profile;
+import dev.anvil.console.peer.GatewayClient.Profile;
 import org.junit.jupiter.api.Test;
 
 class ProfileTest {

@@ -1,6 +1,6 @@
 package dev.anvil.gateway.peer;
 
-import dev.anvil.gateway.backend.cache.CatalogueChangeListener;
+import dev.anvil.gateway.backend.cache.InvalidationListener;
 import dev.anvil.metadata.v1.Change;
 import dev.anvil.metadata.v1.ChangeFeedGrpc;
 import dev.anvil.metadata.v1.ChangeFeedGrpc.ChangeFeedStub;
@@ -29,9 +29,9 @@ final class ChangeFeedWatcher {
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
     private final ChangeFeedStub stub;
-    private final List<CatalogueChangeListener> listeners;
+    private final List<InvalidationListener> listeners;
 
-    ChangeFeedWatcher(Channel channel, List<CatalogueChangeListener> listeners) {
+    ChangeFeedWatcher(Channel channel, List<InvalidationListener> listeners) {
         this.stub = ChangeFeedGrpc.newStub(channel);
         this.listeners = List.copyOf(listeners);
     }
@@ -45,7 +45,7 @@ final class ChangeFeedWatcher {
             return RETRY_DELAY;
         } finally {
             // Changes are no longer received from here on.
-            listeners.forEach(CatalogueChangeListener::everythingChanged);
+            listeners.forEach(InvalidationListener::everythingChanged);
         }
     }
 
@@ -63,7 +63,7 @@ final class ChangeFeedWatcher {
                     listeners.forEach(listener -> listener.identitiesChanged(tenant));
                 }
                 // A kind of change that this version does not know may affect any entry.
-                case EVERYTHING, SUBJECT_NOT_SET -> listeners.forEach(CatalogueChangeListener::everythingChanged);
+                case EVERYTHING, SUBJECT_NOT_SET -> listeners.forEach(InvalidationListener::everythingChanged);
             }
         }
 

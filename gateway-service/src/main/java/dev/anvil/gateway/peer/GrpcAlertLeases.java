@@ -23,10 +23,10 @@ final class GrpcAlertLeases implements AlertLeases {
     private final Supplier<ClusterView> cluster;
     private final NodeId gateway;
 
-    GrpcAlertLeases(Channel metadata, Supplier<ClusterView> cluster, GatewayAnnouncementSource self) {
+    GrpcAlertLeases(Channel metadata, Supplier<ClusterView> cluster, GatewayAnnouncementSource announcements) {
         this.stub = AlertCatalogueGrpc.newBlockingStub(metadata);
         this.cluster = cluster;
-        this.gateway = self.nodeId();
+        this.gateway = announcements.nodeId();
     }
 
     @Override

@@ -12,8 +12,8 @@ import dev.anvil.metadata.v1.AppCatalogueGrpc;
 import dev.anvil.metadata.v1.AppCatalogueGrpc.AppCatalogueBlockingStub;
 import dev.anvil.metadata.v1.LookUpCredentialRequest;
 import dev.anvil.model.AdminRole;
-import dev.anvil.model.AppId;
-import dev.anvil.model.AppPolicy;
+import dev.anvil.model.ShortPolicy;
+import dev.anvil.model.UserId;
 import dev.anvil.runtime.failure.ServiceFailure;
 import io.grpc.Channel;
 import java.time.Instant;
@@ -57,20 +57,20 @@ final class GrpcCredentialSource implements CredentialSource {
     }
 
     private static Credential credential(dev.anvil.metadata.v1.Credential message) {
-        App app = message.getApp();
+        App user = message.getApp();
         Tenant tenant = TenantProtoConverter.tenant(message.getTenant());
         return new Credential(
-                AppId.parse(app.getAppId()),
-                app.getName(),
-                app.getClientId(),
+                UserId.parse(user.getAppId()),
+                user.getName(),
+                user.getClientId(),
                 message.getClientSecret(),
                 tenant,
-                app.getPoliciesList().stream()
-                        .map(policy -> new AppPolicy(policy.getAction(), policy.getResource()))
+                user.getPoliciesList().stream()
+                        .map(policy -> new ShortPolicy(policy.getAction(), policy.getResource()))
                         .toList(),
-                role(app.getAdminRole()),
-                app.getEnabled(),
-                app.getExpiresMillis() == 0 ? null : Instant.ofEpochMilli(app.getExpiresMillis()),
+                role(user.getAdminRole()),
+                user.getEnabled(),
+                user.getExpiresMillis() == 0 ? null : Instant.ofEpochMilli(user.getExpiresMillis()),
                 message.getRetiringList().stream()
                         .map(secret -> new Credential.RetiringSecret(
                                 secret.getClientSecret(), Instant.ofEpochMilli(secret.getRetiresMillis())))

@@ -42,12 +42,12 @@ final class RecentRequestProtoConverter {
                 .setDurationMicros(TimeUnit.NANOSECONDS.toMicros(entry.nanos()));
         Bucket bucket = request.bucket();
         TenantId tenant = bucket == null ? null : bucket.tenant();
-        if (request.caller() instanceof Caller.App app) {
-            String role = app.principal().role();
-            tenant = app.tenant().id();
-            message.setTenant(app.tenant().name())
-                    .setUser(role == null ? app.name() : role)
-                    .setSession(role == null ? "" : app.name().substring(role.length() + 1));
+        if (request.caller() instanceof Caller.User user) {
+            String role = user.principal().role();
+            tenant = user.tenant().id();
+            message.setTenant(user.tenant().name())
+                    .setUser(role == null ? user.name() : role)
+                    .setSession(role == null ? "" : user.name().substring(role.length() + 1));
         }
         if (tenant != null) {
             reported.setTenantId(tenant.toString());

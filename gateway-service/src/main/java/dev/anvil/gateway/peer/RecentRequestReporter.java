@@ -8,7 +8,7 @@ import dev.anvil.metadata.v1.RecentTrafficGrpc.RecentTrafficBlockingStub;
 import dev.anvil.metadata.v1.ReportRequestsRequest;
 import dev.anvil.metadata.v1.ReportRequestsResponse;
 import dev.anvil.metadata.v1.ReportedRequest;
-import dev.anvil.model.AppId;
+import dev.anvil.model.UserId;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.memory.MemoryAccount;
 import dev.anvil.runtime.memory.MemoryArea;
@@ -44,7 +44,7 @@ final class RecentRequestReporter implements RecentRequestRecorder {
     private static final int KINDS = 3;
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     /** Stands for all callers without an accepted signature. */
-    private static final AppId UNKNOWN_CALLER = new AppId(new UUID(0, 0));
+    private static final UserId UNKNOWN_CALLER = new UserId(new UUID(0, 0));
 
     /** The objects of a message, without the characters of its strings. */
     private static final int BASE_BYTES = 1 << 10;
@@ -80,8 +80,8 @@ final class RecentRequestReporter implements RecentRequestRecorder {
         return status < 400 ? succeeded : status == 403 ? denied : failed;
     }
 
-    private static AppId idOf(@Nullable Caller caller) {
-        return caller instanceof Caller.App app ? app.id() : UNKNOWN_CALLER;
+    private static UserId idOf(@Nullable Caller caller) {
+        return caller instanceof Caller.User user ? user.id() : UNKNOWN_CALLER;
     }
 
     /** Returns an IPv4 address, or the network of an IPv6 address, because each client has all of its addresses. */
@@ -116,19 +116,19 @@ final class RecentRequestReporter implements RecentRequestRecorder {
     /** The requests of one kind since the last report. */
     private final class Batch {
         private final List<ReportedRequest> requests = new ArrayList<>();
-        private final Map<AppId, Integer> countsOfCallers = new ConcurrentHashMap<>();
+        private final Map<UserId, Integer> countsOfCallers = new ConcurrentHashMap<>();
         private final Map<String, Integer> countsOfAnonymous = new ConcurrentHashMap<>();
         private long bytes;
         private volatile boolean full;
 
-        boolean accepts(AppId caller, String client) {
+        boolean accepts(UserId caller, String client) {
             return !full
                     && countsOfCallers.getOrDefault(caller, 0) < MAX_PER_CALLER
                     && (!caller.equals(UNKNOWN_CALLER)
                             || countsOfAnonymous.getOrDefault(networkOf(client), 0) < MAX_PER_ANONYMOUS_ADDRESS);
         }
 
-        synchronized void add(AppId caller, String client, ReportedRequest request) {
+        synchronized void add(UserId caller, String client, ReportedRequest request) {
             if (!accepts(caller, client)) {
                 return;
             }

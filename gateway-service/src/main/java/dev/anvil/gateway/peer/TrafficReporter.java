@@ -36,30 +36,29 @@ final class TrafficReporter {
 
     private final NodeId gatewayId = NodeId.create();
     private final RecentTrafficBlockingStub catalogue;
-    private final MicrometerTrafficReader meters;
+    private final TrafficReader reader;
     private final Supplier<ClusterView> cluster;
     private final InstantSource clock;
     private final Deque<TrafficSample> unsent = new ArrayDeque<>();
     private TrafficSample previous;
 
-    TrafficReporter(
-            Channel metadata, MicrometerTrafficReader meters, Supplier<ClusterView> cluster, InstantSource clock) {
+    TrafficReporter(Channel metadata, TrafficReader reader, Supplier<ClusterView> cluster, InstantSource clock) {
         this.catalogue = RecentTrafficGrpc.newBlockingStub(metadata);
-        this.meters = meters;
+        this.reader = reader;
         this.cluster = cluster;
         this.clock = clock;
-        this.previous = meters.read();
+        this.previous = reader.read();
     }
 
     /** Takes the sample that ends now, and sends all samples that were not sent yet. */
     void report() {
-        TrafficSample now = meters.read();
+        TrafficSample now = reader.read();
         long intervalMillis = INTERVAL.toMillis();
         List<DriveView> drives = cluster.get().nodes().stream()
                 .filter(node -> node.state() != NodeState.DECOMMISSIONED)
                 .flatMap(node -> node.drives().stream())
                 .toList();
-        unsent.add(MicrometerTrafficReader.difference(now, previous).toBuilder()
+        unsent.add(TrafficReader.difference(now, previous).toBuilder()
                 .setStartMillis(Math.floorDiv(clock.millis(), intervalMillis) * intervalMillis - intervalMillis)
                 .setUsedBytes(drives.stream().mapToLong(DriveView::usedBytes).sum())
                 .setCapacityBytes(

@@ -1,7 +1,7 @@
 package dev.anvil.gateway.memory;
 
 import dev.anvil.blob.DrivesClient;
-import dev.anvil.blob.FetchedShardUnit;
+import dev.anvil.blob.FetchedUnit;
 import dev.anvil.blob.Patience;
 import dev.anvil.blob.PooledBytes;
 import dev.anvil.blob.ShardDeletionReason;
@@ -167,7 +167,7 @@ public final class MemoryDrives implements DrivesClient {
                 if (cancelled) {
                     return;
                 }
-                listener.onUnit(new FetchedShardUnit(stripe, PooledBytes.of(copy(units.get(stripe)), () -> {})));
+                listener.onUnit(new FetchedUnit(stripe, PooledBytes.of(copy(units.get(stripe)), () -> {})));
             }
         }
 

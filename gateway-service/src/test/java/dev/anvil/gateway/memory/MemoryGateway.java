@@ -1,6 +1,6 @@
 package dev.anvil.gateway.memory;
 
-import dev.anvil.blob.BlobIoFactory;
+import dev.anvil.blob.BlobIo;
 import dev.anvil.blob.BlobIoSettings;
 import dev.anvil.blob.BlobWriter;
 import dev.anvil.blob.BufferPool;
@@ -9,10 +9,10 @@ import dev.anvil.catalogue.ObjectCatalogue;
 import dev.anvil.catalogue.blob.BlobPins;
 import dev.anvil.catalogue.multipart.UploadCatalogue;
 import dev.anvil.erasure.CodingKernelType;
-import dev.anvil.erasure.ErasureCoderFactory;
+import dev.anvil.erasure.ErasureCoding;
 import dev.anvil.gateway.backend.cache.BucketLookup;
-import dev.anvil.gateway.backend.cache.CatalogueChangeListeners;
 import dev.anvil.gateway.backend.cache.CredentialLookup;
+import dev.anvil.gateway.backend.cache.InvalidationListeners;
 import dev.anvil.gateway.backend.catalogue.BucketCatalogue;
 import dev.anvil.gateway.backend.catalogue.CatalogueAvailability;
 import dev.anvil.gateway.backend.catalogue.Credential;
@@ -30,8 +30,8 @@ import dev.anvil.gateway.background.event.WebhookRegistry;
 import dev.anvil.gateway.operation.body.BodyBufferPool;
 import dev.anvil.gateway.operation.body.HttpRequestBody;
 import dev.anvil.gateway.operation.content.ContentReader;
-import dev.anvil.gateway.operation.content.LongReadBlobPinRenewer;
-import dev.anvil.gateway.operation.encryption.ObjectDataKeyFactory;
+import dev.anvil.gateway.operation.content.PinRenewer;
+import dev.anvil.gateway.operation.encryption.DataKeyFactory;
 import dev.anvil.gateway.protocol.s3.Dispatcher;
 import dev.anvil.gateway.protocol.s3.OperationRouter;
 import dev.anvil.gateway.protocol.s3.RequestOrigin;
@@ -41,10 +41,10 @@ import dev.anvil.gateway.protocol.s3.S3ControlCall;
 import dev.anvil.gateway.protocol.s3.S3Operation;
 import dev.anvil.gateway.protocol.s3.S3RequestContext;
 import dev.anvil.gateway.protocol.s3.S3Response;
-import dev.anvil.gateway.protocol.s3.ServiceFailureToS3ErrorConverter;
+import dev.anvil.gateway.protocol.s3.ServiceFailureConverter;
 import dev.anvil.gateway.protocol.s3.TenantBucketName;
 import dev.anvil.gateway.protocol.s3.website.WebsiteHandler;
-import dev.anvil.gateway.security.admission.FairRequestMemoryLimiter;
+import dev.anvil.gateway.security.admission.Admission;
 import dev.anvil.gateway.security.admission.MinRate;
 import dev.anvil.gateway.security.admission.QuotaGuard;
 import dev.anvil.gateway.security.auth.AccessKeyResolver;
@@ -54,12 +54,12 @@ import dev.anvil.gateway.security.auth.SessionTokenCodec;
 import dev.anvil.memorycatalogue.MemoryObjects;
 import dev.anvil.memorycatalogue.MemoryUploads;
 import dev.anvil.model.AdminRole;
-import dev.anvil.model.AppId;
-import dev.anvil.model.AppPolicy;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.RegionName;
+import dev.anvil.model.ShortPolicy;
 import dev.anvil.model.TenantId;
+import dev.anvil.model.UserId;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.runtime.memory.MemoryBudget;
 import dev.anvil.s3.error.S3ErrorException;
@@ -115,7 +115,7 @@ public final class MemoryGateway implements AutoCloseable {
     public final BodyBufferPool blocks = new BodyBufferPool();
     public final MemoryUsage usage = new MemoryUsage();
     private final QuotaGuard quotas = new QuotaGuard(usage, System::nanoTime);
-    public final ObjectDataKeyFactory keys = ObjectDataKeyFactory.of(new byte[32]);
+    public final DataKeyFactory keys = DataKeyFactory.of(new byte[32]);
     public final ContentReader reader;
     public volatile boolean catalogueFull;
 
@@ -132,7 +132,7 @@ public final class MemoryGateway implements AutoCloseable {
     private final AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
     private RequestHeaders lastHeaders = RequestHeaders.of(Map.of());
     private Runnable beforeNextBody = () -> {};
-    private Caller caller = app("acme", new AppPolicy("*", "*"));
+    private Caller caller = user("acme", new ShortPolicy("*", "*"));
 
     /** A clock that advances with each reading, so that no two events have the same time. */
     public static final class TickingClock implements InstantSource {
@@ -151,9 +151,9 @@ public final class MemoryGateway implements AutoCloseable {
 
     public MemoryGateway(RegionName region) {
         buckets.judgeEmptinessBy(objects::isEmpty);
-        BlobIoFactory blobs = new BlobIoFactory(
+        BlobIo blobs = new BlobIo(
                 drives,
-                ErasureCoderFactory.choose(CodingKernelType.AUTO),
+                ErasureCoding.choose(CodingKernelType.AUTO),
                 BlobIoSettings.DEFAULT,
                 new BufferPool(1 << 20),
                 InstantSource.system());
@@ -161,7 +161,7 @@ public final class MemoryGateway implements AutoCloseable {
                 blobs.reader(),
                 objects,
                 damages::add,
-                new LongReadBlobPinRenewer(_ -> new BlobPins.PinResult(Set.of(), Duration.ZERO)),
+                new PinRenewer(_ -> new BlobPins.PinResult(Set.of(), Duration.ZERO)),
                 drives::view);
         context.registerBean(BucketCatalogue.class, () -> buckets, one -> one.setPrimary(true));
         context.registerBean("directory", BucketLookup.class, () -> buckets);
@@ -172,12 +172,12 @@ public final class MemoryGateway implements AutoCloseable {
         context.registerBean(ContentReader.class, () -> reader);
         context.registerBean(BlobWriter.class, blobs::writer);
         context.registerBean(PlacementViewSource.class, () -> drives::view);
-        context.registerBean(CatalogueChangeListeners.class, () -> new CatalogueChangeListeners(List.of()));
+        context.registerBean(InvalidationListeners.class, () -> new InvalidationListeners(List.of()));
         context.registerBean(RegionName.class, () -> region);
         context.registerBean(RegionDirectory.class, () -> new MemoryRegions(Map.of()));
         context.registerBean(AnyRegionSetting.class, () -> () -> region.equals(RegionName.DEFAULT));
         context.registerBean(QuotaGuard.class, () -> quotas);
-        context.registerBean(ObjectDataKeyFactory.class, () -> keys);
+        context.registerBean(DataKeyFactory.class, () -> keys);
         context.registerBean(BodyBufferPool.class, () -> blocks);
         context.registerBean(AccessKeyResolver.class, () -> accessKeys(_ -> Optional.empty()));
         context.registerBean(SigV2Setting.class, () -> new SigV2Setting(true));
@@ -185,9 +185,7 @@ public final class MemoryGateway implements AutoCloseable {
         context.registerBean(InstantSource.class, () -> clock);
         context.registerBean(MeterRegistry.class, SimpleMeterRegistry::new);
         context.registerBean(MemoryBudget.class, () -> new MemoryBudget(1 << 30, 1 << 30));
-        context.registerBean(
-                FairRequestMemoryLimiter.class,
-                () -> new FairRequestMemoryLimiter(64, Duration.ofSeconds(10), MinRate.NONE));
+        context.registerBean(Admission.class, () -> new Admission(64, Duration.ofSeconds(10), MinRate.NONE));
         context.registerBean(
                 WebhookRegistry.class,
                 () -> new WebhookRegistry(
@@ -216,14 +214,14 @@ public final class MemoryGateway implements AutoCloseable {
     }
 
     /** Returns the user of a new access key with these policies. */
-    public static Caller.App app(String tenant, AppPolicy... grants) {
+    public static Caller.User user(String tenant, ShortPolicy... grants) {
         return accessKeys(_ -> Optional.empty()).ownerOf(credential(tenant, "KEY", AdminRole.NONE, grants));
     }
 
-    public static Credential credential(String tenant, String accessKeyId, AdminRole role, AppPolicy... grants) {
+    public static Credential credential(String tenant, String accessKeyId, AdminRole role, ShortPolicy... grants) {
         TenantId id = new TenantId(UUID.nameUUIDFromBytes(tenant.getBytes(StandardCharsets.UTF_8)));
         return new Credential(
-                AppId.create(),
+                UserId.create(),
                 tenant + "-app",
                 accessKeyId,
                 "secret",
@@ -311,7 +309,7 @@ public final class MemoryGateway implements AutoCloseable {
         } catch (S3ErrorException e) {
             return Reply.of(e);
         } catch (ServiceFailure e) {
-            return Reply.of(ServiceFailureToS3ErrorConverter.translate(e));
+            return Reply.of(ServiceFailureConverter.translate(e));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -336,7 +334,7 @@ public final class MemoryGateway implements AutoCloseable {
         } catch (S3ErrorException e) {
             return Reply.of(e);
         } catch (ServiceFailure e) {
-            return Reply.of(ServiceFailureToS3ErrorConverter.translate(e));
+            return Reply.of(ServiceFailureConverter.translate(e));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

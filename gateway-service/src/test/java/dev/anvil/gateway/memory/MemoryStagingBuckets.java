@@ -31,7 +31,7 @@ public final class MemoryStagingBuckets implements StagingBucketCatalogue {
     public BucketId create(BucketId target) {
         BucketName name = new BucketName("staging-" + open.size());
         Bucket bucket = buckets.create(
-                new NewBucket(name, MemoryGateway.app("globex").tenant().id(), MemoryGateway.REGION, Map.of()), "");
+                new NewBucket(name, MemoryGateway.user("globex").tenant().id(), MemoryGateway.REGION, Map.of()), "");
         open.put(bucket.id(), bucket);
         return bucket.id();
     }

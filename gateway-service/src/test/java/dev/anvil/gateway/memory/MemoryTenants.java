@@ -12,7 +12,7 @@ public final class MemoryTenants implements TenantSource {
 
     public MemoryTenants(String... names) {
         tenants = Arrays.stream(names)
-                .map(name -> MemoryGateway.app(name).tenant())
+                .map(name -> MemoryGateway.user(name).tenant())
                 .toList();
     }
 

@@ -7,12 +7,12 @@ import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.security.accesslog.GatewayAccessLogEntry;
 import dev.anvil.gateway.security.accesslog.RecentRequest;
-import dev.anvil.gateway.security.auth.AppPolicyAction;
 import dev.anvil.gateway.security.auth.Authorizer;
 import dev.anvil.gateway.security.auth.Caller;
 import dev.anvil.gateway.security.auth.Denial;
 import dev.anvil.gateway.security.auth.RequiredPermission;
 import dev.anvil.gateway.security.auth.Resource;
+import dev.anvil.gateway.security.auth.ShortAction;
 import dev.anvil.metadata.v1.RecentTrafficGrpc.RecentTrafficImplBase;
 import dev.anvil.metadata.v1.ReportRequestsRequest;
 import dev.anvil.metadata.v1.ReportRequestsResponse;
@@ -37,7 +37,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 final class RecentRequestReporterTest {
-    private static final Caller.App CARLA = MemoryGateway.app("acme");
+    private static final Caller.User CARLA = MemoryGateway.user("acme");
     private static final Bucket PHOTOS = new Bucket(
             BucketId.create(),
             new BucketName("photos"),
@@ -94,7 +94,7 @@ final class RecentRequestReporterTest {
 
     private static Denial denialOfRead(Caller caller, String key) {
         Resource object = new Resource.OfObject(PHOTOS, new ObjectKey(key));
-        RequiredPermission read = RequiredPermission.of(AppPolicyAction.OBJECT_READ);
+        RequiredPermission read = RequiredPermission.of(ShortAction.OBJECT_READ);
         return new Authorizer().denial(caller, read, object, ConditionContext.NONE);
     }
 
@@ -108,7 +108,7 @@ final class RecentRequestReporterTest {
     void neitherSuccessesNorOtherCallersDisplaceADenial() {
         Caller flooding = new Caller.Anonymous();
         for (int i = 0; i < 1_000; i++) {
-            add(MemoryGateway.app("tenant-" + i), 200, "cat", null);
+            add(MemoryGateway.user("tenant-" + i), 200, "cat", null);
             add(flooding, "192.0.2." + i % 256, 403, "cat", null);
         }
         assertThat(reporter.accepts(200, CARLA, "::1")).isFalse();
@@ -142,7 +142,7 @@ final class RecentRequestReporterTest {
     @Test
     void memoryIsLimitedAndReleasedAlsoIfTheReportFails() {
         for (int i = 0; i < 3_000; i++) {
-            add(MemoryGateway.app("tenant-" + i), 402 + i % 2 - i % 3 * 100, "€".repeat(30_000), null);
+            add(MemoryGateway.user("tenant-" + i), 402 + i % 2 - i % 3 * 100, "€".repeat(30_000), null);
         }
         assertThat(memory.usedBytes()).isBetween(1L, memory.maxBytes() / 2);
 
@@ -167,7 +167,7 @@ final class RecentRequestReporterTest {
 
     @Test
     void otherTenantsLearnNothingAboutTheBucket() {
-        Caller.App stranger = MemoryGateway.app("other");
+        Caller.User stranger = MemoryGateway.user("other");
         ReportedRequest request = denied(stranger, "secret");
 
         assertThat(request.getTenantId()).isEqualTo(stranger.tenant().id().toString());
@@ -180,7 +180,7 @@ final class RecentRequestReporterTest {
 
     @Test
     void anonymousCopyRevealsNothingAboutItsSourceToTheTenantOfItsTarget() {
-        Caller.App stranger = MemoryGateway.app("other");
+        Caller.User stranger = MemoryGateway.user("other");
         Bucket target = new Bucket(
                 BucketId.create(),
                 new BucketName("inbox"),

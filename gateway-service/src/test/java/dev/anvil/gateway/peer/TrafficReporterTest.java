@@ -52,8 +52,7 @@ final class TrafficReporterTest {
                 .start();
         channel = InProcessChannelBuilder.forName("traffic").build();
         request("PutObject", 200, 700);
-        reporter =
-                new TrafficReporter(channel, new MicrometerTrafficReader(meters), () -> ClusterView.EMPTY, () -> now);
+        reporter = new TrafficReporter(channel, new TrafficReader(meters), () -> ClusterView.EMPTY, () -> now);
     }
 
     @AfterEach

@@ -34,18 +34,18 @@ final class CorruptShardReporter {
 
     private final Map<DriveId, CorruptionReport> lastReports = new HashMap<>();
     private final ShardPlacementClient placements;
-    private final DriveShardInspectionClient damageClient;
+    private final ShardInspector inspector;
     private final Supplier<Set<DriveId>> ownDrives;
     private final InstantSource clock;
 
     CorruptShardReporter(
             ShardPlacementClient placements,
-            DriveShardInspectionClient damageClient,
-            Supplier<Set<DriveId>> driveToWorkerAssignment,
+            ShardInspector inspector,
+            Supplier<Set<DriveId>> driveAssignment,
             InstantSource clock) {
         this.placements = placements;
-        this.damageClient = damageClient;
-        this.ownDrives = driveToWorkerAssignment;
+        this.inspector = inspector;
+        this.ownDrives = driveAssignment;
         this.clock = clock;
     }
 
@@ -57,7 +57,7 @@ final class CorruptShardReporter {
 
     private void report(DriveId drive, Set<Long> notedEpochs) {
         try {
-            DriveShardInspectionClient.Report report = damageClient.report(drive);
+            ShardInspector.Report report = inspector.report(drive);
             if (!notedEpochs.contains(report.epoch())) {
                 placements.noteSeenEpoch(drive, report.epoch());
                 notedEpochs.add(report.epoch());

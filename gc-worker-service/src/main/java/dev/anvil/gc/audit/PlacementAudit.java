@@ -43,7 +43,7 @@ final class PlacementAudit implements BackgroundTask.Work {
     private final CensusClient census;
     private final BlobCatalogue catalogue;
     private final ShardPlacementClient placements;
-    private final DriveShardInspectionClient drives;
+    private final ShardInspector inspector;
     private final Supplier<ClusterView> views;
     private final NodeId self;
     private final PlacementAuditSettings settings;
@@ -58,14 +58,14 @@ final class PlacementAudit implements BackgroundTask.Work {
             CensusClient census,
             BlobCatalogue catalogue,
             ShardPlacementClient placements,
-            DriveShardInspectionClient drives,
+            ShardInspector inspector,
             Supplier<ClusterView> views,
             NodeId self,
             PlacementAuditSettings settings) {
         this.census = census;
         this.catalogue = catalogue;
         this.placements = placements;
-        this.drives = drives;
+        this.inspector = inspector;
         this.views = views;
         this.self = self;
         this.settings = settings;
@@ -125,7 +125,7 @@ final class PlacementAudit implements BackgroundTask.Work {
     /** Returns whether the drive has answered. */
     private boolean check(DriveId drive, List<ShardId> shards) {
         try {
-            Set<ShardId> missing = drives.missing(drive, shards);
+            Set<ShardId> missing = inspector.missing(drive, shards);
             if (!missing.isEmpty() && placements.noteBroken(drive, List.copyOf(missing), "audit") > 0) {
                 incompleteDrives.add(drive);
             }

@@ -1,7 +1,7 @@
 package dev.anvil.gc.audit;
 
 import dev.anvil.gc.blob.BlobCatalogue;
-import dev.anvil.gc.blob.DeclaredLostDriveSource;
+import dev.anvil.gc.blob.DecommissionedDrives;
 import dev.anvil.gc.blob.LostDriveDetector;
 import dev.anvil.model.NodeId;
 import dev.anvil.runtime.background.BackgroundTask;
@@ -17,7 +17,7 @@ class PlacementAuditConfiguration {
     @Bean
     LostDriveDetector lostDriveDetector(
             MembershipLink membership,
-            DeclaredLostDriveSource decommissioned,
+            DecommissionedDrives decommissioned,
             PlacementAuditSettings settings,
             InstantSource clock) {
         return new LostDriveDetector(membership::current, decommissioned, settings.absence(), clock);
@@ -44,12 +44,12 @@ class PlacementAuditConfiguration {
             CensusClient client,
             BlobCatalogue catalogue,
             ShardPlacementClient placements,
-            DriveShardInspectionClient drives,
+            ShardInspector inspector,
             MembershipLink membership,
             NodeId workerId,
             PlacementAuditSettings settings) {
         return new BackgroundTask(
                 "placement-audit",
-                new PlacementAudit(client, catalogue, placements, drives, membership::current, workerId, settings));
+                new PlacementAudit(client, catalogue, placements, inspector, membership::current, workerId, settings));
     }
 }

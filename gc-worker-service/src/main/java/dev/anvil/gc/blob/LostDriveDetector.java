@@ -25,7 +25,7 @@ public final class LostDriveDetector {
     private static final Duration RETURN_TIME = Duration.ofMinutes(10);
 
     private final Supplier<ClusterView> views;
-    private final DeclaredLostDriveSource decommissioned;
+    private final DecommissionedDrives decommissioned;
     private final Duration maxAbsence;
     private final InstantSource clock;
     private final Instant earliestLoss;
@@ -34,7 +34,7 @@ public final class LostDriveDetector {
 
     public LostDriveDetector(
             Supplier<ClusterView> views,
-            DeclaredLostDriveSource decommissioned,
+            DecommissionedDrives decommissioned,
             Duration maxAbsence,
             InstantSource clock) {
         this.views = views;
@@ -48,7 +48,7 @@ public final class LostDriveDetector {
     public boolean isAbsent(DriveId drive) {
         ClusterView view = views.get();
         if (view.settling() || view.nodes().isEmpty()) {
-            // The members of the cluster are not known yet.
+            // The peers of the cluster are not known yet.
             return false;
         }
         return view.nodeOf(drive)

@@ -4,9 +4,9 @@ import dev.anvil.catalogue.blob.BlobPlacement;
 import dev.anvil.catalogue.queue.Task;
 import dev.anvil.gc.audit.ShardPlacementClient;
 import dev.anvil.gc.lease.LeaseCheck;
+import dev.anvil.gc.lease.RetryDelay;
 import dev.anvil.gc.lease.TaskHandler;
 import dev.anvil.gc.lease.TaskOutcome;
-import dev.anvil.gc.lease.TaskRetryDelayPolicy;
 import dev.anvil.gc.move.MoveResult;
 import dev.anvil.gc.move.ParallelMoveExecutor;
 import dev.anvil.model.BlobId;
@@ -34,7 +34,7 @@ final class DrainHandler implements TaskHandler {
     private final ShardMover move;
     private final Supplier<Set<DriveId>> draining;
     private final DrainSettings settings;
-    private final TaskRetryDelayPolicy retryDelay;
+    private final RetryDelay retryDelay;
     private final InstantSource clock;
 
     DrainHandler(
@@ -42,7 +42,7 @@ final class DrainHandler implements TaskHandler {
             ShardMover move,
             Supplier<Set<DriveId>> drainingDrives,
             DrainSettings settings,
-            TaskRetryDelayPolicy retryDelay,
+            RetryDelay retryDelay,
             InstantSource clock) {
         this.placements = placements;
         this.move = move;

@@ -13,7 +13,7 @@ import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.RedundancyScheme;
 import dev.anvil.model.ShardPlacement;
-import dev.anvil.placement.ShardRelocationPlan;
+import dev.anvil.placement.Relocation;
 import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.membership.DriveView;
 import dev.anvil.runtime.membership.NodeView;
@@ -127,7 +127,7 @@ final class ShardMover {
                 .filter(drive -> !view.draining().contains(drive))
                 .flatMap(drive -> find(view, drive))
                 .anyMatch(drive -> drive.freeBytesAbove(AMPLE_FREE_SHARE) < 0);
-        return mover.move(live, new ShardRelocationPlan(scheme, slots), needsSpace);
+        return mover.move(live, new Relocation(scheme, slots), needsSpace);
     }
 
     private static Stream<DriveView> find(ClusterView view, DriveId id) {
@@ -146,7 +146,7 @@ final class ShardMover {
         }
         List<String> refusals = new ArrayList<>();
         for (DriveId target : candidates) {
-            MoveResult result = mover.move(live, new ShardRelocationPlan(layout.scheme(), Map.of(slot, target)), false);
+            MoveResult result = mover.move(live, new Relocation(layout.scheme(), Map.of(slot, target)), false);
             if (!(result instanceof MoveResult.Refused refused)) {
                 return result;
             }

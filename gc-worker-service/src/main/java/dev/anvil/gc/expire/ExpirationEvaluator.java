@@ -2,7 +2,7 @@ package dev.anvil.gc.expire;
 
 import dev.anvil.catalogue.DeletionRequest;
 import dev.anvil.catalogue.WritePreconditions;
-import dev.anvil.catalogue.lifecycle.LifecycleDueTimeCalculator;
+import dev.anvil.catalogue.lifecycle.LifecycleCalendar;
 import dev.anvil.catalogue.lifecycle.LifecycleRules;
 import dev.anvil.catalogue.listing.ListEntry;
 import dev.anvil.catalogue.listing.ObjectSummary;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ExpirationEvaluator {
     private final LifecycleRules rules;
-    private final LifecycleDueTimeCalculator calendar;
+    private final LifecycleCalendar calendar;
     private final Instant now;
     private final Function<ObjectSummary, Map<String, String>> tags;
 
@@ -31,7 +31,7 @@ final class ExpirationEvaluator {
 
     ExpirationEvaluator(
             LifecycleRules rules,
-            LifecycleDueTimeCalculator calendar,
+            LifecycleCalendar calendar,
             Instant now,
             Function<ObjectSummary, Map<String, String>> tags) {
         this.rules = rules;

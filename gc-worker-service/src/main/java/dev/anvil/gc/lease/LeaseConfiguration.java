@@ -14,8 +14,8 @@ import org.springframework.context.event.ContextClosedEvent;
 @EnableConfigurationProperties(WorkerSettings.class)
 class LeaseConfiguration {
     @Bean
-    TaskRetryDelayPolicy retryDelay() {
-        return TaskRetryDelayPolicy.FOR_DRIVES;
+    RetryDelay retryDelay() {
+        return RetryDelay.FOR_DRIVES;
     }
 
     @Bean(initMethod = "start")
@@ -23,7 +23,7 @@ class LeaseConfiguration {
             TaskQueueClient queue,
             List<TaskHandler> handlers,
             List<TaskBatchHandler> batchHandlers,
-            RepairAndDrainTracker urgentWork,
+            UrgentWork urgentWork,
             WorkerSettings settings,
             InstantSource clock,
             MeterRegistry meters) {

@@ -18,18 +18,18 @@ final class TaskBatchRunner {
     private static final Logger LOG = LoggerFactory.getLogger(TaskBatchRunner.class);
 
     private final TaskBatchHandler handler;
-    private final LeaseRenewer keeper;
+    private final LeaseRenewer renewer;
     private final TaskOutcomeReporter reporter;
     private final BiConsumer<Task, String> onEnded;
 
     /** @param onEnded receives the outcome of every task once */
     TaskBatchRunner(
             TaskBatchHandler handler,
-            LeaseRenewer keeper,
+            LeaseRenewer renewer,
             TaskOutcomeReporter reporter,
             BiConsumer<Task, String> onEnded) {
         this.handler = handler;
-        this.keeper = keeper;
+        this.renewer = renewer;
         this.reporter = reporter;
         this.onEnded = onEnded;
     }
@@ -39,7 +39,7 @@ final class TaskBatchRunner {
         AtomicInteger heldLeases = new AtomicInteger(tasks.size());
         Map<Task, HeldLease> leases = new LinkedHashMap<>();
         for (Task task : tasks) {
-            leases.put(task, keeper.keep(task, () -> {
+            leases.put(task, renewer.keep(task, () -> {
                 if (heldLeases.decrementAndGet() == 0) {
                     thread.interrupt();
                 }
@@ -48,7 +48,7 @@ final class TaskBatchRunner {
         try {
             handle(leases);
         } finally {
-            leases.values().forEach(keeper::release);
+            leases.values().forEach(renewer::release);
         }
     }
 

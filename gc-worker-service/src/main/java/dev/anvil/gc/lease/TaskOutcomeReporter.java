@@ -18,8 +18,7 @@ import org.slf4j.LoggerFactory;
  */
 final class TaskOutcomeReporter {
     /** Short, because a service usually returns soon. */
-    private static final TaskRetryDelayPolicy DURING_OUTAGES =
-            new TaskRetryDelayPolicy(Duration.ofSeconds(5), Duration.ofMinutes(1));
+    private static final RetryDelay DURING_OUTAGES = new RetryDelay(Duration.ofSeconds(5), Duration.ofMinutes(1));
 
     static final String LOST = "lost";
 

@@ -19,10 +19,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Leases as many tasks as it has free slots and executes each in a virtual thread. Tasks of batched types are leased
- * and executed as batches, each in one slot.
+ * Leases as many tasks as it has free places and executes each in a virtual thread. Tasks of batched types are leased
+ * and executed as batches, each in one place.
  * <pre>
- *   a slot is free → lease batches for all free slots (the queue waits a little) → one thread per batch
+ *   a place is free → lease batches for all free places (the queue waits a little) → one thread per batch
  *   done → complete        postponed → postpone        exception → fail (the queue backs off)
  *   service unavailable → postpone
  *   lease lost → stop, report nothing      worker stops → running tasks finish, the rest is returned
@@ -46,11 +46,11 @@ public final class Worker implements AutoCloseable {
     private final WorkerSettings settings;
     private final InstantSource clock;
     private final TaskMeters meters;
-    private final LeaseRenewer keeper;
+    private final LeaseRenewer renewer;
     private final TaskOutcomeReporter reporter;
-    private final LeasedQueueConsumer<List<Task>> work;
+    private final LeasedQueueConsumer<List<Task>> consumer;
     /**
-     * These long tasks occupy at most half of the slots, so that urgent repairs and deletions do not wait for them.
+     * These long tasks occupy at most half of the places, so that urgent repairs and deletions do not wait for them.
      * Drains have their own share, because an operator waits for them.
      */
     private final Semaphore drains;
@@ -79,17 +79,17 @@ public final class Worker implements AutoCloseable {
         this.settings = settings;
         this.clock = clock;
         this.meters = meters;
-        this.keeper = new LeaseRenewer(queue, settings.lease());
+        this.renewer = new LeaseRenewer(queue, settings.lease());
         this.reporter = new TaskOutcomeReporter(queue, clock);
-        this.work =
+        this.consumer =
                 new LeasedQueueConsumer<>("task", settings.concurrency(), COLLECT_DELAY, this::lease, this::perform);
-        this.poller = new BackgroundTask("task-poller", work);
+        this.poller = new BackgroundTask("task-poller", consumer);
         int quarter = settings.concurrency() / 4;
         this.drains = new Semaphore(Math.max(1, quarter));
         // Small workers have a single place for all long tasks.
         this.scans = quarter == 0 ? drains : new Semaphore(quarter);
-        // Counts running tasks instead of occupied slots, because slots are also occupied while waiting for tasks.
-        meters.running(() -> keeper.held().size());
+        // Counts running tasks instead of occupied places, because places are also occupied while waiting for tasks.
+        meters.running(() -> renewer.held().size());
     }
 
     private static <H> Map<TaskType, H> byType(List<H> handlers, Function<H, TaskType> type) {
@@ -103,12 +103,12 @@ public final class Worker implements AutoCloseable {
     }
 
     public void start() {
-        keeper.task().start();
+        renewer.task().start();
         poller.start();
     }
 
     BackgroundTask leaseExtensions() {
-        return keeper.task();
+        return renewer.task();
     }
 
     BackgroundTask poller() {
@@ -124,18 +124,18 @@ public final class Worker implements AutoCloseable {
         stopping = true;
         poller.stop();
         try {
-            if (!work.awaitEnd(settings.drain())) {
-                keeper.held().forEach(HeldLease::markLost);
-                work.awaitEnd(CANCEL_TIMEOUT);
+            if (!consumer.awaitEnd(settings.drain())) {
+                renewer.held().forEach(HeldLease::markLost);
+                consumer.awaitEnd(CANCEL_TIMEOUT);
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } finally {
-            keeper.task().stop();
+            renewer.task().stop();
         }
     }
 
-    /** Leases as many tasks as fit into the free slots. Each batch occupies one. */
+    /** Leases as many tasks as fit into the free places. Each batch occupies one. */
     private List<List<Task>> lease(int free) {
         Set<TaskType> batched = batchHandlers.values().stream()
                 .filter(TaskBatchHandler::wantsBatches)
@@ -157,13 +157,13 @@ public final class Worker implements AutoCloseable {
         if (batchHandler == null) {
             batch.forEach(task -> ended(task, perform(task), startedNanos));
         } else {
-            new TaskBatchRunner(batchHandler, keeper, reporter, (task, outcome) -> ended(task, outcome, startedNanos))
+            new TaskBatchRunner(batchHandler, renewer, reporter, (task, outcome) -> ended(task, outcome, startedNanos))
                     .perform(batch);
         }
     }
 
     private String perform(Task task) {
-        HeldLease lease = keeper.keep(task, Thread.currentThread()::interrupt);
+        HeldLease lease = renewer.keep(task, Thread.currentThread()::interrupt);
         try {
             return reporter.report(task, lease, handle(task, lease));
         } catch (LeaseLostException | InterruptedException _) {
@@ -172,7 +172,7 @@ public final class Worker implements AutoCloseable {
             LOG.warn("Task failed: {}, attempt {}", task, task.attempts(), e);
             return reporter.fail(task, lease, e);
         } finally {
-            keeper.release(lease);
+            renewer.release(lease);
         }
     }
 

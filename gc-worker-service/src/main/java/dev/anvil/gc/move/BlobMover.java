@@ -11,7 +11,7 @@ import dev.anvil.gc.blob.BlobCatalogue;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardPlacement;
-import dev.anvil.placement.ShardRelocationPlan;
+import dev.anvil.placement.Relocation;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.util.HashMap;
@@ -51,7 +51,7 @@ public final class BlobMover {
     }
 
     /** With {@code needsSpace}, the replaced shards are deleted as soon as running reads allow it. */
-    public MoveResult move(BlobStatus.Live blob, ShardRelocationPlan relocation, boolean needsSpace) {
+    public MoveResult move(BlobStatus.Live blob, Relocation relocation, boolean needsSpace) {
         Queue<ShardDamage> losses = new ConcurrentLinkedQueue<>();
         MoveResult result = move(blob, relocation, needsSpace, damage -> {
             if (damage.isLoss() && losses.stream().noneMatch(known -> known.slot() == damage.slot())) {
@@ -66,8 +66,7 @@ public final class BlobMover {
         return result;
     }
 
-    private MoveResult move(
-            BlobStatus.Live blob, ShardRelocationPlan relocation, boolean needsSpace, DamageListener damage) {
+    private MoveResult move(BlobStatus.Live blob, Relocation relocation, boolean needsSpace, DamageListener damage) {
         if (!areInService(relocation)) {
             return new MoveResult.Refused("a target drive is not in service, or other nodes cannot reach it");
         }
@@ -106,11 +105,11 @@ public final class BlobMover {
         return new MoveResult.Changed();
     }
 
-    private boolean areInService(ShardRelocationPlan relocation) {
+    private boolean areInService(Relocation relocation) {
         return relocation.targets().values().stream().allMatch(isInService);
     }
 
-    private BlobLayout copy(BlobLayout blob, ShardRelocationPlan relocation, DamageListener damage) {
+    private BlobLayout copy(BlobLayout blob, Relocation relocation, DamageListener damage) {
         Map<Integer, ShardPlacement> copies = new HashMap<>();
         try {
             relocation.targets().forEach((slot, target) -> copies.put(slot, repairer.move(blob, slot, target, damage)));

@@ -1,9 +1,9 @@
 package dev.anvil.gc.move;
 
-import dev.anvil.blob.BlobIoFactory;
+import dev.anvil.blob.BlobIo;
 import dev.anvil.gc.audit.ShardPlacementClient;
 import dev.anvil.gc.blob.BlobCatalogue;
-import dev.anvil.gc.blob.HealthyTargetDriveSelector;
+import dev.anvil.gc.blob.HealthyDriveSelector;
 import dev.anvil.model.DriveId;
 import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.membership.MembershipLink;
@@ -14,11 +14,11 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
 @Configuration(proxyBeanMethods = false)
-@Import(HealthyTargetDriveSelector.class)
+@Import(HealthyDriveSelector.class)
 class MoveConfiguration {
     @Bean
     BlobMover blobMover(
-            BlobCatalogue catalogue, BlobIoFactory blobs, ShardPlacementClient placements, MembershipLink membership) {
+            BlobCatalogue catalogue, BlobIo blobs, ShardPlacementClient placements, MembershipLink membership) {
         return new BlobMover(
                 catalogue,
                 blobs.repairer(),

@@ -2,12 +2,12 @@ package dev.anvil.gc.peer;
 
 import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardFailure;
-import dev.anvil.blob.peer.CatalogueIdAndEpochProtoConverter;
 import dev.anvil.blob.peer.DriveAddresses;
+import dev.anvil.blob.peer.StampProtoConverter;
 import dev.anvil.catalogue.peer.IdBytesConverter;
-import dev.anvil.gc.audit.DriveShardInspectionClient;
+import dev.anvil.gc.audit.ShardInspector;
 import dev.anvil.gc.sweep.DriveContentsClient;
-import dev.anvil.model.CatalogueIdAndEpoch;
+import dev.anvil.model.CatalogueStamp;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
@@ -35,19 +35,19 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Asks the storage node that currently has the drive about its contents. */
-final class GrpcDriveContentsClient implements DriveContentsClient, DriveShardInspectionClient, AutoCloseable {
+final class GrpcDriveContentsClient implements DriveContentsClient, ShardInspector, AutoCloseable {
     private static final int MAX_CHECKED = 10_000;
     private static final Duration DEADLINE = Duration.ofSeconds(30);
 
     private final ServiceChannelFactory channels;
     private final DriveAddresses addresses;
-    private final Supplier<CatalogueIdAndEpoch> catalogue;
+    private final Supplier<CatalogueStamp> catalogue;
 
     /** One channel per storage node. */
     private final Map<HostPort, ManagedChannel> open = new ConcurrentHashMap<>();
 
     GrpcDriveContentsClient(
-            ServiceChannelFactory channels, DriveAddresses addresses, Supplier<CatalogueIdAndEpoch> catalogue) {
+            ServiceChannelFactory channels, DriveAddresses addresses, Supplier<CatalogueStamp> catalogue) {
         this.channels = channels;
         this.addresses = addresses;
         this.catalogue = catalogue;
@@ -58,7 +58,7 @@ final class GrpcDriveContentsClient implements DriveContentsClient, DriveShardIn
         ListShardsRequest.Builder request = ListShardsRequest.newBuilder()
                 .setDriveId(drive.toString())
                 .setLimit(limit)
-                .setCatalogue(CatalogueIdAndEpochProtoConverter.message(catalogue.get()));
+                .setCatalogue(StampProtoConverter.message(catalogue.get()));
         after.ifPresent(shard -> request.setAfter(IdBytesConverter.of(shard)));
         ListShardsResponse response = call(drive, "listed", node -> node.listShards(request.build()));
         return new Page(
@@ -74,7 +74,7 @@ final class GrpcDriveContentsClient implements DriveContentsClient, DriveShardIn
         for (int from = 0; from < shards.size(); from += MAX_CHECKED) {
             CheckShardsRequest request = CheckShardsRequest.newBuilder()
                     .setDriveId(drive.toString())
-                    .setCatalogue(CatalogueIdAndEpochProtoConverter.message(catalogue.get()))
+                    .setCatalogue(StampProtoConverter.message(catalogue.get()))
                     .addAllShardIds(IdBytesConverter.ofShards(
                             shards.subList(from, Math.min(shards.size(), from + MAX_CHECKED))))
                     .build();
@@ -87,7 +87,7 @@ final class GrpcDriveContentsClient implements DriveContentsClient, DriveShardIn
     @Override
     public Report report(DriveId drive) {
         ListCorruptShardsRequest request = ListCorruptShardsRequest.newBuilder()
-                .setCatalogue(CatalogueIdAndEpochProtoConverter.message(catalogue.get()))
+                .setCatalogue(StampProtoConverter.message(catalogue.get()))
                 .setDriveId(drive.toString())
                 .build();
         ListCorruptShardsResponse response = call(drive, "queried", node -> node.listCorruptShards(request));

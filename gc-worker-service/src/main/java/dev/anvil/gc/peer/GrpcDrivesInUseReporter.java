@@ -26,22 +26,22 @@ import org.slf4j.LoggerFactory;
 final class GrpcDrivesInUseReporter implements DrivesInUseReporter {
     private static final Logger LOG = LoggerFactory.getLogger(GrpcDrivesInUseReporter.class);
 
-    private final Supplier<Optional<HostPort>> member;
+    private final Supplier<Optional<HostPort>> peer;
     private final Function<HostPort, ManagedChannel> connect;
 
-    GrpcDrivesInUseReporter(Supplier<Optional<HostPort>> member, Function<HostPort, ManagedChannel> connect) {
-        this.member = member;
+    GrpcDrivesInUseReporter(Supplier<Optional<HostPort>> peer, Function<HostPort, ManagedChannel> connect) {
+        this.peer = peer;
         this.connect = connect;
     }
 
     @Override
     public void reportDrivesInUse(Set<DriveId> drivesInUse) {
-        member.get().ifPresent(address -> {
+        peer.get().ifPresent(address -> {
             ManagedChannel channel = connect.apply(address);
             try {
                 forgetUnusedDrives(MembershipServiceGrpc.newBlockingStub(channel), drivesInUse);
             } catch (StatusRuntimeException e) {
-                LOG.info("Cannot report unused drives to member {}; will be retried: {}", address, e.getStatus());
+                LOG.info("Cannot report unused drives to peer {}; will be retried: {}", address, e.getStatus());
             } finally {
                 channel.shutdown();
             }

@@ -1,6 +1,6 @@
 package dev.anvil.gc.peer;
 
-import dev.anvil.blob.BlobIoFactory;
+import dev.anvil.blob.BlobIo;
 import dev.anvil.blob.BlobIoSettings;
 import dev.anvil.blob.BlobIoStatistics;
 import dev.anvil.blob.BlobRepairer;
@@ -9,12 +9,12 @@ import dev.anvil.blob.CodingKernelSettingParser;
 import dev.anvil.blob.DrivesClient;
 import dev.anvil.blob.peer.DriveAddresses;
 import dev.anvil.blob.peer.GrpcDrivesClient;
-import dev.anvil.catalogue.peer.CatalogueIdAndEpochCache;
 import dev.anvil.catalogue.peer.GrpcObjectCatalogue;
 import dev.anvil.catalogue.peer.GrpcUploadCatalogue;
-import dev.anvil.erasure.ErasureCoderFactory;
+import dev.anvil.catalogue.peer.StampCache;
+import dev.anvil.erasure.ErasureCoding;
 import dev.anvil.gc.audit.DrivesInUseReporter;
-import dev.anvil.gc.blob.DeclaredLostDriveSource;
+import dev.anvil.gc.blob.DecommissionedDrives;
 import dev.anvil.model.NodeId;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.membership.ClusterView;
@@ -39,7 +39,7 @@ import org.springframework.context.annotation.Import;
 /** Creates the clients of the other services. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties({WorkerCatalogueSettings.class, ErasureCoderSettings.class})
-@Import({GrpcObjectCatalogue.class, GrpcUploadCatalogue.class, CatalogueIdAndEpochCache.class})
+@Import({GrpcObjectCatalogue.class, GrpcUploadCatalogue.class, StampCache.class})
 class WorkerPeerConfiguration {
     private static final Logger LOG = LoggerFactory.getLogger(WorkerPeerConfiguration.class);
     /** Deletions must not rely on an outdated epoch. Without a recent one the worker does nothing. */
@@ -67,7 +67,7 @@ class WorkerPeerConfiguration {
     }
 
     @Bean
-    DeclaredLostDriveSource decommissionedDrives(MembershipLink membership) {
+    DecommissionedDrives decommissionedDrives(MembershipLink membership) {
         return drive -> {
             ClusterView view = membership.current();
             // A drive that was declared lost, but is served by a live node, was put into another machine.
@@ -87,10 +87,7 @@ class WorkerPeerConfiguration {
 
     @Bean
     DrivesClient drives(
-            ServiceChannelFactory channels,
-            DriveAddresses addresses,
-            BufferPool buffers,
-            CatalogueIdAndEpochCache catalogueStamp) {
+            ServiceChannelFactory channels, DriveAddresses addresses, BufferPool buffers, StampCache catalogueStamp) {
         return new GrpcDrivesClient(
                 channels,
                 addresses,
@@ -101,29 +98,29 @@ class WorkerPeerConfiguration {
 
     @Bean
     GrpcDriveContentsClient driveContents(
-            ServiceChannelFactory channels, DriveAddresses addresses, CatalogueIdAndEpochCache catalogueStamp) {
+            ServiceChannelFactory channels, DriveAddresses addresses, StampCache catalogueStamp) {
         return new GrpcDriveContentsClient(channels, addresses, () -> catalogueStamp.notOlderThan(MAX_STAMP_AGE));
     }
 
     @Bean
-    ErasureCoderFactory erasureCoding(ErasureCoderSettings settings) {
-        ErasureCoderFactory coding = CodingKernelSettingParser.coding(settings.coder());
+    ErasureCoding erasureCoding(ErasureCoderSettings settings) {
+        ErasureCoding coding = CodingKernelSettingParser.coding(settings.coder());
         LOG.info("Erasure coder: {}: {}", coding.name(), coding.explanation());
         return coding;
     }
 
     @Bean
-    BlobIoFactory blobIo(DrivesClient drives, ErasureCoderFactory coding, BufferPool buffers, InstantSource clock) {
-        return new BlobIoFactory(drives, coding, BlobIoSettings.DEFAULT, buffers, clock);
+    BlobIo blobIo(DrivesClient drives, ErasureCoding coding, BufferPool buffers, InstantSource clock) {
+        return new BlobIo(drives, coding, BlobIoSettings.DEFAULT, buffers, clock);
     }
 
     @Bean
-    BlobRepairer blobRepairer(BlobIoFactory blobs) {
+    BlobRepairer blobRepairer(BlobIo blobs) {
         return blobs.repairer();
     }
 
     @Bean
-    MeterBinder repairMeters(BlobIoFactory blobs) {
+    MeterBinder repairMeters(BlobIo blobs) {
         return registry -> FunctionCounter.builder(
                         "anvil.repair.shards",
                         blobs.statistics(),

@@ -1,6 +1,6 @@
 package dev.anvil.gc.rebalance;
 
-import dev.anvil.gc.lease.RepairAndDrainTracker;
+import dev.anvil.gc.lease.UrgentWork;
 import dev.anvil.runtime.background.BackgroundTask;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -17,10 +17,7 @@ class RebalanceConfiguration {
 
     @Bean
     RebalanceThrottle pace(
-            RebalancingClient catalogue,
-            RepairAndDrainTracker urgentWork,
-            RebalanceSettings settings,
-            InstantSource clock) {
+            RebalanceCatalogue catalogue, UrgentWork urgentWork, RebalanceSettings settings, InstantSource clock) {
         return new RebalanceThrottle(catalogue, urgentWork::isRunning, settings.share(), clock, Thread::sleep);
     }
 

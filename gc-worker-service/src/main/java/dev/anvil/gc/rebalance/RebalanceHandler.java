@@ -19,7 +19,7 @@ import dev.anvil.model.task.RebalanceRangeId;
 import dev.anvil.model.task.TaskType;
 import dev.anvil.placement.RebalanceDrive;
 import dev.anvil.placement.RebalancePlanner;
-import dev.anvil.placement.ShardRelocationPlan;
+import dev.anvil.placement.Relocation;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -55,7 +55,7 @@ final class RebalanceHandler implements TaskHandler {
         EVEN_DRIVES
     }
 
-    private record Move(BlobStatus.Live blob, ShardRelocationPlan relocation) {}
+    private record Move(BlobStatus.Live blob, Relocation relocation) {}
 
     /** Processes a page of blobs, and returns whether the scan should continue. */
     @FunctionalInterface
@@ -64,20 +64,20 @@ final class RebalanceHandler implements TaskHandler {
     }
 
     private final BlobCatalogue blobs;
-    private final RebalancingClient catalogue;
+    private final RebalanceCatalogue catalogue;
     private final BlobMover mover;
     private final AvailableDrives drives;
-    private final RebalanceThrottle pace;
+    private final RebalanceThrottle throttle;
     private final RebalanceSettings settings;
     private final RebalanceMeters meters;
     private final InstantSource clock;
 
     RebalanceHandler(
             BlobCatalogue blobs,
-            RebalancingClient catalogue,
+            RebalanceCatalogue catalogue,
             BlobMover mover,
             AvailableDrives drives,
-            RebalanceThrottle pace,
+            RebalanceThrottle throttle,
             RebalanceSettings settings,
             RebalanceMeters meters,
             InstantSource clock) {
@@ -85,7 +85,7 @@ final class RebalanceHandler implements TaskHandler {
         this.catalogue = catalogue;
         this.mover = mover;
         this.drives = drives;
-        this.pace = pace;
+        this.throttle = throttle;
         this.settings = settings;
         this.meters = meters;
         this.clock = clock;
@@ -177,7 +177,7 @@ final class RebalanceHandler implements TaskHandler {
                 RebalancePlanner planner = planner(drives.get(), new HashMap<>());
                 for (BlobStatus.Live blob : page) {
                     BlobLayout layout = blob.layout();
-                    Optional<ShardRelocationPlan> relocation = planner.improveLayout(layout);
+                    Optional<Relocation> relocation = planner.improveLayout(layout);
                     estimate(relocation, layout);
                     add(layout, loads);
                     if (relocation.isEmpty()) {
@@ -206,7 +206,7 @@ final class RebalanceHandler implements TaskHandler {
             }
         }
 
-        private void estimate(Optional<ShardRelocationPlan> relocation, BlobLayout blob) {
+        private void estimate(Optional<Relocation> relocation, BlobLayout blob) {
             // An empty blob counts too, since a scan for nothing is skipped.
             relocation.ifPresent(planned -> plannedBytes += Math.max(1, planned.bytes(blob.length())));
         }
@@ -236,7 +236,7 @@ final class RebalanceHandler implements TaskHandler {
             List<Move> batch = new ArrayList<>();
             while (rest.hasNext() && batch.size() < settings.concurrency()) {
                 BlobStatus.Live blob = rest.next();
-                Optional<ShardRelocationPlan> relocation = switch (goal) {
+                Optional<Relocation> relocation = switch (goal) {
                     case LAYOUT -> planner.improveLayout(blob.layout());
                     case EVEN_DRIVES -> planner.evenOut(blob.layout());
                 };
@@ -312,11 +312,11 @@ final class RebalanceHandler implements TaskHandler {
 
         /** Pauses as long as the pace requires for the work since the last call. */
         private void giveWay() throws InterruptedException {
-            pace.addWork(Duration.between(workingSince, clock.instant()));
+            throttle.addWork(Duration.between(workingSince, clock.instant()));
             do {
                 lease.requireHeld();
-                stopped = stopped || !reporter.reportIfDue(pace.isWaitingForUrgentWork());
-            } while (!stopped && pace.pauseIfDue());
+                stopped = stopped || !reporter.reportIfDue(throttle.isWaitingForUrgentWork());
+            } while (!stopped && throttle.pauseIfDue());
             workingSince = clock.instant();
         }
     }

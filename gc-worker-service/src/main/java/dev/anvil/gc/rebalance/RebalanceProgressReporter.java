@@ -18,7 +18,7 @@ final class RebalanceProgressReporter {
 
     private record Mark(Instant at, long movedBytes) {}
 
-    private final RebalancingClient catalogue;
+    private final RebalanceCatalogue catalogue;
     private final RebalanceRangeId range;
     private final InstantSource clock;
     private OptionalLong remainingBytes = OptionalLong.empty();
@@ -28,7 +28,7 @@ final class RebalanceProgressReporter {
     private Mark previousPeriod;
     private Mark currentPeriod;
 
-    RebalanceProgressReporter(RebalancingClient catalogue, RebalanceRangeId range, InstantSource clock) {
+    RebalanceProgressReporter(RebalanceCatalogue catalogue, RebalanceRangeId range, InstantSource clock) {
         this.catalogue = catalogue;
         this.range = range;
         this.clock = clock;

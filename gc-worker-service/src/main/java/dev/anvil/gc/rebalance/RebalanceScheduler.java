@@ -26,18 +26,18 @@ final class RebalanceScheduler {
     private static final Duration REQUEST_AGAIN = Duration.ofMinutes(10);
 
     private final Supplier<List<RebalanceDrive>> drives;
-    private final RebalancingClient catalogue;
+    private final RebalanceCatalogue catalogue;
     private final RebalanceSettings settings;
     private final InstantSource clock;
     private final Map<RebalanceRangeId, Instant> requested = new HashMap<>();
     private long drivesHash;
     private Instant changed;
     private boolean hasSeenAChange;
-    private volatile RebalancingClient.Pass pass = new RebalancingClient.Pass(List.of(), 0, false);
+    private volatile RebalanceCatalogue.Pass pass = new RebalanceCatalogue.Pass(List.of(), 0, false);
 
     RebalanceScheduler(
             Supplier<List<RebalanceDrive>> drives,
-            RebalancingClient catalogue,
+            RebalanceCatalogue catalogue,
             RebalanceSettings settings,
             InstantSource clock) {
         this.drives = drives;
@@ -76,7 +76,7 @@ final class RebalanceScheduler {
     }
 
     /** Returns the pass as it was at the last run. */
-    RebalancingClient.Pass pass() {
+    RebalanceCatalogue.Pass pass() {
         return pass;
     }
 

@@ -20,7 +20,7 @@ final class RebalanceThrottle {
     private static final Duration TRAFFIC_CHECK_INTERVAL = Duration.ofSeconds(2);
 
     /** Up to one request and 100 KB per second, as from health checks, clients count as idle. */
-    private static final RebalancingClient.Traffic IDLE = new RebalancingClient.Traffic(20, 2_000_000);
+    private static final RebalanceCatalogue.Traffic IDLE = new RebalanceCatalogue.Traffic(20, 2_000_000);
 
     /** Lets time pass. */
     @FunctionalInterface
@@ -28,7 +28,7 @@ final class RebalanceThrottle {
         void sleep(Duration duration) throws InterruptedException;
     }
 
-    private final RebalancingClient catalogue;
+    private final RebalanceCatalogue catalogue;
     private final BooleanSupplier isUrgentWorkRunning;
     private final double share;
     private final InstantSource clock;
@@ -38,7 +38,7 @@ final class RebalanceThrottle {
     private boolean clientsActive;
 
     RebalanceThrottle(
-            RebalancingClient catalogue,
+            RebalanceCatalogue catalogue,
             BooleanSupplier isUrgentWorkRunning,
             double share,
             InstantSource clock,
@@ -77,7 +77,7 @@ final class RebalanceThrottle {
     private boolean areClientsActive() {
         Instant now = clock.instant();
         if (Duration.between(trafficChecked, now).abs().compareTo(TRAFFIC_CHECK_INTERVAL) >= 0) {
-            RebalancingClient.Traffic traffic = catalogue.trafficSince(now.minus(TRAFFIC_WINDOW));
+            RebalanceCatalogue.Traffic traffic = catalogue.trafficSince(now.minus(TRAFFIC_WINDOW));
             clientsActive = traffic.requests() > IDLE.requests() || traffic.bytes() > IDLE.bytes();
             trafficChecked = now;
         }

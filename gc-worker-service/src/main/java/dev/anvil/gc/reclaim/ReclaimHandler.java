@@ -8,9 +8,9 @@ import dev.anvil.catalogue.queue.Task;
 import dev.anvil.gc.blob.BlobCatalogue;
 import dev.anvil.gc.blob.LostDriveDetector;
 import dev.anvil.gc.lease.LeaseCheck;
+import dev.anvil.gc.lease.RetryDelay;
 import dev.anvil.gc.lease.TaskBatchHandler;
 import dev.anvil.gc.lease.TaskOutcome;
-import dev.anvil.gc.lease.TaskRetryDelayPolicy;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
@@ -45,14 +45,14 @@ final class ReclaimHandler implements TaskBatchHandler {
     private final BlobCatalogue catalogue;
     private final DrivesClient drives;
     private final LostDriveDetector lostDrives;
-    private final TaskRetryDelayPolicy retryDelay;
+    private final RetryDelay retryDelay;
     private final InstantSource clock;
 
     ReclaimHandler(
             BlobCatalogue catalogue,
             DrivesClient drives,
             LostDriveDetector lostDrives,
-            TaskRetryDelayPolicy retryDelay,
+            RetryDelay retryDelay,
             InstantSource clock) {
         this.catalogue = catalogue;
         this.drives = drives;

@@ -1,7 +1,7 @@
 package dev.anvil.gc.repair;
 
 import dev.anvil.blob.DrivesClient;
-import dev.anvil.blob.FetchedShardUnit;
+import dev.anvil.blob.FetchedUnit;
 import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardFailure;
 import dev.anvil.blob.ShardRead;
@@ -70,7 +70,7 @@ final class FullReadShardCheck implements ShardCheck {
         }
 
         @Override
-        public void onUnit(FetchedShardUnit unit) {
+        public void onUnit(FetchedUnit unit) {
             unit.bytes().release();
             results.add(Optional.empty());
         }

@@ -5,9 +5,9 @@ import dev.anvil.catalogue.queue.Task;
 import dev.anvil.gc.blob.BlobCatalogue;
 import dev.anvil.gc.lease.LeaseCheck;
 import dev.anvil.gc.lease.LeaseLostException;
-import dev.anvil.gc.lease.RepairAndDrainTracker;
 import dev.anvil.gc.lease.TaskBatchHandler;
 import dev.anvil.gc.lease.TaskOutcome;
+import dev.anvil.gc.lease.UrgentWork;
 import dev.anvil.gc.lease.WorkerSettings;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.task.TaskType;
@@ -38,7 +38,7 @@ final class RepairBatchHandler implements TaskBatchHandler {
 
     private final BlobCatalogue catalogue;
     private final RepairHandler handler;
-    private final RepairAndDrainTracker tracker;
+    private final UrgentWork urgentWork;
 
     /** Fair, so that the blobs are repaired in the order of the queue. */
     private final Semaphore permits;
@@ -46,11 +46,10 @@ final class RepairBatchHandler implements TaskBatchHandler {
     /** The moving average of the sizes of recent blobs. */
     private final AtomicLong averageBytes = new AtomicLong(MAX_BATCHED_BYTES);
 
-    RepairBatchHandler(
-            BlobCatalogue catalogue, RepairHandler handler, RepairAndDrainTracker tracker, WorkerSettings settings) {
+    RepairBatchHandler(BlobCatalogue catalogue, RepairHandler handler, UrgentWork urgentWork, WorkerSettings settings) {
         this.catalogue = catalogue;
         this.handler = handler;
-        this.tracker = tracker;
+        this.urgentWork = urgentWork;
         this.permits = new Semaphore(settings.concurrency() * PERMITS_PER_SLOT, true);
     }
 
@@ -91,7 +90,7 @@ final class RepairBatchHandler implements TaskBatchHandler {
         try {
             permits.acquire(needed);
             try {
-                return Optional.of(tracker.track(() -> handler.handle(task, status, lease)));
+                return Optional.of(urgentWork.track(() -> handler.handle(task, status, lease)));
             } finally {
                 permits.release(needed);
             }

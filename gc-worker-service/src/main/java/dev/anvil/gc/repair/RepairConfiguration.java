@@ -1,6 +1,6 @@
 package dev.anvil.gc.repair;
 
-import dev.anvil.gc.rebalance.RebalancingClient;
+import dev.anvil.gc.rebalance.RebalanceCatalogue;
 import dev.anvil.runtime.membership.MembershipLink;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -14,7 +14,7 @@ import org.springframework.context.annotation.Configuration;
 class RepairConfiguration {
     @Bean
     RepairThrottle repairThrottle(
-            RebalancingClient catalogue, MembershipLink membership, RepairSettings settings, InstantSource clock) {
+            RebalanceCatalogue catalogue, MembershipLink membership, RepairSettings settings, InstantSource clock) {
         return new RepairThrottle(
                 catalogue::trafficSince,
                 () -> membership.current().nodesByDrive().size(),

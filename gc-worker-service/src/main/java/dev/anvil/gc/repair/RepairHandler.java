@@ -11,8 +11,8 @@ import dev.anvil.gc.blob.BlobCatalogue;
 import dev.anvil.gc.blob.LostDriveDetector;
 import dev.anvil.gc.blob.TargetDriveSelector;
 import dev.anvil.gc.lease.LeaseCheck;
+import dev.anvil.gc.lease.RetryDelay;
 import dev.anvil.gc.lease.TaskOutcome;
-import dev.anvil.gc.lease.TaskRetryDelayPolicy;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
@@ -48,7 +48,7 @@ final class RepairHandler {
     private final ShardCheck check;
     private final TargetDriveSelector targets;
     private final LostDriveDetector lostDrives;
-    private final TaskRetryDelayPolicy retryDelay;
+    private final RetryDelay retryDelay;
     private final RepairThrottle throttle;
     private final InstantSource clock;
 
@@ -58,7 +58,7 @@ final class RepairHandler {
             ShardCheck check,
             TargetDriveSelector targets,
             LostDriveDetector lostDrives,
-            TaskRetryDelayPolicy retryDelay,
+            RetryDelay retryDelay,
             RepairThrottle throttle,
             InstantSource clock) {
         this.catalogue = catalogue;

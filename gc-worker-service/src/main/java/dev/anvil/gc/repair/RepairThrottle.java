@@ -1,6 +1,6 @@
 package dev.anvil.gc.repair;
 
-import dev.anvil.gc.rebalance.RebalancingClient;
+import dev.anvil.gc.rebalance.RebalanceCatalogue;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -31,7 +31,7 @@ final class RepairThrottle {
 
     private static final double BUSY_BYTES = 10e6;
 
-    private final Function<Instant, RebalancingClient.Traffic> trafficSince;
+    private final Function<Instant, RebalanceCatalogue.Traffic> trafficSince;
     private final IntSupplier drives;
     private final double minShare;
     private final InstantSource clock;
@@ -40,7 +40,7 @@ final class RepairThrottle {
     private double share = 1;
 
     RepairThrottle(
-            Function<Instant, RebalancingClient.Traffic> trafficSince,
+            Function<Instant, RebalanceCatalogue.Traffic> trafficSince,
             IntSupplier drives,
             double minShare,
             InstantSource clock,
@@ -65,7 +65,7 @@ final class RepairThrottle {
         Instant now = clock.instant();
         if (Duration.between(trafficChecked, now).abs().compareTo(TRAFFIC_CHECK_INTERVAL) >= 0) {
             try {
-                RebalancingClient.Traffic traffic = trafficSince.apply(now.minus(TRAFFIC_WINDOW));
+                RebalanceCatalogue.Traffic traffic = trafficSince.apply(now.minus(TRAFFIC_WINDOW));
                 double busyDrives =
                         (traffic.requests() / BUSY_REQUESTS + traffic.bytes() / BUSY_BYTES) / SAMPLED_SECONDS;
                 share = 1 - (1 - minShare) * Math.min(1, busyDrives / Math.max(1, drives.getAsInt()));

@@ -12,8 +12,7 @@ import org.springframework.context.annotation.Configuration;
 @EnableConfigurationProperties(SweepSettings.class)
 class SweepConfiguration {
     @Bean
-    BackgroundTask sweepTask(
-            OrphanedShardSweep sweep, SweepSettings settings, DriveToWorkerAssignment drives, InstantSource clock) {
+    BackgroundTask sweepTask(GarbageSweep sweep, SweepSettings settings, DriveAssignment drives, InstantSource clock) {
         RandomGenerator random = () -> ThreadLocalRandom.current().nextLong();
         SweepScheduler schedule = new SweepScheduler(sweep, drives, settings.every(), clock, random);
         return new BackgroundTask("sweeps", () -> {

@@ -11,9 +11,9 @@ import org.springframework.stereotype.Component;
 /** Executes a sweep that an operator requested. */
 @Component
 final class SweepHandler implements TaskHandler {
-    private final OrphanedShardSweep sweep;
+    private final GarbageSweep sweep;
 
-    SweepHandler(OrphanedShardSweep sweep) {
+    SweepHandler(GarbageSweep sweep) {
         this.sweep = sweep;
     }
 

@@ -21,7 +21,7 @@ final class SweepScheduler {
     private static final Logger LOG = LoggerFactory.getLogger(SweepScheduler.class);
     private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
 
-    private final OrphanedShardSweep sweep;
+    private final GarbageSweep sweep;
     private final Supplier<Set<DriveId>> ownDrives;
     private final Duration every;
     private final InstantSource clock;
@@ -29,7 +29,7 @@ final class SweepScheduler {
     private final Map<DriveId, Instant> due = new HashMap<>();
 
     SweepScheduler(
-            OrphanedShardSweep sweep,
+            GarbageSweep sweep,
             Supplier<Set<DriveId>> ownDrives,
             Duration every,
             InstantSource clock,

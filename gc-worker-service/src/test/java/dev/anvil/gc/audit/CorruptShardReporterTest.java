@@ -54,7 +54,7 @@ class CorruptShardReporterTest {
         assertThat(notedEpochs).containsExactlyInAnyOrder(0L, 0L, 1L, 1L);
     }
 
-    private final class Drives implements DriveShardInspectionClient {
+    private final class Drives implements ShardInspector {
         @Override
         public Set<ShardId> missing(DriveId asked, List<ShardId> shards) {
             throw new UnsupportedOperationException("only the audit looks for missing shards");

@@ -128,7 +128,7 @@ class PlacementAuditTest {
                 new PlacementAuditSettings(every, 3, Duration.ZERO, Duration.ZERO));
     }
 
-    private final class Peers implements DriveShardInspectionClient, ShardPlacementClient {
+    private final class Peers implements ShardInspector, ShardPlacementClient {
         @Override
         public Set<ShardId> missing(DriveId asked, List<ShardId> shards) {
             assertThat(asked).isEqualTo(drive);

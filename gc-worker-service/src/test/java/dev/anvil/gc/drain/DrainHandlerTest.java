@@ -11,8 +11,8 @@ import dev.anvil.gc.audit.ShardPlacementClient;
 import dev.anvil.gc.blob.FakeCatalogue;
 import dev.anvil.gc.lease.LeaseCheck;
 import dev.anvil.gc.lease.LeaseLostException;
+import dev.anvil.gc.lease.RetryDelay;
 import dev.anvil.gc.lease.TaskOutcome;
-import dev.anvil.gc.lease.TaskRetryDelayPolicy;
 import dev.anvil.gc.move.FakeShardWrites;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
@@ -64,7 +64,7 @@ class DrainHandlerTest {
             () -> Set.copyOf(draining),
             // Uses one thread, since the fakes are not thread-safe, and small pages, so that several pages are read.
             new DrainSettings(Duration.ofSeconds(1), Duration.ofMinutes(1), 2, 1),
-            TaskRetryDelayPolicy.FOR_DRIVES,
+            RetryDelay.FOR_DRIVES,
             InstantSource.fixed(now));
 
     DrainHandlerTest() {

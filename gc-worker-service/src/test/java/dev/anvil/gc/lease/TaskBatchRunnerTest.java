@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 class TaskBatchRunnerTest {
     private final FakeQueue queue = new FakeQueue();
-    private final LeaseRenewer keeper = new LeaseRenewer(queue, Duration.ofMinutes(1));
+    private final LeaseRenewer renewer = new LeaseRenewer(queue, Duration.ofMinutes(1));
     private final Map<Long, String> ended = new TreeMap<>();
     private final List<Integer> sizes = new ArrayList<>();
 
@@ -43,7 +43,7 @@ class TaskBatchRunnerTest {
                 .containsEntry(3L, "postponed 9 s: unavailable")
                 .containsEntry(5L, "done");
         assertThat(ended).containsEntry(3L, "postponed").containsEntry(5L, "done");
-        assertThat(keeper.held()).isEmpty();
+        assertThat(renewer.held()).isEmpty();
     }
 
     @Test
@@ -101,7 +101,7 @@ class TaskBatchRunnerTest {
     @Test
     void lostLeaseAffectsOnlyItsOwnTask() {
         run(3, task -> {
-            keeper.held().stream().filter(lease -> lease.task().id() == 1).forEach(HeldLease::markLost);
+            renewer.held().stream().filter(lease -> lease.task().id() == 1).forEach(HeldLease::markLost);
             return new TaskOutcome.Done("");
         });
 
@@ -113,7 +113,7 @@ class TaskBatchRunnerTest {
     @Test
     void handlerIsInterruptedWhenAllLeasesAreLost() {
         run(3, _ -> {
-            keeper.held().forEach(HeldLease::markLost);
+            renewer.held().forEach(HeldLease::markLost);
             return new TaskOutcome.Done("");
         });
 
@@ -161,7 +161,7 @@ class TaskBatchRunnerTest {
             }
         };
         TaskOutcomeReporter reporter = new TaskOutcomeReporter(queue, InstantSource.system());
-        new TaskBatchRunner(handler, keeper, reporter, (task, outcome) -> ended.put(task.id(), outcome))
+        new TaskBatchRunner(handler, renewer, reporter, (task, outcome) -> ended.put(task.id(), outcome))
                 .perform(tasks(tasks));
     }
 

@@ -118,7 +118,7 @@ class WorkerTest {
     }
 
     @Test
-    void longTasksLeaveSlotsForUrgentOnes() {
+    void longTasksLeavePlacesForUrgentOnes() {
         worker = worker(2, Duration.ofSeconds(30), Duration.ofMillis(50));
         handling = (task, _) -> {
             if (task.type() == TaskType.DRAIN) {
@@ -139,7 +139,7 @@ class WorkerTest {
     }
 
     @Test
-    void waitingSlotsDoNotCountAsRunningTasks() {
+    void waitingPlacesDoNotCountAsRunningTasks() {
         List<Double> whileWaiting = new CopyOnWriteArrayList<>();
         queue.beforeLease = () -> whileWaiting.add(running());
         worker.start();
@@ -257,7 +257,7 @@ class WorkerTest {
     }
 
     @Test
-    void batchOccupiesOneSlot() {
+    void batchOccupiesOnePlace() {
         Semaphore mayEnd = new Semaphore(0);
         Queue<Integer> portions = new ConcurrentLinkedQueue<>();
         worker = together(2, Duration.ofSeconds(5), tasks -> {
@@ -305,7 +305,7 @@ class WorkerTest {
         void all(Set<Task> tasks) throws InterruptedException;
     }
 
-    private Worker together(int slots, Duration drain, Doing doing) {
+    private Worker together(int places, Duration drain, Doing doing) {
         TaskBatchHandler handler = new TaskBatchHandler() {
             @Override
             public TaskType type() {
@@ -324,7 +324,7 @@ class WorkerTest {
                 queue,
                 List.of(),
                 List.of(handler),
-                new WorkerSettings(slots, Duration.ofSeconds(30), Duration.ofMillis(50), Duration.ofMinutes(1), drain),
+                new WorkerSettings(places, Duration.ofSeconds(30), Duration.ofMillis(50), Duration.ofMinutes(1), drain),
                 InstantSource.system(),
                 new TaskMeters(meters));
     }
@@ -343,12 +343,12 @@ class WorkerTest {
         };
     }
 
-    private Worker worker(int slots, Duration lease, Duration drain) {
+    private Worker worker(int places, Duration lease, Duration drain) {
         return new Worker(
                 queue,
                 List.of(handler(TaskType.RECLAIM_BLOB), handler(TaskType.REPAIR_BLOB), handler(TaskType.DRAIN)),
                 List.of(),
-                new WorkerSettings(slots, lease, Duration.ofMillis(50), Duration.ofMinutes(1), drain),
+                new WorkerSettings(places, lease, Duration.ofMillis(50), Duration.ofMinutes(1), drain),
                 InstantSource.system(),
                 new TaskMeters(meters));
     }

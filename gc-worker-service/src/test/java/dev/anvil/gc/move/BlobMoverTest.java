@@ -13,7 +13,7 @@ import dev.anvil.model.NodeId;
 import dev.anvil.model.RedundancyScheme;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.ShardPlacement;
-import dev.anvil.placement.ShardRelocationPlan;
+import dev.anvil.placement.Relocation;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.runtime.membership.ClusterView;
@@ -41,8 +41,7 @@ class BlobMoverTest {
     private final BlobLayout blob =
             catalogue.live(FakeCatalogue.layout(COPIES, Map.of(0, shard(), 1, shard(), 2, shard())));
     private final BlobStatus.Live before = (BlobStatus.Live) catalogue.lookUp(blob.blob());
-    private final ShardRelocationPlan twoShards =
-            new ShardRelocationPlan(COPIES, Map.of(0, DriveId.create(), 2, DriveId.create()));
+    private final Relocation twoShards = new Relocation(COPIES, Map.of(0, DriveId.create(), 2, DriveId.create()));
 
     @Test
     void blobKeepsAllItsShardsIfOneTargetRefuses() {

@@ -13,7 +13,7 @@ import dev.anvil.model.DriveId;
 import dev.anvil.model.RedundancyScheme;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.ShardPlacement;
-import dev.anvil.placement.ShardRelocationPlan;
+import dev.anvil.placement.Relocation;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.inprocess.InProcessChannelBuilder;
@@ -64,8 +64,7 @@ class GrpcBlobCatalogueTest {
 
     @Test
     void singleShardIsSwapped() {
-        assertThat(move(new ShardRelocationPlan(ONE_COPY, Map.of(0, DriveId.create()))))
-                .isInstanceOf(MoveResult.Moved.class);
+        assertThat(move(new Relocation(ONE_COPY, Map.of(0, DriveId.create())))).isInstanceOf(MoveResult.Moved.class);
 
         assertThat(swaps).extracting(SwapShardRequest::getPlacementVersion).containsExactly(7);
         assertThat(writes.discarded).isEmpty();
@@ -73,8 +72,7 @@ class GrpcBlobCatalogueTest {
 
     @Test
     void otherSchemeIsNeverSwapped() {
-        ShardRelocationPlan wider =
-                new ShardRelocationPlan(RedundancyScheme.copies(2), Map.of(0, DriveId.create(), 1, DriveId.create()));
+        Relocation wider = new Relocation(RedundancyScheme.copies(2), Map.of(0, DriveId.create(), 1, DriveId.create()));
 
         assertThat(move(wider)).isInstanceOf(MoveResult.Failed.class);
 
@@ -82,7 +80,7 @@ class GrpcBlobCatalogueTest {
         assertThat(writes.discarded).hasSize(2);
     }
 
-    private MoveResult move(ShardRelocationPlan relocation) {
+    private MoveResult move(Relocation relocation) {
         return writes.mover(new GrpcBlobCatalogue(channel)).move(blob, relocation, false);
     }
 }

@@ -121,7 +121,7 @@ class RebalanceTest {
     void worksOnlyItsShareOfTheTimeWhileClientsAreActive() throws InterruptedException {
         store(200, FOUR_TWO, addDrives(6, 0));
         addDrives(1, 0);
-        rebalancing.traffic = new RebalancingClient.Traffic(1_000, 0);
+        rebalancing.traffic = new RebalanceCatalogue.Traffic(1_000, 0);
         Instant start = now;
 
         run();
@@ -320,10 +320,10 @@ class RebalanceTest {
         return loads;
     }
 
-    private final class FakeRebalancing implements RebalancingClient {
+    private final class FakeRebalancing implements RebalanceCatalogue {
         private final List<RangeProgress> reports = new ArrayList<>();
         private final List<RebalanceRangeId> requested = new ArrayList<>();
-        private RebalancingClient.Traffic traffic = new RebalancingClient.Traffic(0, 0);
+        private RebalanceCatalogue.Traffic traffic = new RebalanceCatalogue.Traffic(0, 0);
         private Duration maxAgeOfPass = Duration.ZERO;
         private boolean paused;
 
@@ -332,9 +332,9 @@ class RebalanceTest {
         }
 
         @Override
-        public RebalancingClient.Pass startIfDue(long drivesHash, Duration repeat, long rangeBlobs) {
+        public RebalanceCatalogue.Pass startIfDue(long drivesHash, Duration repeat, long rangeBlobs) {
             maxAgeOfPass = repeat;
-            return new RebalancingClient.Pass(List.of(RANGE), 0, paused);
+            return new RebalanceCatalogue.Pass(List.of(RANGE), 0, paused);
         }
 
         @Override
@@ -349,7 +349,7 @@ class RebalanceTest {
         }
 
         @Override
-        public RebalancingClient.Traffic trafficSince(Instant start) {
+        public RebalanceCatalogue.Traffic trafficSince(Instant start) {
             return traffic;
         }
     }

@@ -10,8 +10,8 @@ import dev.anvil.gc.blob.FakeCatalogue;
 import dev.anvil.gc.blob.FakeDrives;
 import dev.anvil.gc.blob.LostDriveDetector;
 import dev.anvil.gc.lease.LeaseCheck;
+import dev.anvil.gc.lease.RetryDelay;
 import dev.anvil.gc.lease.TaskOutcome;
-import dev.anvil.gc.lease.TaskRetryDelayPolicy;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
@@ -51,8 +51,8 @@ class ReclaimHandlerTest {
     private ClusterView view = ClusterView.EMPTY;
     private final LostDriveDetector lostDrives =
             new LostDriveDetector(() -> view, decommissioned::contains, Duration.ofMinutes(30), () -> now);
-    private final ReclaimHandler handler = new ReclaimHandler(
-            catalogue, drives, lostDrives, TaskRetryDelayPolicy.FOR_DRIVES, InstantSource.fixed(now));
+    private final ReclaimHandler handler =
+            new ReclaimHandler(catalogue, drives, lostDrives, RetryDelay.FOR_DRIVES, InstantSource.fixed(now));
     private final List<DriveId> six = new ArrayList<>();
 
     @Test

@@ -3,7 +3,7 @@ package dev.anvil.gc.repair;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.blob.DrivesClient;
-import dev.anvil.blob.FetchedShardUnit;
+import dev.anvil.blob.FetchedUnit;
 import dev.anvil.blob.Patience;
 import dev.anvil.blob.PooledBytes;
 import dev.anvil.blob.ShardDeletionReason;
@@ -85,7 +85,7 @@ class FullReadShardCheckTest {
                             given++;
                             listener.onFailure(new ShardException(ShardFailure.CORRUPT, "a checksum"));
                         } else {
-                            listener.onUnit(new FetchedShardUnit(given++, PooledBytes.unpooled(new byte[8])));
+                            listener.onUnit(new FetchedUnit(given++, PooledBytes.unpooled(new byte[8])));
                         }
                     }
                 }

@@ -14,11 +14,11 @@ import dev.anvil.gc.blob.FakeCatalogue;
 import dev.anvil.gc.blob.FakeDrives;
 import dev.anvil.gc.blob.LostDriveDetector;
 import dev.anvil.gc.lease.LeaseCheck;
-import dev.anvil.gc.lease.RepairAndDrainTracker;
+import dev.anvil.gc.lease.RetryDelay;
 import dev.anvil.gc.lease.TaskOutcome;
-import dev.anvil.gc.lease.TaskRetryDelayPolicy;
+import dev.anvil.gc.lease.UrgentWork;
 import dev.anvil.gc.lease.WorkerSettings;
-import dev.anvil.gc.rebalance.RebalancingClient;
+import dev.anvil.gc.rebalance.RebalanceCatalogue;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
@@ -69,20 +69,20 @@ class RepairHandlerTest {
                     seven.stream().filter(drive -> !others.contains(drive)).toList(),
             new LostDriveDetector(
                     () -> ClusterView.EMPTY, decommissioned::contains, Duration.ofDays(1), InstantSource.fixed(now)),
-            TaskRetryDelayPolicy.FOR_DRIVES,
+            RetryDelay.FOR_DRIVES,
             new RepairThrottle(
-                    _ -> new RebalancingClient.Traffic(1_000_000, 0),
+                    _ -> new RebalanceCatalogue.Traffic(1_000_000, 0),
                     seven::size,
                     0.1,
                     InstantSource.fixed(now.plusMillis(500)),
                     _ -> pauses.incrementAndGet()),
             InstantSource.fixed(now));
 
-    private final RepairAndDrainTracker tracker = new RepairAndDrainTracker(InstantSource.fixed(now));
+    private final UrgentWork urgentWork = new UrgentWork(InstantSource.fixed(now));
     private final RepairBatchHandler batches = new RepairBatchHandler(
             catalogue,
             handler,
-            tracker,
+            urgentWork,
             new WorkerSettings(1, Duration.ofMinutes(1), Duration.ZERO, Duration.ZERO, Duration.ZERO));
 
     @Test
@@ -101,7 +101,7 @@ class RepairHandlerTest {
                 .containsOnly(new TaskOutcome.Done("rebuilt 1 shards"));
 
         assertThat(catalogue.batches).containsExactly(16);
-        assertThat(tracker.isRunning()).isTrue();
+        assertThat(urgentWork.isRunning()).isTrue();
     }
 
     @Test

@@ -25,7 +25,7 @@ class SweepSchedulerTest {
     private boolean failing;
 
     private final SweepScheduler schedule = new SweepScheduler(
-            new OrphanedShardSweep(
+            new GarbageSweep(
                     new FakeCatalogue(),
                     (drive, _, _) -> {
                         swept.add(drive);

@@ -1,7 +1,7 @@
 package dev.anvil.blob;
 
 import dev.anvil.blob.BlobIoStatistics.Event;
-import dev.anvil.erasure.UnitPositionSet;
+import dev.anvil.erasure.SlotSet;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.ByteRange;
 import java.io.IOException;
@@ -9,9 +9,9 @@ import java.nio.ByteBuffer;
 
 /** Reads blobs, even if some of their shards are missing. {@link StripeReader} provides the stripes. Thread-safe. */
 public final class BlobReader {
-    private final BlobIoComponents context;
+    private final BlobIoContext context;
 
-    BlobReader(BlobIoComponents context) {
+    BlobReader(BlobIoContext context) {
         this.context = context;
     }
 
@@ -35,9 +35,8 @@ public final class BlobReader {
         StripeLayout stripes = StripeLayout.of(blob);
         int first = stripes.stripeAt(range.offset());
         int last = stripes.stripeAt(range.end() - 1);
-        UnitPositionSet wanted = wanted(blob, stripes, range, first, last);
-        try (StripeReader source =
-                new StripeReader(context, blob, first, last + 1, wanted, UnitPositionSet.NONE, damage)) {
+        SlotSet wanted = wanted(blob, stripes, range, first, last);
+        try (StripeReader source = new StripeReader(context, blob, first, last + 1, wanted, SlotSet.NONE, damage)) {
             boolean degraded = false;
             while (source.hasNext()) {
                 Stripe stripe = source.next();
@@ -56,23 +55,23 @@ public final class BlobReader {
     }
 
     /** Returns all data positions, or only those that the range needs if it lies within one stripe. */
-    private static UnitPositionSet wanted(BlobLayout blob, StripeLayout stripes, ByteRange range, int first, int last) {
+    private static SlotSet wanted(BlobLayout blob, StripeLayout stripes, ByteRange range, int first, int last) {
         if (blob.scheme().isCopies()) {
             // With copies any shard will do. The choice depends on the blob, which distributes reads over the drives.
-            return UnitPositionSet.of(
+            return SlotSet.of(
                     Math.floorMod(blob.blob().hashCode(), blob.scheme().shards()));
         }
         if (first != last) {
-            return UnitPositionSet.first(blob.scheme().data());
+            return SlotSet.first(blob.scheme().data());
         }
         int unitLength = stripes.unitLength(first);
         int from = (int) (range.offset() - stripes.startOf(first)) / unitLength;
         int to = (int) (range.end() - 1 - stripes.startOf(first)) / unitLength;
-        return UnitPositionSet.first(to + 1).minus(UnitPositionSet.first(from));
+        return SlotSet.first(to + 1).minus(SlotSet.first(from));
     }
 
-    private void reconstruct(BlobLayout blob, Stripe stripe, UnitPositionSet wanted) {
-        UnitPositionSet missing = wanted.minus(stripe.present());
+    private void reconstruct(BlobLayout blob, Stripe stripe, SlotSet wanted) {
+        SlotSet missing = wanted.minus(stripe.present());
         if (!missing.isEmpty()) {
             stripe.reconstruct(
                     context.coding().coder(blob.scheme().data(), blob.scheme().parity()), missing);

@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes new blobs to drives, stripe by stripe. {@link InProgressBlobWrite} encodes and sends the stripes. Thread-safe.
+ * Writes new blobs to drives, stripe by stripe. {@link BlobWrite} encodes and sends the stripes. Thread-safe.
  */
 public final class BlobWriter {
     private static final Logger LOG = LoggerFactory.getLogger(BlobWriter.class);
@@ -29,11 +29,11 @@ public final class BlobWriter {
     /** Each copy needs the buffers of a read in addition to those of its request. */
     private static final int MAX_CONCURRENT_COPIES = 4;
 
-    private final BlobIoComponents context;
+    private final BlobIoContext context;
     private final BlobReader reader;
     private final Semaphore copies = new Semaphore(MAX_CONCURRENT_COPIES, true);
 
-    BlobWriter(BlobIoComponents context, BlobReader reader) {
+    BlobWriter(BlobIoContext context, BlobReader reader) {
         this.context = context;
         this.reader = reader;
     }
@@ -86,7 +86,7 @@ public final class BlobWriter {
 
     private static BlobLayout writeFromMemory(WriteAttempts attempts, byte[] data, int count) {
         while (true) {
-            try (InProgressBlobWrite write = attempts.begin(true)) {
+            try (BlobWrite write = attempts.begin(true)) {
                 write.finish(data, count);
                 WritePlan achieved = write.remaining();
                 if (!attempts.shouldRepeat(achieved)) {
@@ -100,7 +100,7 @@ public final class BlobWriter {
     /** The array is filled with the beginning of the body. The result can be read, but may have no spare shard. */
     private static BlobLayout writeFromStream(WriteAttempts attempts, byte[] data, int capacity, InputStream body)
             throws IOException {
-        try (InProgressBlobWrite write = attempts.begin(false)) {
+        try (BlobWrite write = attempts.begin(false)) {
             int count = capacity;
             while (count == capacity) {
                 int rest = write.writeStripes(data, count);
@@ -149,7 +149,7 @@ public final class BlobWriter {
 
     /** Returns the better one of the source and its copy, and deletes the other. */
     private BlobLayout copyIfBetter(WriteAttempts attempts, BlobLayout source) {
-        try (InProgressBlobWrite write = attempts.begin(true)) {
+        try (BlobWrite write = attempts.begin(true)) {
             // The catalogue does not know these shards, so their damage cannot be reported.
             write.copy(source, reader, _ -> {});
             if (!attempts.isBetter(write.remaining(), planOf(source))) {
@@ -189,7 +189,7 @@ public final class BlobWriter {
     }
 
     /** Deletes a shard in the background. Nothing may refer to it. */
-    static void discard(BlobIoComponents context, ShardPlacement shard) {
+    static void discard(BlobIoContext context, ShardPlacement shard) {
         Thread.startVirtualThread(() -> {
             try {
                 context.drives()

@@ -1,7 +1,7 @@
 package dev.anvil.blob;
 
 import dev.anvil.erasure.CodingKernelType;
-import dev.anvil.erasure.ErasureCoderFactory;
+import dev.anvil.erasure.ErasureCoding;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import java.util.Locale;
 import java.util.Set;
@@ -24,9 +24,9 @@ public final class CodingKernelSettingParser {
         }
     }
 
-    public static ErasureCoderFactory coding(String value) {
+    public static ErasureCoding coding(String value) {
         try {
-            return ErasureCoderFactory.choose(type(value));
+            return ErasureCoding.choose(type(value));
         } catch (IllegalStateException e) {
             throw new InvalidSettingException(VARIABLE, "'" + value + "'", String.valueOf(e.getMessage()));
         }

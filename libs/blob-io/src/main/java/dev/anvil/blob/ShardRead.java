@@ -11,7 +11,7 @@ public interface ShardRead {
     /** Is called from any thread, one call at a time, and must not block. */
     interface Listener {
         /** Receives the next verified unit. The listener owns its buffer. */
-        void onUnit(FetchedShardUnit unit);
+        void onUnit(FetchedUnit unit);
 
         /** The shard sends no more units. Not called after the last unit. */
         void onFailure(ShardException failure);

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes the shard of one slot of a blob. Each step throws a {@link ShardException} if the shard has failed. */
 final class SlotWrite {
-    private final BlobIoComponents context;
+    private final BlobIoContext context;
     private final int index;
     private final ShardPlacement placement;
     private final Patience patience;
@@ -20,7 +20,7 @@ final class SlotWrite {
 
     /** @param answers receives this slot when the drive has answered its seal */
     SlotWrite(
-            BlobIoComponents context,
+            BlobIoContext context,
             int index,
             ShardPlacement placement,
             Patience patience,

@@ -1,8 +1,8 @@
 package dev.anvil.blob;
 
 import dev.anvil.erasure.ErasureCoder;
+import dev.anvil.erasure.SlotSet;
 import dev.anvil.erasure.UnitBuffer;
-import dev.anvil.erasure.UnitPositionSet;
 import java.nio.ByteBuffer;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class Stripe {
     private final int number;
-    private final UnitPositionSet present;
+    private final SlotSet present;
     private final int unitLength;
     private final IntFunction<byte[]> memory;
     private final @Nullable ByteBuffer[] bytes;
 
     /** @param memory provides arrays of at least the given length, which are valid as long as the stripe */
-    Stripe(int number, int slots, UnitPositionSet present, int unitLength, IntFunction<byte[]> memory) {
+    Stripe(int number, int slots, SlotSet present, int unitLength, IntFunction<byte[]> memory) {
         this.number = number;
         this.present = present;
         this.unitLength = unitLength;
@@ -31,7 +31,7 @@ final class Stripe {
     }
 
     /** Returns the positions whose units came from drives. */
-    UnitPositionSet present() {
+    SlotSet present() {
         return present;
     }
 
@@ -65,7 +65,7 @@ final class Stripe {
     }
 
     /** Reconstructs missing units from those that were read. */
-    void reconstruct(ErasureCoder coder, UnitPositionSet missing) {
+    void reconstruct(ErasureCoder coder, SlotSet missing) {
         UnitBuffer[] units = new UnitBuffer[bytes.length];
         for (int slot : present.positions()) {
             units[slot] = unit(slot);

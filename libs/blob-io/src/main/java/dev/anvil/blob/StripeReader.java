@@ -1,7 +1,7 @@
 package dev.anvil.blob;
 
 import dev.anvil.blob.BlobIoStatistics.Event;
-import dev.anvil.erasure.UnitPositionSet;
+import dev.anvil.erasure.SlotSet;
 import dev.anvil.model.BlobLayout;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,16 +22,16 @@ final class StripeReader implements AutoCloseable {
     /** How many times the state of drives is checked again during the timeout for drives that are down. */
     private static final int DOWN_CHECKS = 4;
 
-    private final BlobIoComponents context;
+    private final BlobIoContext context;
     private final BlobLayout blob;
     private final StripeLayout stripes;
-    private final UnitPositionSet wanted;
+    private final SlotSet wanted;
     private final DamageListener listener;
     private final int end;
-    private final ShardReadCandidates sources;
-    private final SingleConsumerQueue<ShardReadState.Arrival> arrivals = new SingleConsumerQueue<>();
+    private final SourceCandidates sources;
+    private final SingleConsumerQueue<ShardSource.Arrival> arrivals = new SingleConsumerQueue<>();
     private final List<ShardDamage> damages = new ArrayList<>();
-    private final Set<ShardReadState> late = new HashSet<>();
+    private final Set<ShardSource> late = new HashSet<>();
     private final List<PooledBytes> pooled = new ArrayList<>();
 
     private int next;
@@ -43,12 +43,12 @@ final class StripeReader implements AutoCloseable {
      * @param excluded slots that must not be read
      */
     StripeReader(
-            BlobIoComponents context,
+            BlobIoContext context,
             BlobLayout blob,
             int firstStripe,
             int end,
-            UnitPositionSet wanted,
-            UnitPositionSet excluded,
+            SlotSet wanted,
+            SlotSet excluded,
             DamageListener listener) {
         this.context = context;
         this.blob = blob;
@@ -57,7 +57,7 @@ final class StripeReader implements AutoCloseable {
         this.listener = listener;
         this.next = firstStripe;
         this.end = end;
-        this.sources = new ShardReadCandidates(context, blob, excluded, this::onArrival);
+        this.sources = new SourceCandidates(context, blob, excluded, this::onArrival);
     }
 
     boolean hasNext() {
@@ -69,7 +69,7 @@ final class StripeReader implements AutoCloseable {
         releaseBuffers();
         if (!started) {
             started = true;
-            List<ShardReadState> preferred = sources.preferred(wanted);
+            List<ShardSource> preferred = sources.preferred(wanted);
             preferred.forEach(source -> start(source, next));
             if (wanted.isEmpty() || preferred.size() < wanted.size()) {
                 requestReplacements(next);
@@ -86,7 +86,7 @@ final class StripeReader implements AutoCloseable {
         return array;
     }
 
-    private void start(ShardReadState source, int stripe) {
+    private void start(ShardSource source, int stripe) {
         source.start(stripe, end - stripe);
     }
 
@@ -99,8 +99,8 @@ final class StripeReader implements AutoCloseable {
     private boolean requestReplacements(int stripe) {
         int slow = (int) late.stream().filter(source -> !source.has(stripe)).count();
         int missing = blob.scheme().data() - sources.active().size() + slow;
-        List<ShardReadState> reserves = sources.reserves();
-        List<ShardReadState> requested =
+        List<ShardSource> reserves = sources.reserves();
+        List<ShardSource> requested =
                 reserves.stream().limit(Math.max(0, missing)).toList();
         if (!isComplete(sources.active())) {
             requested.forEach(source -> start(source, stripe));
@@ -115,7 +115,7 @@ final class StripeReader implements AutoCloseable {
      * The number of requests that replace drives already known to be slow from other reads. They do not count against
      * the budget, since a new read would avoid those drives too.
      */
-    private int insteadOfSlowDrives(List<ShardReadState> requested, int stripe) {
+    private int insteadOfSlowDrives(List<ShardSource> requested, int stripe) {
         long slow = late.stream()
                 .filter(source -> !source.has(stripe) && isKnownToBeSlow(source))
                 .count();
@@ -124,7 +124,7 @@ final class StripeReader implements AutoCloseable {
         return (int) Math.min(slow, good);
     }
 
-    private boolean isKnownToBeSlow(ShardReadState source) {
+    private boolean isKnownToBeSlow(ShardSource source) {
         return context.slowDrives().isSlow(source.shard().drive())
                 || context.drives().isSuspect(source.shard().drive());
     }
@@ -143,7 +143,7 @@ final class StripeReader implements AutoCloseable {
                 throw new TooFewShardsException(blob, sources.active().size(), damages);
             }
             long wakeUp = Math.min(Math.min(nextHedge, nextDownCheck), deadline);
-            ShardReadState.Arrival arrival = poll(wakeUp - System.nanoTime());
+            ShardSource.Arrival arrival = poll(wakeUp - System.nanoTime());
             long now = System.nanoTime();
             if (arrival != null) {
                 handle(arrival, stripe, arrival.source().waitedNanos(waitStart, now));
@@ -163,14 +163,14 @@ final class StripeReader implements AutoCloseable {
     }
 
     /** Returns the awaited sources on drives that are considered down and have exceeded their shorter timeout. */
-    private List<ShardReadState> awaitedFromDownDrives(int stripe, long waitStart, long now) {
+    private List<ShardSource> awaitedFromDownDrives(int stripe, long waitStart, long now) {
         return awaitedLongerThan(context.settings().downTimeout(), stripe, waitStart, now).stream()
                 .filter(source ->
                         !context.drives().isLikelyReachable(source.shard().drive()))
                 .toList();
     }
 
-    private List<ShardReadState> awaitedLongerThan(Duration timeout, int stripe, long waitStart, long now) {
+    private List<ShardSource> awaitedLongerThan(Duration timeout, int stripe, long waitStart, long now) {
         return sources.awaited(stripe).stream()
                 .filter(source -> source.waitedNanos(waitStart, now) >= timeout.toNanos())
                 .toList();
@@ -183,12 +183,12 @@ final class StripeReader implements AutoCloseable {
                 .orElse(0);
     }
 
-    private void timeOut(List<ShardReadState> timedOut, Duration timeout, int stripe) {
+    private void timeOut(List<ShardSource> timedOut, Duration timeout, int stripe) {
         ShardException failure = new ShardException(ShardFailure.UNREACHABLE, "no unit within " + timeout);
         timedOut.forEach(source -> onFailure(source, failure, stripe));
     }
 
-    private ShardReadState.@Nullable Arrival poll(long nanos) {
+    private ShardSource.@Nullable Arrival poll(long nanos) {
         try {
             return arrivals.poll(nanos);
         } catch (InterruptedException _) {
@@ -197,13 +197,13 @@ final class StripeReader implements AutoCloseable {
         }
     }
 
-    private boolean isComplete(UnitPositionSet slots) {
+    private boolean isComplete(SlotSet slots) {
         return slots.size() >= blob.scheme().data() || (!wanted.isEmpty() && slots.containsAll(wanted));
     }
 
-    private void handle(ShardReadState.Arrival arrival, int stripe, long waitedNanos) {
-        ShardReadState source = arrival.source();
-        FetchedShardUnit unit = arrival.unit();
+    private void handle(ShardSource.Arrival arrival, int stripe, long waitedNanos) {
+        ShardSource source = arrival.source();
+        FetchedUnit unit = arrival.unit();
         if (!source.expects(arrival)) {
             if (unit != null) {
                 unit.bytes().release();
@@ -234,7 +234,7 @@ final class StripeReader implements AutoCloseable {
         }
     }
 
-    private void onFailure(ShardReadState source, ShardException failure, int stripe) {
+    private void onFailure(ShardSource source, ShardException failure, int stripe) {
         ShardDamage damage = new ShardDamage(blob.blob(), source.slot(), source.shard(), failure.failure());
         source.fail(damage.isLoss());
         late.remove(source);
@@ -248,12 +248,12 @@ final class StripeReader implements AutoCloseable {
 
     /** Takes the units of a complete stripe and cancels the sources that were not needed. */
     private Stripe collect(int stripe) {
-        UnitPositionSet present = sources.received(stripe);
-        UnitPositionSet used = !wanted.isEmpty() && present.containsAll(wanted)
+        SlotSet present = sources.received(stripe);
+        SlotSet used = !wanted.isEmpty() && present.containsAll(wanted)
                 ? wanted
                 : first(present, blob.scheme().data());
         Stripe result = new Stripe(stripe, blob.scheme().shards(), used, stripes.unitLength(stripe), this::lease);
-        for (ShardReadState source : sources.all()) {
+        for (ShardSource source : sources.all()) {
             if (source.isActive() && used.contains(source.slot())) {
                 PooledBytes bytes = source.take().bytes();
                 pooled.add(bytes);
@@ -271,8 +271,8 @@ final class StripeReader implements AutoCloseable {
         return result;
     }
 
-    private static UnitPositionSet first(UnitPositionSet set, int count) {
-        UnitPositionSet first = UnitPositionSet.NONE;
+    private static SlotSet first(SlotSet set, int count) {
+        SlotSet first = SlotSet.NONE;
         for (int position : set.positions()) {
             first = first.size() < count ? first.with(position) : first;
         }
@@ -287,13 +287,13 @@ final class StripeReader implements AutoCloseable {
     @Override
     public void close() {
         releaseBuffers();
-        sources.all().forEach(ShardReadState::retire);
+        sources.all().forEach(ShardSource::retire);
         closed = true;
         releaseArrivals();
     }
 
     /** Called on a thread of the drive's connection. */
-    private void onArrival(ShardReadState.Arrival arrival) {
+    private void onArrival(ShardSource.Arrival arrival) {
         arrivals.add(arrival);
         if (closed) {
             releaseArrivals();
@@ -301,7 +301,7 @@ final class StripeReader implements AutoCloseable {
     }
 
     private void releaseArrivals() {
-        for (ShardReadState.Arrival arrival = arrivals.poll(); arrival != null; arrival = arrivals.poll()) {
+        for (ShardSource.Arrival arrival = arrivals.poll(); arrival != null; arrival = arrivals.poll()) {
             if (arrival.unit() != null) {
                 arrival.unit().bytes().release();
             }

@@ -2,7 +2,7 @@ package dev.anvil.blob;
 
 import dev.anvil.blob.BlobIoStatistics.Event;
 import dev.anvil.erasure.ErasureCoder;
-import dev.anvil.erasure.UnitPositionSet;
+import dev.anvil.erasure.SlotSet;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
@@ -11,10 +11,10 @@ import java.time.InstantSource;
 
 /** Reconstructs a shard from any {@code k} others, or copies it if it only moves, one stripe at a time. */
 final class StripedRepairer implements BlobRepairer {
-    private final BlobIoComponents context;
+    private final BlobIoContext context;
     private final InstantSource clock;
 
-    StripedRepairer(BlobIoComponents context, InstantSource clock) {
+    StripedRepairer(BlobIoContext context, InstantSource clock) {
         this.context = context;
         this.clock = clock;
     }
@@ -22,20 +22,20 @@ final class StripedRepairer implements BlobRepairer {
     @Override
     public ShardPlacement rebuild(
             BlobLayout blob, int slot, DriveId target, DamageListener damage, Runnable betweenStripes) {
-        return write(blob, slot, target, UnitPositionSet.NONE, UnitPositionSet.of(slot), damage, betweenStripes);
+        return write(blob, slot, target, SlotSet.NONE, SlotSet.of(slot), damage, betweenStripes);
     }
 
     @Override
     public ShardPlacement move(BlobLayout blob, int slot, DriveId target, DamageListener damage) {
-        return write(blob, slot, target, UnitPositionSet.of(slot), UnitPositionSet.NONE, damage, () -> {});
+        return write(blob, slot, target, SlotSet.of(slot), SlotSet.NONE, damage, () -> {});
     }
 
     private ShardPlacement write(
             BlobLayout blob,
             int slot,
             DriveId target,
-            UnitPositionSet wanted,
-            UnitPositionSet excluded,
+            SlotSet wanted,
+            SlotSet excluded,
             DamageListener damage,
             Runnable betweenStripes) {
         if (slot >= blob.scheme().shards()) {
@@ -70,7 +70,7 @@ final class StripedRepairer implements BlobRepairer {
     private void copyInto(SlotWrite writer, BlobLayout blob, int slot, StripeReader source, Runnable betweenStripes) {
         ErasureCoder coder =
                 context.coding().coder(blob.scheme().data(), blob.scheme().parity());
-        UnitPositionSet lost = UnitPositionSet.of(slot);
+        SlotSet lost = SlotSet.of(slot);
         while (source.hasNext()) {
             Stripe stripe = source.next();
             if (!stripe.present().contains(slot)) {

@@ -14,10 +14,10 @@ import java.util.Set;
 final class StripedRewriter implements BlobRewriter {
     private final BlobReader reader;
     private final BlobWriter writer;
-    private final BlobIoComponents context;
+    private final BlobIoContext context;
     private final InstantSource clock;
 
-    StripedRewriter(BlobReader reader, BlobWriter writer, BlobIoComponents context, InstantSource clock) {
+    StripedRewriter(BlobReader reader, BlobWriter writer, BlobIoContext context, InstantSource clock) {
         this.reader = reader;
         this.writer = writer;
         this.context = context;
@@ -33,7 +33,7 @@ final class StripedRewriter implements BlobRewriter {
         BlobId newIds = BlobId.create(clock.instant());
         WritePlan plan = new WritePlan(scheme, drives);
         AllShards all = new AllShards();
-        try (InProgressBlobWrite write = new InProgressBlobWrite(context, newIds, plan, 0, true, all)) {
+        try (BlobWrite write = new BlobWrite(context, newIds, plan, 0, true, all)) {
             all.require(write.remaining());
             write.copy(blob, reader, damage);
             all.require(write.remaining());
@@ -45,7 +45,7 @@ final class StripedRewriter implements BlobRewriter {
     }
 
     /** The new shards replace a complete blob, so none of them may be missing. */
-    private static final class AllShards implements InProgressBlobWrite.Supervisor {
+    private static final class AllShards implements BlobWrite.Supervisor {
         private final List<String> failures = new ArrayList<>();
 
         void require(WritePlan achieved) {

@@ -16,11 +16,11 @@ import java.util.stream.Collectors;
  * Applies rule SEALED (docs/PROTOCOL.md) to one new blob: it chooses the drives of each attempt, and decides which
  * drives to wait for and whether the result is safe enough. Not thread-safe.
  */
-final class WriteAttempts implements InProgressBlobWrite.Supervisor {
+final class WriteAttempts implements BlobWrite.Supervisor {
     /** A blob has a limited number of shard ids. */
     private static final int MAX_ATTEMPTS = 64;
 
-    private final BlobIoComponents context;
+    private final BlobIoContext context;
     private final BlobId blob;
     private final RedundancyScheme preferred;
     private final List<DriveId> drives;
@@ -33,8 +33,7 @@ final class WriteAttempts implements InProgressBlobWrite.Supervisor {
     private int attempts;
     private long deadline;
 
-    WriteAttempts(
-            BlobIoComponents context, BlobId blob, RedundancyScheme preferred, List<DriveId> drives, boolean small) {
+    WriteAttempts(BlobIoContext context, BlobId blob, RedundancyScheme preferred, List<DriveId> drives, boolean small) {
         this.context = context;
         this.blob = blob;
         this.preferred = preferred;
@@ -53,7 +52,7 @@ final class WriteAttempts implements InProgressBlobWrite.Supervisor {
      *
      * @param repeatable whether the caller has the content without reading it from the shards of this attempt
      */
-    InProgressBlobWrite begin(boolean repeatable) {
+    BlobWrite begin(boolean repeatable) {
         while (true) {
             WritePlan plan = planFor(working());
             if (!isSufficient(plan)) {
@@ -65,7 +64,7 @@ final class WriteAttempts implements InProgressBlobWrite.Supervisor {
             if (attempts == 1) {
                 context.statistics().add(Event.REPEATED_WRITE, 1);
             }
-            InProgressBlobWrite write = new InProgressBlobWrite(context, blob, plan, attempts++, repeatable, this);
+            BlobWrite write = new BlobWrite(context, blob, plan, attempts++, repeatable, this);
             WritePlan opened = write.remaining();
             boolean repeat = shouldRepeat(opened);
             if (!repeat && isSufficient(opened)) {

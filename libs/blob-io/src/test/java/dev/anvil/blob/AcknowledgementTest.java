@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.anvil.blob.FakeDrives.FakeDrive;
 import dev.anvil.blob.FakeDrives.Trouble;
 import dev.anvil.erasure.CodingKernelType;
-import dev.anvil.erasure.ErasureCoderFactory;
+import dev.anvil.erasure.ErasureCoding;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.ByteRange;
@@ -38,7 +38,7 @@ final class AcknowledgementTest extends OnFakeDrives {
     private static final Duration NEVER = Duration.ofHours(1);
 
     private final List<DriveId> all = new ArrayList<>();
-    private BlobIoFactory blobs = givingUpAfter(NEVER);
+    private BlobIo blobs = givingUpAfter(NEVER);
 
     @ParameterizedTest
     @ValueSource(ints = {SMALL, ONE_STRIPE, LARGE})
@@ -239,11 +239,11 @@ final class AcknowledgementTest extends OnFakeDrives {
     }
 
     /** No timeout ends a wait, except those for hanging, suspect and down drives. */
-    private BlobIoFactory givingUpAfter(Duration hangTimeout) {
+    private BlobIo givingUpAfter(Duration hangTimeout) {
         Duration brief = Patience.INTERVAL;
-        return new BlobIoFactory(
+        return new BlobIo(
                 drives,
-                ErasureCoderFactory.choose(CodingKernelType.AUTO),
+                ErasureCoding.choose(CodingKernelType.AUTO),
                 new BlobIoSettings(UNIT, SMALL, hangTimeout, NEVER, NEVER, brief, NEVER, brief, NEVER, NEVER, 2),
                 buffers,
                 CLOCK);

@@ -217,7 +217,7 @@ final class FakeDrives implements DrivesClient {
                     listener.onFailure(new ShardException(ShardFailure.CORRUPT, "checksum"));
                     return;
                 }
-                listener.onUnit(new FetchedShardUnit(stripe, lend(units.get(stripe))));
+                listener.onUnit(new FetchedUnit(stripe, lend(units.get(stripe))));
             }
         }
 

@@ -3,7 +3,7 @@ package dev.anvil.blob;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.erasure.CodingKernelType;
-import dev.anvil.erasure.ErasureCoderFactory;
+import dev.anvil.erasure.ErasureCoding;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.ByteRange;
@@ -47,7 +47,7 @@ final class HedgedReadsTest {
 
     private final FakeDrives memory = new FakeDrives();
     private final DelayingDrives drives = new DelayingDrives(memory);
-    private final BlobIoFactory io = on(drives, BlobIoSettings.DEFAULT);
+    private final BlobIo io = on(drives, BlobIoSettings.DEFAULT);
     private final byte[] body = new byte[1 << 18];
 
     @Test
@@ -133,10 +133,10 @@ final class HedgedReadsTest {
         assertThat(out.toByteArray()).isEqualTo(body);
     }
 
-    private static BlobIoFactory on(DrivesClient drives, BlobIoSettings settings) {
-        return new BlobIoFactory(
+    private static BlobIo on(DrivesClient drives, BlobIoSettings settings) {
+        return new BlobIo(
                 drives,
-                ErasureCoderFactory.choose(CodingKernelType.AUTO),
+                ErasureCoding.choose(CodingKernelType.AUTO),
                 settings,
                 new BufferPool(1 << 24),
                 InstantSource.system());
@@ -234,7 +234,7 @@ final class HedgedReadsTest {
             Duration delay = delays.getOrDefault(range.shard().drive(), USUAL);
             return behind.read(range, new ShardRead.Listener() {
                 @Override
-                public void onUnit(FetchedShardUnit unit) {
+                public void onUnit(FetchedUnit unit) {
                     pause();
                     listener.onUnit(unit);
                 }

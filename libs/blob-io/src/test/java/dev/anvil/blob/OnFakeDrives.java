@@ -3,7 +3,7 @@ package dev.anvil.blob;
 import static org.awaitility.Awaitility.await;
 
 import dev.anvil.erasure.CodingKernelType;
-import dev.anvil.erasure.ErasureCoderFactory;
+import dev.anvil.erasure.ErasureCoding;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.ByteRange;
@@ -42,8 +42,7 @@ abstract class OnFakeDrives {
 
     final FakeDrives drives = new FakeDrives();
     final BufferPool buffers = new BufferPool(1 << 20);
-    final BlobIoFactory io =
-            new BlobIoFactory(drives, ErasureCoderFactory.choose(CodingKernelType.AUTO), SETTINGS, buffers, CLOCK);
+    final BlobIo io = new BlobIo(drives, ErasureCoding.choose(CodingKernelType.AUTO), SETTINGS, buffers, CLOCK);
     final List<ShardDamage> damages = new ArrayList<>();
     final Random random = Seed.random();
 

@@ -15,7 +15,7 @@ public record DeletionRequest(
         @Nullable VersionId version,
         WritePreconditions preconditions,
         boolean bypassGovernance,
-        @Nullable ReplicaSourceVersion original) {
+        @Nullable Original original) {
     public DeletionRequest(ObjectKey key, @Nullable VersionId version, WritePreconditions preconditions) {
         this(key, version, preconditions, false, null);
     }

@@ -2,7 +2,7 @@ package dev.anvil.client;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
-import dev.anvil.model.AppPolicy;
+import dev.anvil.model.ShortPolicy;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.UUID;
@@ -25,7 +25,7 @@ public final class AllowPolicyBuilder {
 
     /** Returns a pattern for all texts that begin with this one. */
     public static String startingWith(String text) {
-        return AppPolicy.literal(text) + "*";
+        return ShortPolicy.literal(text) + "*";
     }
 
     public AllowPolicyBuilder allow(List<String> actions, String resource) {

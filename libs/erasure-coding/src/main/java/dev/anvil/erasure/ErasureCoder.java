@@ -2,7 +2,7 @@ package dev.anvil.erasure;
 
 /**
  * Encodes and reconstructs one stripe of {@code dataUnits + parityUnits} units of equal length. Positions count data
- * units first, then parity units. Thread-safe; obtained from {@link ErasureCoderFactory#coder}.
+ * units first, then parity units. Thread-safe; obtained from {@link ErasureCoding#coder}.
  */
 public sealed interface ErasureCoder permits PlainCopyCoder, ReedSolomonCoder {
     /** The maximum number of units in a stripe. Sets of positions are the bits of an {@code int}. */
@@ -21,7 +21,7 @@ public sealed interface ErasureCoder permits PlainCopyCoder, ReedSolomonCoder {
      *
      * @throws IllegalArgumentException if fewer than {@code dataUnits} units are present
      */
-    void reconstruct(UnitBuffer[] stripe, UnitPositionSet present, UnitPositionSet wanted, int length);
+    void reconstruct(UnitBuffer[] stripe, SlotSet present, SlotSet wanted, int length);
 
     default int units() {
         return dataUnits() + parityUnits();

@@ -27,7 +27,7 @@ final class PlainCopyCoder implements ErasureCoder {
     }
 
     @Override
-    public void reconstruct(UnitBuffer[] stripe, UnitPositionSet present, UnitPositionSet wanted, int length) {
+    public void reconstruct(UnitBuffer[] stripe, SlotSet present, SlotSet wanted, int length) {
         StripeBoundsCheck.checkReconstruct(this, stripe, present, wanted, length);
         UnitBuffer source = stripe[present.positions()[0]];
         for (int position : wanted.positions()) {

@@ -8,7 +8,7 @@ final class ReedSolomonCoder implements ErasureCoder {
     /** The same pattern of missing units repeats while a drive is unavailable. 10+4 has 1,470 patterns. */
     private static final int MAX_CACHED_PRODUCTS = 2048;
 
-    private record Pattern(UnitPositionSet sources, UnitPositionSet wanted) {}
+    private record Pattern(SlotSet sources, SlotSet wanted) {}
 
     private final CodingKernel kernel;
     private final int dataUnits;
@@ -22,9 +22,8 @@ final class ReedSolomonCoder implements ErasureCoder {
         this.dataUnits = dataUnits;
         this.parityUnits = parityUnits;
         this.generator = Matrix.cauchy(dataUnits, parityUnits);
-        this.encoding = kernel.prepare(generator.selectRows(UnitPositionSet.first(units())
-                .minus(UnitPositionSet.first(dataUnits))
-                .positions()));
+        this.encoding = kernel.prepare(generator.selectRows(
+                SlotSet.first(units()).minus(SlotSet.first(dataUnits)).positions()));
     }
 
     @Override
@@ -46,12 +45,12 @@ final class ReedSolomonCoder implements ErasureCoder {
     }
 
     @Override
-    public void reconstruct(UnitBuffer[] stripe, UnitPositionSet present, UnitPositionSet wanted, int length) {
+    public void reconstruct(UnitBuffer[] stripe, SlotSet present, SlotSet wanted, int length) {
         StripeBoundsCheck.checkReconstruct(this, stripe, present, wanted, length);
         if (length == 0 || wanted.isEmpty()) {
             return;
         }
-        UnitPositionSet sources = firstOf(present, dataUnits);
+        SlotSet sources = firstOf(present, dataUnits);
         reconstruction(new Pattern(sources, wanted)).apply(select(stripe, sources), select(stripe, wanted), length);
     }
 
@@ -70,15 +69,15 @@ final class ReedSolomonCoder implements ErasureCoder {
         return prepared;
     }
 
-    private static UnitPositionSet firstOf(UnitPositionSet set, int count) {
-        UnitPositionSet first = set;
+    private static SlotSet firstOf(SlotSet set, int count) {
+        SlotSet first = set;
         for (int surplus = set.size() - count; surplus > 0; surplus--) {
-            first = new UnitPositionSet(first.bits() & ~Integer.highestOneBit(first.bits()));
+            first = new SlotSet(first.bits() & ~Integer.highestOneBit(first.bits()));
         }
         return first;
     }
 
-    private static UnitBuffer[] select(UnitBuffer[] stripe, UnitPositionSet set) {
+    private static UnitBuffer[] select(UnitBuffer[] stripe, SlotSet set) {
         int[] positions = set.positions();
         UnitBuffer[] selected = new UnitBuffer[positions.length];
         for (int i = 0; i < positions.length; i++) {

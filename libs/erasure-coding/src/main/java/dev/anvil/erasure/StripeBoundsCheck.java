@@ -27,13 +27,12 @@ final class StripeBoundsCheck {
         }
     }
 
-    static void checkReconstruct(
-            ErasureCoder coder, UnitBuffer[] stripe, UnitPositionSet present, UnitPositionSet wanted, int length) {
+    static void checkReconstruct(ErasureCoder coder, UnitBuffer[] stripe, SlotSet present, SlotSet wanted, int length) {
         if (stripe.length != coder.units()) {
             throw new IllegalArgumentException(stripe.length + " units given to a coder of " + coder.units());
         }
         checkLength(length);
-        UnitPositionSet all = UnitPositionSet.first(coder.units());
+        SlotSet all = SlotSet.first(coder.units());
         if (!all.containsAll(present) || !all.containsAll(wanted)) {
             throw new IllegalArgumentException("positions beyond the stripe's " + coder.units() + " units");
         }
@@ -44,7 +43,7 @@ final class StripeBoundsCheck {
             throw new IllegalArgumentException(
                     present.size() + " units are present, but " + coder.dataUnits() + " are needed to reconstruct");
         }
-        for (int position : new UnitPositionSet(present.bits() | wanted.bits()).positions()) {
+        for (int position : new SlotSet(present.bits() | wanted.bits()).positions()) {
             checkUnit(stripe[position], length);
         }
     }

@@ -26,7 +26,7 @@ public class CoderBenchmark {
 
     @Setup
     public void fill() {
-        coder = ErasureCoderFactory.choose(choice).coder(DATA, PARITY);
+        coder = ErasureCoding.choose(choice).coder(DATA, PARITY);
         data = units(DATA);
         parity = units(PARITY);
     }

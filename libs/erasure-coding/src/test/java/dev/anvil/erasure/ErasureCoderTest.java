@@ -21,13 +21,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class ErasureCoderTest {
     private static final int[] LENGTHS = {1, 7, 63, 64, 65, 1000, 4096, 20_011};
 
-    private static List<ErasureCoderFactory> all() {
+    private static List<ErasureCoding> all() {
         return Stream.concat(Stream.of(new JavaKernel(true), new JavaKernel(false)), NativeKernel.load().stream())
-                .map(kernel -> new ErasureCoderFactory(kernel, "selected"))
+                .map(kernel -> new ErasureCoding(kernel, "selected"))
                 .toList();
     }
 
-    static Stream<ErasureCoderFactory> codings() {
+    static Stream<ErasureCoding> codings() {
         return all().stream();
     }
 
@@ -37,7 +37,7 @@ final class ErasureCoderTest {
 
     @ParameterizedTest
     @MethodSource("codings")
-    void producesTheSameParityAsIsal(ErasureCoderFactory coding) throws IOException {
+    void producesTheSameParityAsIsal(ErasureCoding coding) throws IOException {
         for (String line : golden()) {
             String[] words = line.split(" ");
             String[] scheme = words[0].split("\\+");
@@ -67,7 +67,7 @@ final class ErasureCoderTest {
                 all().stream().map(coding -> coding.coder(scheme[0], scheme[1])).toList();
         ErasureCoder first = coders.getFirst();
         for (int bits = 1; bits < 1 << first.units(); bits++) {
-            UnitPositionSet lost = new UnitPositionSet(bits);
+            SlotSet lost = new SlotSet(bits);
             if (lost.size() > first.parityUnits()) {
                 continue;
             }
@@ -75,8 +75,7 @@ final class ErasureCoderTest {
             Stripe whole = Stripe.encoded(first, length, random);
             for (ErasureCoder coder : coders) {
                 Stripe damaged = whole.without(lost, random);
-                coder.reconstruct(
-                        damaged.units, UnitPositionSet.first(coder.units()).minus(lost), lost, length);
+                coder.reconstruct(damaged.units, SlotSet.first(coder.units()).minus(lost), lost, length);
                 for (int position = 0; position < coder.units(); position++) {
                     assertThat(damaged.get(position))
                             .as("seed %d lost %s position %d", seed, lost, position)
@@ -89,7 +88,7 @@ final class ErasureCoderTest {
 
     @ParameterizedTest
     @MethodSource("codings")
-    void unitsMayShareAnArray(ErasureCoderFactory coding) {
+    void unitsMayShareAnArray(ErasureCoding coding) {
         ErasureCoder coder = coding.coder(4, 2);
         int length = 5000;
         Random random = Seed.random();
@@ -102,13 +101,13 @@ final class ErasureCoderTest {
         coder.encode(Arrays.copyOfRange(units, 0, 4), Arrays.copyOfRange(units, 4, 6), length);
         byte[] expected = stripe.clone();
         Arrays.fill(stripe, length, 3 * length, (byte) 0);
-        coder.reconstruct(units, UnitPositionSet.of(0, 3, 4, 5), UnitPositionSet.of(1, 2), length);
+        coder.reconstruct(units, SlotSet.of(0, 3, 4, 5), SlotSet.of(1, 2), length);
         assertThat(stripe).isEqualTo(expected);
     }
 
     @ParameterizedTest
     @MethodSource("codings")
-    void refusesInvalidArguments(ErasureCoderFactory coding) {
+    void refusesInvalidArguments(ErasureCoding coding) {
         ErasureCoder coder = coding.coder(4, 2);
         UnitBuffer[] stripe = new Stripe(6, 100, new Random(1)).units;
         UnitBuffer[] data = Arrays.copyOfRange(stripe, 0, 4);
@@ -117,11 +116,11 @@ final class ErasureCoderTest {
         assertThatThrownBy(() -> coder.encode(data, parity, -1)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> coder.encode(data, parity, 300)).isInstanceOf(IndexOutOfBoundsException.class);
         assertThatThrownBy(() -> coder.encode(new UnitBuffer[4], parity, 1)).isInstanceOf(NullPointerException.class);
-        assertThatThrownBy(() -> coder.reconstruct(stripe, UnitPositionSet.of(0, 1, 2), UnitPositionSet.of(3), 100))
+        assertThatThrownBy(() -> coder.reconstruct(stripe, SlotSet.of(0, 1, 2), SlotSet.of(3), 100))
                 .hasMessageContaining("3 units are present, but 4 are needed");
-        assertThatThrownBy(() -> coder.reconstruct(stripe, UnitPositionSet.first(5), UnitPositionSet.of(4), 100))
+        assertThatThrownBy(() -> coder.reconstruct(stripe, SlotSet.first(5), SlotSet.of(4), 100))
                 .isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> coder.reconstruct(stripe, UnitPositionSet.first(5), UnitPositionSet.of(7), 100))
+        assertThatThrownBy(() -> coder.reconstruct(stripe, SlotSet.first(5), SlotSet.of(7), 100))
                 .isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> new UnitBuffer(new byte[3], 4)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> coding.coder(0, 2)).isInstanceOf(IllegalArgumentException.class);
@@ -132,10 +131,10 @@ final class ErasureCoderTest {
 
     @ParameterizedTest
     @MethodSource("codings")
-    void emptyStripeIsAccepted(ErasureCoderFactory coding) {
+    void emptyStripeIsAccepted(ErasureCoding coding) {
         ErasureCoder coder = coding.coder(4, 2);
         Stripe stripe = Stripe.encoded(coder, 0, new Random(1));
-        coder.reconstruct(stripe.units, UnitPositionSet.first(4), UnitPositionSet.of(4, 5), 0);
+        coder.reconstruct(stripe.units, SlotSet.first(4), SlotSet.of(4, 5), 0);
         assertThat(stripe.fencesIntact()).isTrue();
     }
 
@@ -145,7 +144,7 @@ final class ErasureCoderTest {
         if (choice == CodingKernelType.ISA_L && NativeKernel.load().isEmpty()) {
             return;
         }
-        ErasureCoderFactory coding = ErasureCoderFactory.choose(choice);
+        ErasureCoding coding = ErasureCoding.choose(choice);
         coding.warmUp(4, 2);
         assertThat(coding.name()).matches("isa-l|vector-[0-9]+|bytes");
     }
@@ -153,7 +152,7 @@ final class ErasureCoderTest {
     @Test
     void prefersIsalIfItIsIncluded() {
         boolean available = NativeKernel.load().isPresent();
-        ErasureCoderFactory chosen = ErasureCoderFactory.choose(CodingKernelType.AUTO);
+        ErasureCoding chosen = ErasureCoding.choose(CodingKernelType.AUTO);
         assertThat(chosen.name())
                 .startsWith(available ? "isa-l" : JavaKernel.forThisJvm().name());
         assertThat(chosen.explanation()).contains(available ? "fastest" : "ISA-L");
@@ -182,8 +181,8 @@ final class ErasureCoderTest {
                 };
             }
         };
-        assertThat(ErasureCoderFactory.isCorrect(correct)).isTrue();
-        assertThat(ErasureCoderFactory.isCorrect(wrong)).isFalse();
+        assertThat(ErasureCoding.isCorrect(correct)).isTrue();
+        assertThat(ErasureCoding.isCorrect(wrong)).isFalse();
     }
 
     private static List<String> golden() throws IOException {

@@ -50,7 +50,7 @@ final class Stripe {
     }
 
     /** Returns a copy with random bytes in the lost positions. */
-    Stripe without(UnitPositionSet lost, Random random) {
+    Stripe without(SlotSet lost, Random random) {
         Stripe copy = new Stripe(units.length, length, random);
         for (int i = 0; i < units.length; i++) {
             byte[] noise = new byte[length];

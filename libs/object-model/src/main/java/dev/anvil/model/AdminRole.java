@@ -3,7 +3,7 @@ package dev.anvil.model;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** The role of an app or a person in the administration of the installation. */
+/** The role of a user or a person in the administration of the installation. */
 public enum AdminRole {
     NONE("none"),
     READ_ONLY_VIEWER("read-only-viewer"),

@@ -2,7 +2,7 @@ package dev.anvil.model;
 
 import java.util.UUID;
 
-/** Identifies a tenant, the owner of buckets and apps. */
+/** Identifies a tenant, the owner of buckets and users. */
 public record TenantId(UUID value) {
     public static TenantId create() {
         return new TenantId(UUID.randomUUID());

@@ -150,7 +150,7 @@ public final class RebalancePlanner {
      * contain blobs that need such a change, because drives that are about to be emptied would be avoided. A planned
      * blob is added to them with all its shards.
      */
-    public Optional<ShardRelocationPlan> improveLayout(BlobLayout blob) {
+    public Optional<Relocation> improveLayout(BlobLayout blob) {
         List<Drive> holders = holders(blob);
         if (holders.isEmpty() || writableDrives == 0) {
             return Optional.empty();
@@ -159,7 +159,7 @@ public final class RebalancePlanner {
         return widen(blob, tolerance).or(() -> spread(blob, holders, tolerance));
     }
 
-    private Optional<ShardRelocationPlan> widen(BlobLayout blob, ToleratedFailures before) {
+    private Optional<Relocation> widen(BlobLayout blob, ToleratedFailures before) {
         RedundancyScheme old = blob.scheme();
         RedundancyScheme scheme = old.isCopies() && blob.length() <= smallBytes ? widest.asCopies() : widest;
         boolean savesSpace = scheme.shards() * old.data() < old.shards() * scheme.data();
@@ -178,10 +178,10 @@ public final class RebalancePlanner {
             write(drive, bytes);
             targets.put(targets.size(), drive.id);
         }
-        return Optional.of(new ShardRelocationPlan(scheme, targets));
+        return Optional.of(new Relocation(scheme, targets));
     }
 
-    private Optional<ShardRelocationPlan> spread(BlobLayout blob, List<Drive> holders, ToleratedFailures before) {
+    private Optional<Relocation> spread(BlobLayout blob, List<Drive> holders, ToleratedFailures before) {
         RedundancyScheme scheme = blob.scheme();
         if (!reachable(scheme).exceedsInAnyRespect(before)) {
             return Optional.empty();
@@ -204,11 +204,11 @@ public final class RebalancePlanner {
                 targets.put(slot, target.id);
             }
         }
-        return Optional.of(new ShardRelocationPlan(scheme, targets));
+        return Optional.of(new Relocation(scheme, targets));
     }
 
     /** Plans moves of the blob's shards from fuller to emptier disks. The loads must contain the blob. */
-    public Optional<ShardRelocationPlan> evenOut(BlobLayout blob) {
+    public Optional<Relocation> evenOut(BlobLayout blob) {
         List<Drive> holders = holders(blob);
         long bytes = blob.scheme().shardBytes(blob.length());
         if (holders.isEmpty() || bytes == 0) {
@@ -237,7 +237,7 @@ public final class RebalancePlanner {
                 targets.put(slot, best.id);
             }
         }
-        return targets.isEmpty() ? Optional.empty() : Optional.of(new ShardRelocationPlan(blob.scheme(), targets));
+        return targets.isEmpty() ? Optional.empty() : Optional.of(new Relocation(blob.scheme(), targets));
     }
 
     private boolean isWorthMoving(Drive source, Drive target, long bytes) {

@@ -242,13 +242,12 @@ class RebalancePlannerTest {
         throw new AssertionError("the relocations do not end");
     }
 
-    private long round(
-            BiFunction<RebalancePlanner, BlobLayout, Optional<ShardRelocationPlan>> plan, Map<DriveId, Long> loads) {
+    private long round(BiFunction<RebalancePlanner, BlobLayout, Optional<Relocation>> plan, Map<DriveId, Long> loads) {
         RebalancePlanner planner = new RebalancePlanner(List.copyOf(drives.values()), loads, DIFFERENCE, SMALL);
         long written = 0;
         for (int i = 0; i < blobs.size(); i++) {
             BlobLayout before = blobs.get(i);
-            Optional<ShardRelocationPlan> relocation = plan.apply(planner, before);
+            Optional<Relocation> relocation = plan.apply(planner, before);
             if (relocation.isPresent()) {
                 blobs.set(i, apply(relocation.get(), before));
                 written += Math.max(1, relocation.get().bytes(before.length()));
@@ -257,7 +256,7 @@ class RebalancePlannerTest {
         return written;
     }
 
-    private BlobLayout apply(ShardRelocationPlan relocation, BlobLayout before) {
+    private BlobLayout apply(Relocation relocation, BlobLayout before) {
         boolean sameScheme = relocation.scheme().equals(before.scheme());
         if (sameScheme) {
             assertThat(before.shards().values())

@@ -3,9 +3,9 @@ package dev.anvil.select;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.select.sql.AttributePath;
-import dev.anvil.select.sql.PerRecordWorkLimit;
 import dev.anvil.select.sql.Row;
 import dev.anvil.select.sql.Value;
+import dev.anvil.select.sql.WorkLimit;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
@@ -218,7 +218,7 @@ final class CsvRowReader implements RowReader, Row {
     }
 
     @Override
-    public Value get(AttributePath path, PerRecordWorkLimit evaluationLimit) {
+    public Value get(AttributePath path, WorkLimit evaluationLimit) {
         Integer index = indexes.get(path);
         if (index == null) {
             evaluationLimit.add(header.size());

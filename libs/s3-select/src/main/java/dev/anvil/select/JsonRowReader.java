@@ -3,9 +3,9 @@ package dev.anvil.select;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.select.sql.AttributePath;
-import dev.anvil.select.sql.PerRecordWorkLimit;
 import dev.anvil.select.sql.Row;
 import dev.anvil.select.sql.Value;
+import dev.anvil.select.sql.WorkLimit;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -138,7 +138,7 @@ final class JsonRowReader implements RowReader {
         private static final String ITSELF = "_1";
 
         @Override
-        public Value get(AttributePath path, PerRecordWorkLimit evaluationLimit) {
+        public Value get(AttributePath path, WorkLimit evaluationLimit) {
             JsonNode node = value;
             for (int i = 0; i < path.steps().size(); i++) {
                 AttributePath.Step step = path.steps().get(i);

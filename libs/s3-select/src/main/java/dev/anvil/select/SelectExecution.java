@@ -49,10 +49,10 @@ public final class SelectExecution {
         };
     }
 
-    private void select(RowReader records) throws IOException {
+    private void select(RowReader rows) throws IOException {
         while (!query.isComplete()) {
             deadline.check();
-            Row row = records.next();
+            Row row = rows.next();
             if (row == null) {
                 break;
             }

@@ -110,8 +110,8 @@ final class SelectStreamsTest {
         InputStream compressed = new ByteArrayInputStream(gzip("\n".repeat(1 << 20)));
         QueryDeadline deadline = new QueryDeadline(
                 () -> clock.addAndGet(QueryDeadline.MAX_DURATION.dividedBy(20).toNanos()));
-        RowReader records = csv(new DecompressingObjectStream(compressed, Compression.GZIP, events(false), deadline));
-        assertThatThrownBy(records::next)
+        RowReader rows = csv(new DecompressingObjectStream(compressed, Compression.GZIP, events(false), deadline));
+        assertThatThrownBy(rows::next)
                 .isInstanceOfSatisfying(
                         S3ErrorException.class,
                         e -> assertThat(e.code()).isEqualTo(S3ErrorCode.EXTERNAL_EVAL_EXCEPTION));
@@ -123,11 +123,11 @@ final class SelectStreamsTest {
 
     @Test
     void aColumnIsInMemoryOnce() throws IOException {
-        RowReader records = csv(new ByteArrayInputStream("a,b\nc,d\n".getBytes(StandardCharsets.UTF_8)));
+        RowReader rows = csv(new ByteArrayInputStream("a,b\nc,d\n".getBytes(StandardCharsets.UTF_8)));
         Query query = Query.parse("SELECT _2, _2 FROM S3Object", Instant.EPOCH);
         for (String expected : List.of("b", "d")) {
             List<Row.Column> columns =
-                    query.apply(Objects.requireNonNull(records.next())).orElseThrow();
+                    query.apply(Objects.requireNonNull(rows.next())).orElseThrow();
             assertThat(columns.getFirst().value()).isEqualTo(new Value.Text(expected));
             assertThat(columns.getLast().value()).isSameAs(columns.getFirst().value());
         }
@@ -136,15 +136,15 @@ final class SelectStreamsTest {
     /** Otherwise, an object with many long names would exhaust the heap. */
     @Test
     void doesNotKeepTheNamesInJson() throws IOException {
-        RowReader records = new JsonRowReader(
+        RowReader rows = new JsonRowReader(
                 new ByteArrayInputStream("{\"name\":1}{\"name\":2}".getBytes(StandardCharsets.UTF_8)),
                 AttributePath.RECORD);
-        String first = firstName(records);
-        assertThat(firstName(records)).isEqualTo(first).isNotSameAs(first);
+        String first = firstName(rows);
+        assertThat(firstName(rows)).isEqualTo(first).isNotSameAs(first);
     }
 
-    private static String firstName(RowReader records) throws IOException {
-        return Objects.requireNonNull(records.next()).columns().getFirst().name();
+    private static String firstName(RowReader rows) throws IOException {
+        return Objects.requireNonNull(rows.next()).columns().getFirst().name();
     }
 
     private static byte[] gzip(String text) throws IOException {

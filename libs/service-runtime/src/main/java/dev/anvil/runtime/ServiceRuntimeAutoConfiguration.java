@@ -3,13 +3,13 @@ package dev.anvil.runtime;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.background.BackgroundTaskHealth;
 import dev.anvil.runtime.background.BackgroundTaskMeters;
-import dev.anvil.runtime.channel.InProcessServerRegistry;
+import dev.anvil.runtime.channel.InProcessServers;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClientFacingGrpcServices;
 import dev.anvil.runtime.credential.ClusterSecret;
-import dev.anvil.runtime.credential.ClusterSecretProof;
 import dev.anvil.runtime.credential.CredentialServerInterceptor;
 import dev.anvil.runtime.credential.LiveSecrets;
+import dev.anvil.runtime.credential.ServiceCredential;
 import dev.anvil.runtime.failure.GrpcServerExceptionHandler;
 import dev.anvil.runtime.http.MalformedQueryExceptionResolver;
 import dev.anvil.runtime.memory.MemoryAccountMeters;
@@ -74,19 +74,19 @@ public class ServiceRuntimeAutoConfiguration {
     }
 
     @Bean
-    ClusterSecretProof serviceCredential(ClusterSecret secret, InstantSource clock) {
-        return new ClusterSecretProof(secret, clock);
+    ServiceCredential serviceCredential(ClusterSecret secret, InstantSource clock) {
+        return new ServiceCredential(secret, clock);
     }
 
     @Bean
     ServiceChannelFactory serviceChannels(
-            ClusterSecretProof credential,
-            ObjectProvider<InProcessServerRegistry> local,
+            ServiceCredential credential,
+            ObjectProvider<InProcessServers> inProcess,
             ObjectProvider<ClusterTls> tls,
             ObjectProvider<RequestTracer> traces) {
         return new ServiceChannelFactory(
                 credential,
-                local.getIfAvailable(InProcessServerRegistry::new),
+                inProcess.getIfAvailable(InProcessServers::new),
                 Optional.ofNullable(tls.getIfAvailable()),
                 Optional.ofNullable(traces.getIfAvailable()).map(RequestTracer::client));
     }
@@ -95,16 +95,16 @@ public class ServiceRuntimeAutoConfiguration {
      * If several services run in one process, each registers the name by which the others reach it without a socket.
      */
     @Bean
-    @ConditionalOnBean(InProcessServerRegistry.class)
+    @ConditionalOnBean(InProcessServers.class)
     @ConditionalOnProperty("spring.grpc.server.inprocess.name")
     ApplicationListener<GrpcServerStartedEvent> localServerRegistration(
-            InProcessServerRegistry local, Environment environment) {
+            InProcessServers inProcess, Environment environment) {
         String name = environment.getRequiredProperty("spring.grpc.server.inprocess.name");
         String host = environment.getRequiredProperty("spring.grpc.server.address");
         boolean callsOnCallingThread = environment.getProperty("anvil.calls-on-calling-thread", Boolean.class, false);
         return event -> {
             if (event.getPort() > 0) {
-                local.add(
+                inProcess.add(
                         new HostPort(host, event.getPort()),
                         name,
                         event.getServer().getImmutableServices(),
@@ -136,7 +136,7 @@ public class ServiceRuntimeAutoConfiguration {
     @GlobalServerInterceptor
     @Order(0)
     CredentialServerInterceptor credentialServerInterceptor(
-            ClusterSecretProof credential, ClientFacingGrpcServices publicServices) {
+            ServiceCredential credential, ClientFacingGrpcServices publicServices) {
         return new CredentialServerInterceptor(credential, publicServices);
     }
 

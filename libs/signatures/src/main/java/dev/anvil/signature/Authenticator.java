@@ -193,7 +193,7 @@ public final class Authenticator<O> {
         }
     }
 
-    /** Returns the key that made the signature. An app may have several valid secrets during a rotation. */
+    /** Returns the key that made the signature. A user may have several valid secrets during a rotation. */
     private static VerifiedKey verifySignature(
             SignedRequest request, UnverifiedSignature signature, String payload, AccessKey<?> accessKey) {
         String canonical = CanonicalRequest.of(request, signature.signedHeaders(), payload);

@@ -27,7 +27,7 @@ class AuthenticatorTest {
 
     @Test
     void acceptsAGetWithRange() {
-        assertIsTheApp(get("Range", "bytes=0-9"));
+        assertIsTheUser(get("Range", "bytes=0-9"));
     }
 
     @Test
@@ -49,7 +49,7 @@ class AuthenticatorTest {
                 "REDUCED_REDUNDANCY",
                 "x-amz-content-sha256",
                 "44ce7dd67c959e0d3524ffac1771dfbba87d2b6b4b4e99e42034a8b803f8b072"));
-        assertThat(authenticated.payloadVerification())
+        assertThat(authenticated.signingMode())
                 .isEqualTo(new PayloadSigningMode.WholeHash(
                         "44ce7dd67c959e0d3524ffac1771dfbba87d2b6b4b4e99e42034a8b803f8b072"));
     }
@@ -61,15 +61,15 @@ class AuthenticatorTest {
         "/?prefix=J&max-keys=2, 34b48302e7b5fa45bde8084f4b7868a86f0a534bc59db6670ed5711ef69dc6f7",
     })
     void acceptsQueryParametersInAnyOrder(String uri, String signature) {
-        assertIsTheApp(withQuery(uri, signature));
+        assertIsTheUser(withQuery(uri, signature));
     }
 
     @Test
     void acceptsRepeatedParametersSortedAsByAwsOrUnsortedAsByMinio() {
         String sorted = "3e67e352b44104c2775883a9e9dd1891f606663ecdf838138c3912affafa541b";
         String unsorted = "e8a12a59de4291c28c22dea97998630a053a9aa16d4ef55633994d0332a5b6c2";
-        assertIsTheApp(withQuery("/?prefix=&events=b&events=a", sorted));
-        assertIsTheApp(withQuery("/?prefix=&events=b&events=a", unsorted));
+        assertIsTheUser(withQuery("/?prefix=&events=b&events=a", sorted));
+        assertIsTheUser(withQuery("/?prefix=&events=b&events=a", unsorted));
         for (String changed : new String[] {"/?prefix=&events=a&events=b", "/?prefix=&events=b"}) {
             assertRefused(
                     authenticator, withQuery(changed, unsorted), S3ErrorCode.SIGNATURE_DOES_NOT_MATCH, "signature");
@@ -93,9 +93,8 @@ class AuthenticatorTest {
     @Test
     void acceptsAPresignedGet() {
         SignedRequest request = Example.request("GET", PRESIGNED, "Host", HOST);
-        assertIsTheApp(request);
-        assertThat(authenticator.authenticate(request).payloadVerification())
-                .isEqualTo(new PayloadSigningMode.Unsigned());
+        assertIsTheUser(request);
+        assertThat(authenticator.authenticate(request).signingMode()).isEqualTo(new PayloadSigningMode.Unsigned());
         assertThat(Example.authenticatorAt(Example.DAY.plusSeconds(86_400))
                         .authenticate(request)
                         .signer())
@@ -107,7 +106,7 @@ class AuthenticatorTest {
         assertThat(authenticator
                         .authenticate(Example.request(
                                 "GET", PRESIGNED, "Host", HOST, "x-amz-content-sha256", Example.EMPTY_SHA256))
-                        .payloadVerification())
+                        .signingMode())
                 .isEqualTo(new PayloadSigningMode.WholeHash(Example.EMPTY_SHA256));
         assertRefused(
                 authenticator,
@@ -118,7 +117,7 @@ class AuthenticatorTest {
 
     @Test
     void collapsesSpacesInHeaders() {
-        assertIsTheApp(get("Range", "  bytes=0-9 "));
+        assertIsTheUser(get("Range", "  bytes=0-9 "));
     }
 
     @Test
@@ -374,7 +373,7 @@ class AuthenticatorTest {
         assertRefused(authenticator, unsigned, S3ErrorCode.INVALID_ARGUMENT, "x-amz-content-sha256 must be");
     }
 
-    private void assertIsTheApp(SignedRequest request) {
+    private void assertIsTheUser(SignedRequest request) {
         assertThat(authenticator.authenticate(request).signer()).isEqualTo(Example.OWNER);
     }
 

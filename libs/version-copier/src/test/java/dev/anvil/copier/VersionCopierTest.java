@@ -11,7 +11,7 @@ import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.ResolvedVersion;
 import dev.anvil.catalogue.attribute.Encryption;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
-import dev.anvil.catalogue.attribute.ObjectLockAndEncryption;
+import dev.anvil.catalogue.attribute.Protection;
 import dev.anvil.catalogue.attribute.StoredHttpHeader;
 import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.catalogue.queue.ReplicationTarget;
@@ -117,8 +117,7 @@ class VersionCopierTest {
     void skipsDeletedVersionsAndThoseWithKeysOfClients() throws IOException {
         copy(true, false);
         stored = version(
-                ObjectAttributes.NONE.with(
-                        ObjectLockAndEncryption.NONE.with(new Encryption.CustomerKeyCheck("salt", "check"))),
+                ObjectAttributes.NONE.with(Protection.NONE.with(new Encryption.CustomerKeyCheck("salt", "check"))),
                 true,
                 0,
                 NOW);

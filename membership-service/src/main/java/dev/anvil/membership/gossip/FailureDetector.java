@@ -18,16 +18,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of all other members as seen by one member. It follows <a
+ * The state of all other peers as seen by one peer. It follows <a
  * href="https://www.cs.cornell.edu/projects/Quicksilver/public_pdfs/SWIM.pdf">SWIM</a>, except that heartbeats are sent
- * to all members.
+ * to all peers.
  * <pre>
  *   first heartbeat                        → JOINING or UP, as the heartbeat says
  *   silent for half of suspectAfter       → pinged directly, then through others; a response counts as a sign of life
  *   silent for suspectAfter               → SUSPECT, which is published
  *   learns that it is suspected itself    → publishes a higher incarnation at once
  *   higher incarnation of a SUSPECT, DOWN → UP
- *   SUSPECT for downAfter - suspectAfter, or another member reports DOWN for a suspect → DOWN
+ *   SUSPECT for downAfter - suspectAfter, or another peer reports DOWN for a suspect → DOWN
  *   publishes LEAVING                     → DOWN at once
  *   silent for pruneAfter                 → forgotten
  * </pre>
@@ -36,8 +36,8 @@ import org.jspecify.annotations.Nullable;
  * the same key is accepted only if the known one is silent or has the same address; otherwise both would be accepted
  * alternately.
  *
- * <p>In a large cluster heartbeats are too rare to reveal a failure. The members form a ring in the order of their ids,
- * and each one pings the next three healthy ones. The others adopt the suspicions that these watchers publish. A member
+ * <p>In a large cluster heartbeats are too rare to reveal a failure. The peers form a ring in the order of their ids,
+ * and each one pings the next three healthy ones. The others adopt the suspicions that these watchers publish. A peer
  * that starts fetches the heartbeats from another one. See docs/adr/0009-membership-by-gossip.md.
  */
 public final class FailureDetector {
@@ -46,44 +46,44 @@ public final class FailureDetector {
 
     private static final int MAX_HELPERS = 3;
 
-    /** Up to this size, all members are connected to each other and publish once per {@code gossipEvery}. */
+    /** Up to this size, all peers are connected to each other and publish once per {@code gossipEvery}. */
     static final int MAX_SMALL_CLUSTER = 32;
 
-    /** How many heartbeats all members of a large cluster together publish per {@code gossipEvery}. */
+    /** How many heartbeats all peers of a large cluster together publish per {@code gossipEvery}. */
     private static final int HEARTBEATS_PER_INTERVAL = 16;
 
     private static final int WATCHED_PEERS = 3;
 
-    /** Connections across the ring, with which a message reaches all members in a logarithmic number of hops. */
+    /** Connections across the ring, with which a message reaches all peers in a logarithmic number of hops. */
     private static final int DISTANT_NEIGHBOURS = 3;
 
-    /** A member that reports more failures was probably cut off itself. */
+    /** A peer that reports more failures was probably cut off itself. */
     private static final int MAX_CREDIBLE_REPORTS = 8;
 
     private static final int FETCH_BACKOFF = 4;
 
     private static final Duration ROUND_TRIP_INTERVAL = Duration.ofSeconds(15);
 
-    private final MemberId self;
+    private final PeerName self;
     private final long instance;
     private final GossipTimings timings;
     private final RandomGenerator random;
-    private final NavigableMap<MemberId, TrackedPeer> peers = new TreeMap<>();
+    private final NavigableMap<PeerName, TrackedPeer> peers = new TreeMap<>();
     private SelfReportedStatus status;
     private long incarnation;
     private long sequence;
     private long joins;
     private long leaves;
     private final HeartbeatSchedule schedule;
-    private @Nullable MemberHeartbeat ownHeartbeat;
+    private @Nullable PeerHeartbeat ownHeartbeat;
     private int intervalFactor = 1;
     private long revision;
     private long reviewedRevision;
     /** The peers that every tick checks. The others are checked only by {@link #review}. */
     private List<TrackedPeer> checked = List.of();
 
-    /** Whether the failure of an unknown member was reported since the last fetch. */
-    private boolean missesMember;
+    /** Whether the failure of an unknown peer was reported since the last fetch. */
+    private boolean missesPeer;
 
     private Duration fetchPause = Duration.ZERO;
     private Instant fetchedAt;
@@ -91,8 +91,8 @@ public final class FailureDetector {
     private Instant tickedAt;
     private Instant pingedAt;
 
-    /** @param joining whether this member has to find configured members first */
-    public FailureDetector(MemberId self, boolean joining, GossipTimings timings, Instant now, RandomGenerator random) {
+    /** @param joining whether this process has to find configured peers first */
+    public FailureDetector(PeerName self, boolean joining, GossipTimings timings, Instant now, RandomGenerator random) {
         this.self = self;
         this.status = joining ? SelfReportedStatus.JOINING : SelfReportedStatus.UP;
         this.timings = timings;
@@ -108,7 +108,7 @@ public final class FailureDetector {
     }
 
     /** Processes a heartbeat, or returns the reason why it was dropped. */
-    public Optional<MessageDropReason> receive(MemberHeartbeat heartbeat, Instant now) {
+    public Optional<MessageDropReason> receive(PeerHeartbeat heartbeat, Instant now) {
         Optional<MessageDropReason> dropReason = validate(heartbeat, now);
         if (dropReason.isPresent()) {
             return dropReason;
@@ -123,46 +123,45 @@ public final class FailureDetector {
         return Optional.empty();
     }
 
-    /** Processes an entry from {@link #membersAfter} of another member. Its heartbeat may be minutes old. */
-    public void receiveFetched(FetchedMember member, Instant now) {
-        MemberHeartbeat heartbeat = member.heartbeat();
+    /** Processes an entry from {@link #peersAfter} of another peer. Its heartbeat may be minutes old. */
+    public void receiveFetched(FetchedPeer peer, Instant now) {
+        PeerHeartbeat heartbeat = peer.heartbeat();
         if (heartbeat.peer().equals(self) && heartbeat.instance() != instance) {
             // The clock may have been set back since the last start.
             refute(heartbeat.incarnation());
         } else if (validateSender(heartbeat, now).isEmpty()) {
-            member.silence()
-                    .ifPresentOrElse(silence -> addFailed(heartbeat, silence, now), () -> accept(heartbeat, now));
+            peer.silence().ifPresentOrElse(silence -> addFailed(heartbeat, silence, now), () -> accept(heartbeat, now));
         }
     }
 
-    /** The silence is taken over, so that members do not keep reminding each other of one that they should forget. */
-    private void addFailed(MemberHeartbeat last, Duration silence, Instant now) {
+    /** The silence is taken over, so that peers do not keep reminding each other of one that they should forget. */
+    private void addFailed(PeerHeartbeat last, Duration silence, Instant now) {
         if (!peers.containsKey(last.peer()) && silence.plus(timings.downAfter()).compareTo(timings.pruneAfter()) < 0) {
             peers.put(last.peer(), TrackedPeer.failed(last, silence, timings, now));
             revision++;
         }
     }
 
-    /** Returns the members with a greater id, including this one, ordered by id. */
-    public List<FetchedMember> membersAfter(String id, Instant now) {
+    /** Returns the peers with a greater id, including this one, ordered by id. */
+    public List<FetchedPeer> peersAfter(String id, Instant now) {
         return Stream.concat(
                         peers.values().stream().map(peer -> peer.describe(now)),
-                        Stream.ofNullable(ownHeartbeat).map(own -> new FetchedMember(own, Optional.empty())))
-                .filter(member -> member.heartbeat().peer().value().compareTo(id) > 0)
-                .sorted(Comparator.comparing(member -> member.heartbeat().peer()))
+                        Stream.ofNullable(ownHeartbeat).map(own -> new FetchedPeer(own, Optional.empty())))
+                .filter(name -> name.heartbeat().peer().value().compareTo(id) > 0)
+                .sorted(Comparator.comparing(name -> name.heartbeat().peer()))
                 .toList();
     }
 
-    private void accept(MemberHeartbeat received, Instant now) {
-        // These lists are the same for all members, and the roster keeps them once.
-        MemberHeartbeat heartbeat =
+    private void accept(PeerHeartbeat received, Instant now) {
+        // These lists are the same for all peers, and the registry keeps them once.
+        PeerHeartbeat heartbeat =
                 received.intents().isEmpty() && received.lost().isEmpty()
                         ? received
                         : received.with(List.of(), List.of());
         TrackedPeer peer = peers.get(heartbeat.peer());
         if (peer != null) {
             NodeState before = peer.state();
-            MemberHeartbeat last = peer.lastHeartbeat();
+            PeerHeartbeat last = peer.lastHeartbeat();
             peer.receive(heartbeat, now);
             countJoinsAndLeaves(before == NodeState.DOWN, peer.isDown());
             if (peer.state() != before
@@ -180,7 +179,7 @@ public final class FailureDetector {
         }
     }
 
-    private Optional<MessageDropReason> validate(MemberHeartbeat heartbeat, Instant now) {
+    private Optional<MessageDropReason> validate(PeerHeartbeat heartbeat, Instant now) {
         Duration age = Duration.between(heartbeat.createdAt(), now);
         if (age.compareTo(timings.tolerance()) > 0) {
             return Optional.of(MessageDropReason.STALE);
@@ -191,7 +190,7 @@ public final class FailureDetector {
         return validateSender(heartbeat, now);
     }
 
-    private Optional<MessageDropReason> validateSender(MemberHeartbeat heartbeat, Instant now) {
+    private Optional<MessageDropReason> validateSender(PeerHeartbeat heartbeat, Instant now) {
         if (heartbeat.peer().equals(self)) {
             return Optional.of(
                     heartbeat.instance() == instance ? MessageDropReason.REPLAYED : MessageDropReason.CLAIMED_TWICE);
@@ -203,8 +202,8 @@ public final class FailureDetector {
         return validate(heartbeat, known, now);
     }
 
-    private Optional<MessageDropReason> validate(MemberHeartbeat heartbeat, TrackedPeer known, Instant now) {
-        MemberHeartbeat last = known.lastHeartbeat();
+    private Optional<MessageDropReason> validate(PeerHeartbeat heartbeat, TrackedPeer known, Instant now) {
+        PeerHeartbeat last = known.lastHeartbeat();
         boolean otherInstance = heartbeat.instance() != last.instance();
         boolean otherAddresses = !heartbeat.addresses().equals(last.addresses());
         if (otherInstance
@@ -227,7 +226,7 @@ public final class FailureDetector {
             return;
         }
         TrackedPeer peer = peers.get(report.peer());
-        missesMember |= peer == null;
+        missesPeer |= peer == null;
         if (peer == null || report.incarnation() < peer.lastHeartbeat().incarnation()) {
             return;
         }
@@ -255,7 +254,7 @@ public final class FailureDetector {
         revision++;
     }
 
-    /** Members may disagree about the size of the cluster for a moment, so the longer interval counts. */
+    /** Peers may disagree about the size of the cluster for a moment, so the longer interval counts. */
     private int intervalFactorOf(TrackedPeer peer) {
         return Math.max(intervalFactor, peer.lastHeartbeat().intervalFactor());
     }
@@ -264,9 +263,9 @@ public final class FailureDetector {
         return intervalFactorOf(peer) > 1;
     }
 
-    /** Records the response of a member to a ping, either direct or through a helper. */
-    public void recordPingResponse(MemberId member, Instant now) {
-        TrackedPeer peer = peers.get(member);
+    /** Records the response of a peer to a ping, either direct or through a helper. */
+    public void recordPingResponse(PeerName name, Instant now) {
+        TrackedPeer peer = peers.get(name);
         if (peer != null) {
             peer.recordPingResponse(now);
             if (peer.isUnhealthy() && peer.isWatched()) {
@@ -295,7 +294,7 @@ public final class FailureDetector {
         } else {
             fetchPause = Duration.ZERO;
             pingHealthyPeer(now, actions);
-            fetchIfMemberIsMissing(now, actions);
+            fetchIfPeerIsMissing(now, actions);
         }
         if (status == SelfReportedStatus.JOINING && !peers.isEmpty()) {
             completeJoin();
@@ -337,7 +336,7 @@ public final class FailureDetector {
         reviewedAt = now;
     }
 
-    /** Returns the peers in the order of the ring, from the successor of this member to its predecessor. */
+    /** Returns the peers in the order of the ring, from the successor of this process to its predecessor. */
     private List<TrackedPeer> ring() {
         List<TrackedPeer> ring = new ArrayList<>(peers.size());
         peers.tailMap(self).forEach((_, peer) -> ring.add(peer));
@@ -346,46 +345,46 @@ public final class FailureDetector {
     }
 
     private int chooseIntervalFactor() {
-        int members = peers.size() + 1;
-        if (members <= MAX_SMALL_CLUSTER
+        int size = peers.size() + 1;
+        if (size <= MAX_SMALL_CLUSTER
                 || peers.values().stream().anyMatch(peer -> peer.lastHeartbeat().intervalFactor() == 0)) {
             return 1;
         }
-        // A healthy member must not be forgotten between two heartbeats.
+        // A healthy peer must not be forgotten between two heartbeats.
         long limit = timings.pruneAfter().dividedBy(timings.downAfter());
-        return (int) Math.min(Math.ceilDiv(members, HEARTBEATS_PER_INTERVAL), limit);
+        return (int) Math.min(Math.ceilDiv(size, HEARTBEATS_PER_INTERVAL), limit);
     }
 
-    /** Detects a failure whose reports this member has missed, and a peer that answers pings but does not publish. */
+    /** Detects a failure whose reports this process has missed, and a peer that answers pings but does not publish. */
     private boolean isOverdue(TrackedPeer peer, Instant now) {
         long limit = timings.suspectAfter().toMillis() * intervalFactorOf(peer)
                 + timings.downAfter().toMillis();
         return !peer.isUnhealthy() && peer.heartbeatAge(now).toMillis() >= limit;
     }
 
-    /** A member that failed before this one started sends no heartbeat, but its drives count and must be removable. */
-    private void fetchIfMemberIsMissing(Instant now, List<FailureDetectorAction> actions) {
-        if (missesMember && !now.isBefore(fetchedAt.plus(timings.gossipEvery()))) {
-            missesMember = false;
+    /** A peer that failed before this one started sends no heartbeat, but its drives count and must be removable. */
+    private void fetchIfPeerIsMissing(Instant now, List<FailureDetectorAction> actions) {
+        if (missesPeer && !now.isBefore(fetchedAt.plus(timings.gossipEvery()))) {
+            missesPeer = false;
             fetchedAt = now;
-            actions.add(new FailureDetectorAction.FetchMembers());
+            actions.add(new FailureDetectorAction.FetchPeers());
         }
     }
 
-    /** A fetch may fail, or reach a member that has just started too, so it is repeated after growing pauses. */
+    /** A fetch may fail, or reach a peer that has just started too, so it is repeated after growing pauses. */
     private void fetchIfDue(Instant now, List<FailureDetectorAction> actions) {
         if (!now.isBefore(fetchedAt.plus(fetchPause))) {
             fetchedAt = now;
             Duration next = fetchPause.isZero() ? timings.gossipEvery() : fetchPause.multipliedBy(FETCH_BACKOFF);
             fetchPause = next.compareTo(timings.pruneAfter()) < 0 ? next : timings.pruneAfter();
-            actions.add(new FailureDetectorAction.FetchMembers());
+            actions.add(new FailureDetectorAction.FetchPeers());
         }
     }
 
     /**
      * If this process did not run for a while, because the machine was suspended or overloaded, the silence of others
      * in that time does not count. If the clock was set back, recorded times must not stay in the future, because this
-     * member would send nothing until then.
+     * peer would send nothing until then.
      */
     private void excludePause(Instant now) {
         Duration gap = Duration.between(tickedAt, now);
@@ -418,7 +417,7 @@ public final class FailureDetector {
         } else if (silence.plus(silence).compareTo(timings.suspectAfter()) >= 0
                 && peer.isPingDue(now, timings.gossipEvery().dividedBy(2))) {
             actions.add(new FailureDetectorAction.Ping(peer.lastHeartbeat().peer()));
-            List<MemberId> helpers = helpersFor(peer);
+            List<PeerName> helpers = helpersFor(peer);
             if (!helpers.isEmpty()) {
                 actions.add(new FailureDetectorAction.PingThrough(
                         peer.lastHeartbeat().peer(), helpers));
@@ -434,22 +433,22 @@ public final class FailureDetector {
         }
     }
 
-    /** Pings healthy members from time to time to measure the round-trip time. */
+    /** Pings healthy peers from time to time to measure the round-trip time. */
     private void pingHealthyPeer(Instant now, List<FailureDetectorAction> actions) {
         if (Duration.between(pingedAt, now).compareTo(ROUND_TRIP_INTERVAL) < 0) {
             return;
         }
         pingedAt = now;
-        List<MemberId> healthy = healthyPeers();
+        List<PeerName> healthy = healthyPeers();
         if (!healthy.isEmpty()) {
             actions.add(new FailureDetectorAction.Ping(healthy.get(random.nextInt(healthy.size()))));
         }
     }
 
-    private List<MemberId> helpersFor(TrackedPeer peer) {
-        List<MemberId> healthy = new ArrayList<>(healthyPeers());
+    private List<PeerName> helpersFor(TrackedPeer peer) {
+        List<PeerName> healthy = new ArrayList<>(healthyPeers());
         healthy.remove(peer.lastHeartbeat().peer());
-        List<MemberId> helpers = new ArrayList<>();
+        List<PeerName> helpers = new ArrayList<>();
         while (helpers.size() < MAX_HELPERS && !healthy.isEmpty()) {
             helpers.add(healthy.remove(random.nextInt(healthy.size())));
         }
@@ -457,7 +456,7 @@ public final class FailureDetector {
     }
 
     /** In a large cluster these are the watched peers, which are also connected to each other. */
-    private List<MemberId> healthyPeers() {
+    private List<PeerName> healthyPeers() {
         return checked.stream()
                 .filter(peer -> !peer.isUnhealthy())
                 .map(peer -> peer.lastHeartbeat().peer())
@@ -465,20 +464,20 @@ public final class FailureDetector {
     }
 
     /** Creates the next heartbeat. */
-    public MemberHeartbeat nextHeartbeat(
+    public PeerHeartbeat nextHeartbeat(
             List<String> addresses, String publicAddress, List<NodeEntry> services, Instant now) {
         schedule.published(intervalFactor, now);
         sequence++;
-        ownHeartbeat = new MemberHeartbeat(
+        ownHeartbeat = new PeerHeartbeat(
                 self,
-                addresses.stream().limit(MemberHeartbeat.MAX_ADDRESSES).toList(),
+                addresses.stream().limit(PeerHeartbeat.MAX_ADDRESSES).toList(),
                 publicAddress,
                 now,
                 instance,
                 incarnation,
                 sequence,
                 status,
-                services.stream().limit(MemberHeartbeat.MAX_SERVICES).toList(),
+                services.stream().limit(PeerHeartbeat.MAX_SERVICES).toList(),
                 failureReports(),
                 List.of(),
                 List.of(),
@@ -493,7 +492,7 @@ public final class FailureDetector {
             peers.values().stream()
                     .filter(peer -> peer.isUnhealthy() && peer.isDown() == down)
                     .filter(peer -> intervalFactor == 1 || !peer.isHearsay())
-                    .limit(MemberHeartbeat.MAX_FAILURE_REPORTS - all.size())
+                    .limit(PeerHeartbeat.MAX_FAILURE_REPORTS - all.size())
                     .forEach(peer -> all.add(peer.failureReport()));
         }
         return all;
@@ -505,7 +504,7 @@ public final class FailureDetector {
     }
 
     /**
-     * For events that many members see at the same time, such as a join. A large cluster would be flooded if they all
+     * For events that many peers see at the same time, such as a join. A large cluster would be flooded if they all
      * published. In a small one, they together publish no more than the largest small cluster does at rest.
      */
     public void publishSoonIfSmall() {
@@ -515,12 +514,12 @@ public final class FailureDetector {
         }
     }
 
-    /** Increases when {@link #members} or {@link #neighbours} change in more than the usage of drives. */
+    /** Increases when {@link #peers} or {@link #neighbours} change in more than the usage of drives. */
     public long revision() {
         return revision;
     }
 
-    /** Stops waiting for configured members that do not answer; this member may be the whole cluster. */
+    /** Stops waiting for configured peers that do not answer; this process may be the whole cluster. */
     public void completeJoin() {
         if (status == SelfReportedStatus.JOINING) {
             status = SelfReportedStatus.UP;
@@ -534,8 +533,8 @@ public final class FailureDetector {
         status = SelfReportedStatus.LEAVING;
     }
 
-    public boolean isHealthyInLargeCluster(MemberId member) {
-        TrackedPeer peer = peers.get(member);
+    public boolean isHealthyInLargeCluster(PeerName name) {
+        TrackedPeer peer = peers.get(name);
         return intervalFactor > 1 && peer != null && !peer.isUnhealthy();
     }
 
@@ -543,30 +542,30 @@ public final class FailureDetector {
         return status == SelfReportedStatus.JOINING;
     }
 
-    /** Whether no other member is known or expected. */
+    /** Whether no other peer is known or expected. */
     public boolean isAlone() {
         return peers.isEmpty() && !isJoining();
     }
 
-    /** Returns the services of the other members, with the state that this member assumes. */
-    public List<NodeEntry> members() {
+    /** Returns the services of the other peers, with the state that this process assumes. */
+    public List<NodeEntry> entries() {
         return peers.values().stream().flatMap(peer -> peer.services().stream()).toList();
     }
 
-    /** Returns the members to which this one keeps connections, and their announced addresses. */
-    public Map<MemberId, List<String>> neighbours() {
-        // Ranking by a hash keeps the choice stable while other members come and go.
+    /** Returns the peers to which this one keeps connections, and their announced addresses. */
+    public Map<PeerName, List<String>> neighbours() {
+        // Ranking by a hash keeps the choice stable while other peers come and go.
         NavigableMap<Long, TrackedPeer> distant = new TreeMap<>();
-        Map<MemberId, List<String>> addresses = new TreeMap<>();
+        Map<PeerName, List<String>> addresses = new TreeMap<>();
         int watchers = 0;
         for (TrackedPeer peer : ring().reversed()) {
-            MemberId member = peer.lastHeartbeat().peer();
-            // A member also dials its watchers, because they may be unable to dial it.
+            PeerName name = peer.lastHeartbeat().peer();
+            // A peer also dials its watchers, because they may be unable to dial it.
             if (intervalFactor == 1 || peer.isWatched() || watchers < WATCHED_PEERS) {
                 watchers += peer.isUnhealthy() ? 0 : 1;
-                addresses.put(member, peer.lastHeartbeat().addresses());
+                addresses.put(name, peer.lastHeartbeat().addresses());
             } else if (!peer.isDown()) {
-                distant.put(new SplittableRandom(instance ^ member.value().hashCode()).nextLong(), peer);
+                distant.put(new SplittableRandom(instance ^ name.value().hashCode()).nextLong(), peer);
                 if (distant.size() > DISTANT_NEIGHBOURS) {
                     distant.pollLastEntry();
                 }
@@ -578,13 +577,13 @@ public final class FailureDetector {
         return addresses;
     }
 
-    public Map<MemberId, NodeState> states() {
-        Map<MemberId, NodeState> states = LinkedHashMap.newLinkedHashMap(peers.size());
-        peers.forEach((member, peer) -> states.put(member, peer.state()));
+    public Map<PeerName, NodeState> states() {
+        Map<PeerName, NodeState> states = LinkedHashMap.newLinkedHashMap(peers.size());
+        peers.forEach((name, peer) -> states.put(name, peer.state()));
         return states;
     }
 
-    /** Returns the longest silence among healthy members. */
+    /** Returns the longest silence among healthy peers. */
     public Duration longestSilence(Instant now) {
         return peers.values().stream()
                 .filter(peer -> !peer.isUnhealthy())
@@ -593,12 +592,12 @@ public final class FailureDetector {
                 .orElse(Duration.ZERO);
     }
 
-    /** Returns the number of members that appeared or came back since the start. */
+    /** Returns the number of peers that appeared or came back since the start. */
     public long joins() {
         return joins;
     }
 
-    /** Returns the number of members that went down since the start. */
+    /** Returns the number of peers that went down since the start. */
     public long leaves() {
         return leaves;
     }

@@ -7,14 +7,14 @@ public sealed interface FailureDetectorAction {
     /** Publish the next heartbeat. */
     record PublishHeartbeat() implements FailureDetectorAction {}
 
-    /** Ask any connected member for the heartbeats that it knows. */
-    record FetchMembers() implements FailureDetectorAction {}
+    /** Ask any connected peer for the heartbeats that it knows. */
+    record FetchPeers() implements FailureDetectorAction {}
 
-    /** Ping a member directly. */
-    record Ping(MemberId peer) implements FailureDetectorAction {}
+    /** Ping a peer directly. */
+    record Ping(PeerName peer) implements FailureDetectorAction {}
 
-    /** Ask other members to ping a member, since only the connection to it may be broken. */
-    record PingThrough(MemberId peer, List<MemberId> helpers) implements FailureDetectorAction {
+    /** Ask other peers to ping a peer, since only the connection to it may be broken. */
+    record PingThrough(PeerName peer, List<PeerName> helpers) implements FailureDetectorAction {
         public PingThrough {
             helpers = List.copyOf(helpers);
         }

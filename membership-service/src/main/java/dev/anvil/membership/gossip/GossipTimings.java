@@ -5,11 +5,11 @@ import java.time.Duration;
 /**
  * The intervals and timeouts of gossip.
  *
- * @param gossipEvery the interval between two heartbeats of a member
- * @param suspectAfter the silence after which a member is suspect
- * @param downAfter the silence after which a member is down
- * @param pruneAfter the silence after which a member is forgotten
- * @param tolerance the maximum difference between the clocks of two members
+ * @param gossipEvery the interval between two heartbeats of a peer
+ * @param suspectAfter the silence after which a peer is suspect
+ * @param downAfter the silence after which a peer is down
+ * @param pruneAfter the silence after which a peer is forgotten
+ * @param tolerance the maximum difference between the clocks of two peers
  */
 public record GossipTimings(
         Duration gossipEvery, Duration suspectAfter, Duration downAfter, Duration pruneAfter, Duration tolerance) {
@@ -17,7 +17,7 @@ public record GossipTimings(
         if (!gossipEvery.isPositive() || gossipEvery.multipliedBy(2).compareTo(suspectAfter) > 0) {
             throw new IllegalArgumentException(
                     "gossip-every (" + gossipEvery + ") must be at most half of suspect-after (" + suspectAfter
-                            + "), so that one lost message does not make a member suspect");
+                            + "), so that one lost message does not make a peer suspect");
         }
         if (suspectAfter.compareTo(downAfter) >= 0 || downAfter.compareTo(pruneAfter) >= 0) {
             throw new IllegalArgumentException("suspect-after (" + suspectAfter + ") must be shorter than down-after ("
@@ -28,7 +28,7 @@ public record GossipTimings(
         }
     }
 
-    /** Returns how long a suspect member has time to refute the suspicion before it counts as down. */
+    /** Returns how long a suspect peer has time to refute the suspicion before it counts as down. */
     Duration grace() {
         return downAfter.minus(suspectAfter);
     }

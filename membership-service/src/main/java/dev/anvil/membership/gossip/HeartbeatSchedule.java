@@ -5,10 +5,10 @@ import java.time.Instant;
 import java.util.random.RandomGenerator;
 
 /**
- * Decides when a member publishes. As in <a href="https://www.rfc-editor.org/rfc/rfc6206">Trickle</a>, a change is
+ * Decides when a peer publishes. As in <a href="https://www.rfc-editor.org/rfc/rfc6206">Trickle</a>, a change is
  * published at once and repeated at intervals that double, up to a limit. As in <a
  * href="https://www.rfc-editor.org/rfc/rfc3550#section-6.2">RTCP</a>, the limit grows with the cluster, and long
- * intervals vary at random, so that members that started together do not publish together.
+ * intervals vary at random, so that peers that started together do not publish together.
  */
 final class HeartbeatSchedule {
     /** Changes within this time are published together. */

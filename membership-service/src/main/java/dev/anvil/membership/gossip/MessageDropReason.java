@@ -1,12 +1,12 @@
 package dev.anvil.membership.gossip;
 
-/** The reasons for dropping a message of another member. */
+/** The reasons for dropping a message of another peer. */
 public enum MessageDropReason {
     /** The message cannot be parsed. */
     MALFORMED,
     /** The message is not signed with this cluster's secret. */
     SIGNATURE,
-    /** The message names another member than its sender. */
+    /** The message names another peer than its sender. */
     AUTHOR,
     /** The sender belongs to another region. */
     REGION,
@@ -18,8 +18,8 @@ public enum MessageDropReason {
     REPLAYED,
     /** The message has an older incarnation than the last one. */
     ROLLED_BACK,
-    /** A second running process uses the key of another member. */
+    /** A second running process uses the key of another peer. */
     CLAIMED_TWICE,
-    /** The maximum number of members is reached. */
+    /** The maximum number of peers is reached. */
     FULL
 }

@@ -1,10 +1,10 @@
 package dev.anvil.membership.gossip;
 
-/** The state that a member publishes about itself: {@code JOINING → UP → LEAVING}. */
+/** The state that a peer publishes about itself: {@code JOINING → UP → LEAVING}. */
 public enum SelfReportedStatus {
-    /** The member has not found the configured members yet. */
+    /** The peer has not found the configured peers yet. */
     JOINING,
     UP,
-    /** The member is shutting down. */
+    /** The peer is shutting down. */
     LEAVING
 }

@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The state of one other member. */
+/** The state of one other peer. */
 final class TrackedPeer {
     private static final int MAX_MISSING = 1_000;
 
-    private MemberHeartbeat lastHeartbeat;
+    private PeerHeartbeat lastHeartbeat;
     private NodeState state;
     private Instant since;
     private Instant receivedAt;
@@ -24,19 +24,19 @@ final class TrackedPeer {
     /** The incarnation that is considered suspect or down. Only a higher one counts as healthy again. */
     private long unhealthyIncarnation = -1;
 
-    /** Whether this member is one of those that ping the peer in a large cluster. */
+    /** Whether this process is one of those that ping the peer in a large cluster. */
     private boolean watched;
-    /** Whether only the report of another member says that the peer is unhealthy. */
+    /** Whether only the report of another peer says that the peer is unhealthy. */
     private boolean hearsay;
 
     private boolean left;
     /**
-     * Services with drives that the member no longer announces. They are kept because a starting process does not
+     * Services with drives that the peer no longer announces. They are kept because a starting process does not
      * announce all of its services at once.
      */
     private final Map<NodeId, NodeEntry> missing = new LinkedHashMap<>();
 
-    TrackedPeer(MemberHeartbeat first, Instant now) {
+    TrackedPeer(PeerHeartbeat first, Instant now) {
         this.lastHeartbeat = first;
         this.state = healthyState(first);
         this.since = now;
@@ -44,8 +44,8 @@ final class TrackedPeer {
         this.answeredAt = now;
     }
 
-    /** Returns a peer whose failure only another member has seen. */
-    static TrackedPeer failed(MemberHeartbeat last, Duration silence, GossipTimings timings, Instant now) {
+    /** Returns a peer whose failure only another peer has seen. */
+    static TrackedPeer failed(PeerHeartbeat last, Duration silence, GossipTimings timings, Instant now) {
         Instant heardAt = now.minus(silence);
         TrackedPeer peer = new TrackedPeer(last, heardAt);
         peer.hearsay = true;
@@ -58,15 +58,15 @@ final class TrackedPeer {
         return peer;
     }
 
-    FetchedMember describe(Instant now) {
-        return new FetchedMember(lastHeartbeat, isUnhealthy() ? Optional.of(heartbeatAge(now)) : Optional.empty());
+    FetchedPeer describe(Instant now) {
+        return new FetchedPeer(lastHeartbeat, isUnhealthy() ? Optional.of(heartbeatAge(now)) : Optional.empty());
     }
 
-    private static NodeState healthyState(MemberHeartbeat heartbeat) {
+    private static NodeState healthyState(PeerHeartbeat heartbeat) {
         return heartbeat.status() == SelfReportedStatus.JOINING ? NodeState.JOINING : NodeState.UP;
     }
 
-    MemberHeartbeat lastHeartbeat() {
+    PeerHeartbeat lastHeartbeat() {
         return lastHeartbeat;
     }
 
@@ -91,9 +91,9 @@ final class TrackedPeer {
     }
 
     /** Processes a newer heartbeat. A suspect stays suspect until it refutes with a higher incarnation. */
-    void receive(MemberHeartbeat heartbeat, Instant now) {
+    void receive(PeerHeartbeat heartbeat, Instant now) {
         keepMissingServices(heartbeat, now);
-        // If the peer stays unhealthy, it may have missed the report, so this member repeats it.
+        // If the peer stays unhealthy, it may have missed the report, so this process repeats it.
         hearsay = heartbeat.status() == SelfReportedStatus.LEAVING;
         lastHeartbeat = heartbeat;
         receivedAt = now;
@@ -106,7 +106,7 @@ final class TrackedPeer {
         }
     }
 
-    private void keepMissingServices(MemberHeartbeat next, Instant now) {
+    private void keepMissingServices(PeerHeartbeat next, Instant now) {
         for (NodeEntry service : lastHeartbeat.services()) {
             if (!service.announcement().drives().isEmpty() && missing.size() < MAX_MISSING) {
                 missing.putIfAbsent(
@@ -129,7 +129,7 @@ final class TrackedPeer {
     }
 
     /**
-     * Returns the time since the last sign of life. Ping responses count only for a limited time: a member that answers
+     * Returns the time since the last sign of life. Ping responses count only for a limited time: a peer that answers
      * pings but publishes nothing is not healthy.
      */
     Duration silence(Instant now, GossipTimings timings) {
@@ -138,7 +138,7 @@ final class TrackedPeer {
         return Duration.between(response.isAfter(receivedAt) ? response : receivedAt, now);
     }
 
-    /** Returns the time since the last heartbeat or response, or since this member began to watch the peer. */
+    /** Returns the time since the last heartbeat or response, or since this process began to watch the peer. */
     Duration silenceWhileWatched(Instant now) {
         return watched
                 ? Duration.between(answeredAt.isAfter(receivedAt) ? answeredAt : receivedAt, now)
@@ -165,7 +165,7 @@ final class TrackedPeer {
         return hearsay && !watched;
     }
 
-    /** Returns the time since the last heartbeat, which decides when the member is forgotten. */
+    /** Returns the time since the last heartbeat, which decides when the peer is forgotten. */
     Duration heartbeatAge(Instant now) {
         return Duration.between(receivedAt, now);
     }
@@ -188,7 +188,7 @@ final class TrackedPeer {
         changeState(next, now);
     }
 
-    /** Excludes a time in which this process did not run from the member's silence. */
+    /** Excludes a time in which this process did not run from the peer's silence. */
     void excludePause(Duration pause) {
         receivedAt = receivedAt.plus(pause);
         answeredAt = answeredAt.plus(pause);
@@ -207,7 +207,7 @@ final class TrackedPeer {
         return new FailureReport(lastHeartbeat.peer(), unhealthyIncarnation, isDown());
     }
 
-    /** Returns its services with a state that is not better than that of the member. */
+    /** Returns its services with a state that is not better than that of the peer. */
     List<NodeEntry> services() {
         List<NodeEntry> all = new ArrayList<>(announcedServices());
         all.addAll(missing.values());

@@ -5,7 +5,7 @@ import dev.anvil.libp2p.host.DialException;
 import dev.anvil.libp2p.host.Host;
 import dev.anvil.libp2p.host.PersistentConnection;
 import dev.anvil.libp2p.hostkey.PeerId;
-import dev.anvil.membership.gossip.MemberId;
+import dev.anvil.membership.gossip.PeerName;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -15,17 +15,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The connections that are kept open: to the configured members indefinitely, and to the neighbours, which in a small
- * cluster are all other members. Used by one thread, except for {@link #tryOnce}.
+ * The connections that are kept open: to the configured peers indefinitely, and to the neighbours, which in a small
+ * cluster are all other peers. Used by one thread, except for {@link #tryOnce}.
  */
 final class ClusterConnections {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterConnections.class);
 
     /** A machine may have many addresses, of which the first is usually reachable. */
-    private static final int ADDRESSES_PER_MEMBER = 2;
+    private static final int ADDRESSES_PER_PEER = 2;
 
     private final Host host;
-    private final Map<Multiaddr, PersistentConnection> members = new HashMap<>();
+    private final Map<Multiaddr, PersistentConnection> peers = new HashMap<>();
 
     ClusterConnections(Host host) {
         this.host = host;
@@ -35,7 +35,7 @@ final class ClusterConnections {
         addresses.forEach(host::keepConnected);
     }
 
-    /** Dials a discovered address that may belong to a member. */
+    /** Dials a discovered address that may belong to a peer. */
     void tryOnce(Multiaddr address) {
         if (address.expectedPeer().flatMap(host::connectionTo).isPresent()) {
             return;
@@ -51,34 +51,34 @@ final class ClusterConnections {
         });
     }
 
-    void updateMembers(Map<MemberId, List<String>> memberAddresses) {
+    void updatePeers(Map<PeerName, List<String>> peerAddresses) {
         Set<Multiaddr> current = new HashSet<>();
-        memberAddresses.forEach((peer, addresses) -> addresses.stream()
+        peerAddresses.forEach((peer, addresses) -> addresses.stream()
                 .flatMap(address -> parse(address, peer).stream())
                 .distinct()
-                .limit(ADDRESSES_PER_MEMBER)
+                .limit(ADDRESSES_PER_PEER)
                 .forEach(current::add));
-        members.entrySet().removeIf(member -> {
-            boolean outdated = !current.contains(member.getKey());
+        peers.entrySet().removeIf(peer -> {
+            boolean outdated = !current.contains(peer.getKey());
             if (outdated) {
-                member.getValue().close();
+                peer.getValue().close();
             }
             return outdated;
         });
-        current.forEach(address -> members.computeIfAbsent(address, host::keepConnected));
+        current.forEach(address -> peers.computeIfAbsent(address, host::keepConnected));
     }
 
-    /** Closes the connections that this member has dialed to other members than its neighbours. */
-    void releaseOthers(Set<MemberId> known, Set<MemberId> neighbours) {
+    /** Closes the connections that this peer has dialed to other peers than its neighbours. */
+    void releaseOthers(Set<PeerName> known, Set<PeerName> neighbours) {
         for (PeerId peer : host.peers()) {
-            MemberId member = new MemberId(peer.toString());
-            if (known.contains(member) && !neighbours.contains(member)) {
+            PeerName name = new PeerName(peer.toString());
+            if (known.contains(name) && !neighbours.contains(name)) {
                 host.release(peer);
             }
         }
     }
 
-    static List<Multiaddr> parse(String address, MemberId peer) {
+    static List<Multiaddr> parse(String address, PeerName peer) {
         try {
             return List.of(Multiaddr.parse(address).withPeer(PeerId.parse(peer.value())));
         } catch (IllegalArgumentException e) {

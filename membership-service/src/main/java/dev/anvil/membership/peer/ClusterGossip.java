@@ -11,15 +11,15 @@ import dev.anvil.libp2p.gossip.ValidationResult;
 import dev.anvil.libp2p.host.Host;
 import dev.anvil.membership.gossip.FailureDetector;
 import dev.anvil.membership.gossip.FailureDetectorAction;
-import dev.anvil.membership.gossip.FetchedMember;
-import dev.anvil.membership.gossip.MemberHeartbeat;
-import dev.anvil.membership.gossip.MemberId;
+import dev.anvil.membership.gossip.FetchedPeer;
 import dev.anvil.membership.gossip.MessageDropReason;
+import dev.anvil.membership.gossip.PeerHeartbeat;
+import dev.anvil.membership.gossip.PeerName;
 import dev.anvil.membership.view.Announcement;
 import dev.anvil.membership.view.MembershipView;
 import dev.anvil.membership.view.NodeEntry;
-import dev.anvil.membership.view.RequestedNodeStateChange;
-import dev.anvil.membership.view.ThreadSafeNodeRoster;
+import dev.anvil.membership.view.NodeIntent;
+import dev.anvil.membership.view.NodeRegistry;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.log.LogRateLimiter;
@@ -49,7 +49,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Connects {@link FailureDetector}, which is a pure state machine, with the network and the roster. A background task
+ * Connects {@link FailureDetector}, which is a pure state machine, with the network and the registry. A background task
  * runs its steps.
  */
 public final class ClusterGossip implements AutoCloseable {
@@ -70,30 +70,30 @@ public final class ClusterGossip implements AutoCloseable {
     private final Condition publishRequested = lock.newCondition();
     private final ClusterNetworkSettings settings;
     private final InstantSource clock;
-    private final ThreadSafeNodeRoster roster;
+    private final NodeRegistry registry;
     private final Host host;
     private final Gossip gossip;
-    private final MemberHeartbeatCodec codec;
+    private final HeartbeatCodec codec;
     private final DroppedMessageCounts droppedMessages;
-    private final GossipPeerAuthenticator admission;
-    private final MemberPinger pings;
-    private final MemberFetcher fetcher;
+    private final PeerAuthenticator authenticator;
+    private final PeerPinger pings;
+    private final HeartbeatFetcher fetcher;
     private final ClusterConnections connections;
-    private final AnnouncedAddressMonitor reachability;
+    private final ReachabilityMonitor reachability;
     private final FailureDetector failureDetector;
     private final BackgroundTask task = new BackgroundTask("membership-gossip", () -> {
         step();
         return pause();
     });
     private @Nullable MdnsDiscovery discovery;
-    private final RequestedNodeStatesFile operatorRequestsFile;
+    private final IntentsFile operatorRequestsFile;
     private final LostNodesFile lostNodesFile;
-    private final KnownMembersFile knownMembers;
+    private final KnownPeersFile knownPeers;
     private List<NodeEntry> lastPublished = List.of();
-    private List<RequestedNodeStateChange> lastIntents = List.of();
+    private List<NodeIntent> lastIntents = List.of();
     private List<NodeEntry> lastLostNodes = List.of();
-    /** The requests of operators that another member has already published. */
-    private volatile List<RequestedNodeStateChange> receivedIntents = List.of();
+    /** The requests of operators that another peer has already published. */
+    private volatile List<NodeIntent> receivedIntents = List.of();
 
     private long appliedRevision = -1;
     private Instant startedAt = Instant.MAX;
@@ -101,22 +101,22 @@ public final class ClusterGossip implements AutoCloseable {
     ClusterGossip(
             ClusterNetworkSettings settings,
             InstantSource clock,
-            ThreadSafeNodeRoster roster,
+            NodeRegistry registry,
             Host host,
             ClusterSecret secret,
             MemoryBudget memory,
             MeterRegistry meters) {
         this.settings = settings;
         this.clock = clock;
-        this.roster = roster;
-        this.operatorRequestsFile = new RequestedNodeStatesFile(settings.intentFile());
+        this.registry = registry;
+        this.operatorRequestsFile = new IntentsFile(settings.intentFile());
         this.lostNodesFile = new LostNodesFile(settings.lostFile());
-        this.knownMembers = new KnownMembersFile(settings.membersFile());
+        this.knownPeers = new KnownPeersFile(settings.peersFile());
         this.host = host;
         this.droppedMessages = new DroppedMessageCounts(clock, meters);
-        this.codec = new MemberHeartbeatCodec(secret, settings.region());
+        this.codec = new HeartbeatCodec(secret, settings.region());
         this.gossip = Gossip.startOn(host, GossipSettings.DEFAULT.byAdmissionOnly());
-        this.admission = new GossipPeerAuthenticator(
+        this.authenticator = new PeerAuthenticator(
                 host,
                 gossip,
                 secret,
@@ -127,32 +127,32 @@ public final class ClusterGossip implements AutoCloseable {
                 this::publishSoonIfSmall);
         this.connections = new ClusterConnections(host);
         this.failureDetector = new FailureDetector(
-                new MemberId(host.peerId().toString()),
+                new PeerName(host.peerId().toString()),
                 settings.joinsExistingCluster(),
                 settings.timings(),
                 clock.instant(),
                 RandomGenerator.getDefault());
-        this.pings = new MemberPinger(host, admission::isMember, this::recordPingResponse, meters);
-        this.fetcher = new MemberFetcher(
+        this.pings = new PeerPinger(host, authenticator::isAdmitted, this::recordPingResponse, meters);
+        this.fetcher = new HeartbeatFetcher(
                 host,
-                admission::isMember,
+                authenticator::isAdmitted,
                 codec,
-                id -> locked(() -> failureDetector.membersAfter(id, clock.instant())));
-        this.reachability = new AnnouncedAddressMonitor(
+                id -> locked(() -> failureDetector.peersAfter(id, clock.instant())));
+        this.reachability = new ReachabilityMonitor(
                 this::servedAddresses,
-                () -> host.peers().stream().filter(admission::isMember).toList(),
-                new PeerAddressReachabilityChecker(host, admission::isMember),
+                () -> host.peers().stream().filter(authenticator::isAdmitted).toList(),
+                new DialBack(host, authenticator::isAdmitted),
                 REACHABILITY_CHECK_INTERVAL,
                 UNREACHABLE_CHECK_INTERVAL);
-        host.addListener(admission);
+        host.addListener(authenticator);
     }
 
     void start() throws InterruptedException {
-        roster.updateRemoteNodes(List.of(), settings.joinsExistingCluster());
-        operatorRequestsFile.read().forEach(roster::addIntent);
-        lastIntents = roster.intents();
-        roster.addLost(lostNodesFile.read());
-        lastLostNodes = roster.lost();
+        registry.updateRemoteNodes(List.of(), settings.joinsExistingCluster());
+        operatorRequestsFile.read().forEach(registry::addIntent);
+        lastIntents = registry.intents();
+        registry.addLost(lostNodesFile.read());
+        lastLostNodes = registry.lost();
         gossip.subscribe(TOPIC, this::validate, this::receive);
         try {
             host.start();
@@ -163,20 +163,20 @@ public final class ClusterGossip implements AutoCloseable {
                     "cannot listen on this address (" + e.getMessage()
                             + "): choose another port or address with --cluster or" + " CLUSTER_LISTEN_ADDR");
         }
-        LOG.info("Cluster member {} is listening on {}", host.peerId(), host.listenAddresses());
+        LOG.info("Cluster peer {} is listening on {}", host.peerId(), host.listenAddresses());
         startedAt = clock.instant();
         connections.keepConnected(settings.bootstrapAddresses());
-        connections.keepConnected(knownMembers.read());
+        connections.keepConnected(knownPeers.read());
         if (settings.mdns()) {
             discovery = MdnsDiscovery.start(host, this::dialDiscovered);
         }
         task.start();
     }
 
-    /** Discovery reports every member again and again, but a large cluster connects only neighbours. */
+    /** Discovery reports every peer again and again, but a large cluster connects only neighbours. */
     private void dialDiscovered(Multiaddr address) {
-        Optional<MemberId> member = address.expectedPeer().map(peer -> new MemberId(peer.toString()));
-        if (member.isEmpty() || !locked(() -> failureDetector.isHealthyInLargeCluster(member.get()))) {
+        Optional<PeerName> name = address.expectedPeer().map(peer -> new PeerName(peer.toString()));
+        if (name.isEmpty() || !locked(() -> failureDetector.isHealthyInLargeCluster(name.get()))) {
             connections.tryOnce(address);
         }
     }
@@ -192,13 +192,13 @@ public final class ClusterGossip implements AutoCloseable {
                 .toList();
     }
 
-    /** Waits for a new view, which new addresses and members cause. Returns the pause until the next call. */
+    /** Waits for a new view, which new addresses and peers cause. Returns the pause until the next call. */
     Duration checkAnnouncedAddresses() throws InterruptedException {
-        long version = roster.view().version();
+        long version = registry.view().version();
         Duration pause = reachability.checkIfDue();
-        roster.updateUnreachableAddresses(reachability.unreachableTcpAddresses());
+        registry.updateUnreachableAddresses(reachability.unreachableTcpAddresses());
         if (!reachability.isCheckPending()) {
-            MembershipView _ = roster.awaitNewer(version, MAX_WAIT_FOR_VIEW);
+            MembershipView _ = registry.awaitNewer(version, MAX_WAIT_FOR_VIEW);
         }
         return pause;
     }
@@ -213,9 +213,9 @@ public final class ClusterGossip implements AutoCloseable {
      */
     private List<PublicAddress> servedAddresses() {
         List<Announcement> services =
-                roster.localNodes().stream().map(NodeEntry::announcement).toList();
+                registry.localNodes().stream().map(NodeEntry::announcement).toList();
         boolean hasGateway = services.stream().anyMatch(service -> service.role() == NodeRole.GATEWAY);
-        String ownNode = KeyDerivedNodeId.of(host.peerId()).node().toString();
+        String ownNode = OwnNodeId.of(host.peerId()).node().toString();
         return Stream.concat(
                         settings.publicAddresses().stream()
                                 .filter(address -> hasGateway || !(address instanceof PublicAddress.Api)),
@@ -228,12 +228,12 @@ public final class ClusterGossip implements AutoCloseable {
                 .toList();
     }
 
-    /** The address at which other members reach this one. */
+    /** The address at which other peers reach this one. */
     public String address() {
         return host.addresses().stream().findFirst().map(Object::toString).orElse("");
     }
 
-    private void recordPingResponse(MemberId peer) {
+    private void recordPingResponse(PeerName peer) {
         withLock(() -> failureDetector.recordPingResponse(peer, clock.instant()));
     }
 
@@ -247,8 +247,8 @@ public final class ClusterGossip implements AutoCloseable {
     /** Decides whether a message is forwarded to other peers. */
     private ValidationResult validate(GossipMessage message) {
         try {
-            MemberHeartbeat ignored =
-                    codec.decode(message.data(), new MemberId(message.from().toString()));
+            PeerHeartbeat ignored =
+                    codec.decode(message.data(), new PeerName(message.from().toString()));
             return ValidationResult.ACCEPT;
         } catch (RejectedMessageException dropped) {
             droppedMessages.count(dropped.reason(), message.from());
@@ -258,32 +258,32 @@ public final class ClusterGossip implements AutoCloseable {
 
     private void receive(GossipMessage message) {
         try {
-            MemberHeartbeat heartbeat =
-                    codec.decode(message.data(), new MemberId(message.from().toString()));
+            PeerHeartbeat heartbeat =
+                    codec.decode(message.data(), new PeerName(message.from().toString()));
             Optional<MessageDropReason> dropped = locked(() -> failureDetector.receive(heartbeat, clock.instant()));
             if (dropped.isPresent()) {
                 droppedMessages.count(dropped.get(), message.from());
             } else {
-                heartbeat.intents().forEach(roster::addIntent);
-                if (heartbeat.intents().equals(roster.intents())) {
+                heartbeat.intents().forEach(registry::addIntent);
+                if (heartbeat.intents().equals(registry.intents())) {
                     receivedIntents = heartbeat.intents();
                 }
-                roster.addLost(heartbeat.lost());
+                registry.addLost(heartbeat.lost());
             }
         } catch (RejectedMessageException dropped) {
             droppedMessages.count(dropped.reason(), message.from());
         }
     }
 
-    private void receiveFetched(List<FetchedMember> members) {
-        withLock(() -> members.forEach(member -> failureDetector.receiveFetched(member, clock.instant())));
+    private void receiveFetched(List<FetchedPeer> peers) {
+        withLock(() -> peers.forEach(name -> failureDetector.receiveFetched(name, clock.instant())));
     }
 
-    /** Waits for the next step. Steps are less frequent while no other member is known. */
+    /** Waits for the next step. Steps are less frequent while no other peer is known. */
     private Duration pause() throws InterruptedException {
         lock.lockInterruptibly();
         try {
-            boolean alone = failureDetector.isAlone() && !admission.hasMembers();
+            boolean alone = failureDetector.isAlone() && !authenticator.hasPeers();
             Duration pause = alone ? settings.gossipEvery().dividedBy(2) : STEP_INTERVAL;
             boolean _ = publishRequested.await(pause.toNanos(), TimeUnit.NANOSECONDS);
         } finally {
@@ -293,31 +293,31 @@ public final class ClusterGossip implements AutoCloseable {
     }
 
     private void step() throws InterruptedException {
-        admission.challengeAgainAfterRotation();
-        List<NodeEntry> localNodes = roster.localNodes();
+        authenticator.challengeAgainAfterRotation();
+        List<NodeEntry> localNodes = registry.localNodes();
         if (!NodeEntry.differOnlyInUse(localNodes, lastPublished)) {
             withLock(failureDetector::publishSoon);
         }
-        saveIntents(roster.intents());
-        saveLostNodes(roster.lost());
+        saveIntents(registry.intents());
+        saveLostNodes(registry.lost());
         Instant now = clock.instant();
         // The clock may have been set back.
         startedAt = startedAt.isAfter(now) ? now : startedAt;
         boolean joining = locked(failureDetector::isJoining);
-        if (joining && hasJoinTimedOut(now) && !admission.rejectedAllPeers()) {
+        if (joining && hasJoinTimedOut(now) && !authenticator.rejectedAllPeers()) {
             LOG.warn("No bootstrap address is reachable; starting without them and retrying: {}", settings.bootstrap());
             withLock(failureDetector::completeJoin);
         }
         List<FailureDetectorAction> actions = locked(() -> failureDetector.tick(now));
         long revision = locked(failureDetector::revision);
-        // The usage of the other members' drives is passed on as often as that of this member is published.
+        // The usage of the other peers' drives is passed on as often as that of this peer is published.
         if (revision != appliedRevision || actions.contains(new FailureDetectorAction.PublishHeartbeat())) {
-            roster.updateRemoteNodes(locked(failureDetector::members), locked(failureDetector::isJoining));
-            Set<MemberId> known = states().keySet();
-            Map<MemberId, List<String>> neighbours = locked(failureDetector::neighbours);
+            registry.updateRemoteNodes(locked(failureDetector::entries), locked(failureDetector::isJoining));
+            Set<PeerName> known = states().keySet();
+            Map<PeerName, List<String>> neighbours = locked(failureDetector::neighbours);
             if (revision != appliedRevision) {
-                connections.updateMembers(neighbours);
-                knownMembers.update(neighbours);
+                connections.updatePeers(neighbours);
+                knownPeers.update(neighbours);
             }
             connections.releaseOthers(known, neighbours.keySet());
             appliedRevision = revision;
@@ -325,14 +325,14 @@ public final class ClusterGossip implements AutoCloseable {
         for (FailureDetectorAction action : actions) {
             switch (action) {
                 case FailureDetectorAction.PublishHeartbeat _ -> publishHeartbeat(localNodes);
-                case FailureDetectorAction.FetchMembers _ -> fetcher.fetch(this::receiveFetched);
+                case FailureDetectorAction.FetchPeers _ -> fetcher.fetch(this::receiveFetched);
                 case FailureDetectorAction.Ping ping -> pings.ping(ping.peer());
                 case FailureDetectorAction.PingThrough ping -> pings.pingThrough(ping.peer(), ping.helpers());
             }
         }
     }
 
-    private void saveIntents(List<RequestedNodeStateChange> intents) {
+    private void saveIntents(List<NodeIntent> intents) {
         if (!intents.equals(lastIntents)) {
             lastIntents = intents;
             operatorRequestsFile.write(intents);
@@ -356,11 +356,11 @@ public final class ClusterGossip implements AutoCloseable {
     }
 
     private void publishHeartbeat(List<NodeEntry> localNodes) throws InterruptedException {
-        if (!admission.hasMembers()) {
+        if (!authenticator.hasPeers()) {
             return;
         }
         List<String> addresses = host.addresses().stream().map(Object::toString).toList();
-        MemberHeartbeat heartbeat = locked(
+        PeerHeartbeat heartbeat = locked(
                 () -> failureDetector.nextHeartbeat(addresses, settings.publicAddress(), localNodes, clock.instant()));
         lastPublished = localNodes;
         gossip.publish(TOPIC, codec.encode(heartbeat.with(lastIntents, lastLostNodes)));
@@ -382,13 +382,13 @@ public final class ClusterGossip implements AutoCloseable {
         });
     }
 
-    Map<MemberId, NodeState> states() {
+    Map<PeerName, NodeState> states() {
         return locked(failureDetector::states);
     }
 
-    /** Counts the members in this state, including this one, which is healthy once it has met another member. */
+    /** Counts the peers in this state, including this one, which is healthy once it has met another peer. */
     long count(NodeState state) {
-        Map<MemberId, NodeState> others = states();
+        Map<PeerName, NodeState> others = states();
         NodeState own = problem().isPresent() ? NodeState.JOINING : NodeState.UP;
         return others.values().stream().filter(other -> other == state).count() + (own == state ? 1 : 0);
     }
@@ -413,19 +413,19 @@ public final class ClusterGossip implements AutoCloseable {
         return host.peers().size();
     }
 
-    /** Why this member has not joined the cluster. */
+    /** Why this peer has not joined the cluster. */
     Optional<String> problem() {
         return locked(failureDetector::isJoining) ? bootstrapProblem() : Optional.empty();
     }
 
-    /** Why this member has reached none of its configured join addresses, even if it has started alone meanwhile. */
+    /** Why this peer has reached none of its configured join addresses, even if it has started alone meanwhile. */
     private Optional<String> bootstrapProblem() {
-        if (!settings.joinsExistingCluster() || admission.hasMembers()) {
+        if (!settings.joinsExistingCluster() || authenticator.hasPeers()) {
             return Optional.empty();
         }
         return Optional.of(
-                admission.rejectedAllPeers()
-                        ? "this node is not in the cluster: the members at " + settings.bootstrap()
+                authenticator.rejectedAllPeers()
+                        ? "this node is not in the cluster: the peers at " + settings.bootstrap()
                                 + " have a different ANVIL_CLUSTER_SECRET or REGION: set the same values on this node"
                                 + " and restart it"
                         : "this node is not in the cluster: no answer from " + settings.bootstrap()
@@ -438,7 +438,7 @@ public final class ClusterGossip implements AutoCloseable {
         task.stop();
         try {
             withLock(failureDetector::leave);
-            publishHeartbeat(roster.localNodes());
+            publishHeartbeat(registry.localNodes());
             TimeUnit.NANOSECONDS.sleep(LEAVE_TIMEOUT.toNanos());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

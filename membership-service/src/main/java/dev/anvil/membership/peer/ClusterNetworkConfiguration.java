@@ -7,7 +7,7 @@ import dev.anvil.libp2p.host.RedialSettings;
 import dev.anvil.libp2p.hostkey.HostKey;
 import dev.anvil.libp2p.hostkey.HostKeyFile;
 import dev.anvil.libp2p.transport.QuicLimits;
-import dev.anvil.membership.view.ThreadSafeNodeRoster;
+import dev.anvil.membership.view.NodeRegistry;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.credential.ClusterSecret;
@@ -32,7 +32,7 @@ import org.springframework.context.annotation.Configuration;
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(ClusterNetworkSettings.class)
 class ClusterNetworkConfiguration {
-    /** Members usually return within seconds, and there are few enough to redial them this often. */
+    /** Peers usually return within seconds, and there are few enough to redial them this often. */
     private static final RedialSettings REDIAL =
             new RedialSettings(Duration.ofMillis(250), Duration.ofSeconds(2), Duration.ofSeconds(10));
 
@@ -44,13 +44,13 @@ class ClusterNetworkConfiguration {
             throw new InvalidSettingException(
                     "ANVIL_MEMBERSHIP_DATA",
                     settings.data(),
-                    "cannot store the key of the member: " + FailureMessage.of(e));
+                    "cannot store the key of the peer: " + FailureMessage.of(e));
         }
     }
 
     @Bean
-    KeyDerivedNodeId ownNodeId(HostKey key) {
-        return KeyDerivedNodeId.of(key.peerId());
+    OwnNodeId ownNodeId(HostKey key) {
+        return OwnNodeId.of(key.peerId());
     }
 
     @Bean(initMethod = "start")
@@ -58,13 +58,13 @@ class ClusterNetworkConfiguration {
             ClusterNetworkSettings settings,
             HostKey key,
             InstantSource clock,
-            ThreadSafeNodeRoster roster,
+            NodeRegistry registry,
             ClusterSecret secret,
             MemoryBudget memory,
             MeterRegistry meters) {
         HostSettings host =
                 new HostSettings(settings.listenAddresses(), settings.announced(), "anvil", QuicLimits.DEFAULT, REDIAL);
-        return new ClusterGossip(settings, clock, roster, new Host(key, host), secret, memory, meters);
+        return new ClusterGossip(settings, clock, registry, new Host(key, host), secret, memory, meters);
     }
 
     @Bean
@@ -89,34 +89,34 @@ class ClusterNetworkConfiguration {
 
     @Bean
     MeterBinder clusterMeters(ClusterGossip gossip) {
-        return registry -> {
+        return meters -> {
             for (NodeState state : NodeState.values()) {
-                Gauge.builder("anvil.cluster.members", () -> gossip.count(state))
+                Gauge.builder("anvil.cluster.peers", () -> gossip.count(state))
                         .tag("state", state.name().toLowerCase(Locale.ROOT))
-                        .description("Members by state, as this member sees them, including itself")
-                        .register(registry);
+                        .description("Peers by state, as this peer sees them, including itself")
+                        .register(meters);
             }
             Gauge.builder("anvil.cluster.connections", gossip::connections)
-                    .description("Peers with a connection to this member")
-                    .register(registry);
+                    .description("Peers with a connection to this one")
+                    .register(meters);
             Gauge.builder("anvil.cluster.unreachable.addresses", gossip::unreachableAddresses)
-                    .description("Announced addresses of this node that no other member can reach")
-                    .register(registry);
+                    .description("Announced addresses of this node that no other peer can reach")
+                    .register(meters);
             Gauge.builder("anvil.cluster.convergence.age", gossip::longestSilenceSeconds)
                     .baseUnit("seconds")
-                    .description("Age of the oldest state of a member that counts as up")
-                    .register(registry);
+                    .description("Age of the oldest state of a peer that counts as up")
+                    .register(meters);
             FunctionCounter.builder("anvil.cluster.joins", gossip, ClusterGossip::joins)
-                    .description("Members that joined or returned")
-                    .register(registry);
+                    .description("Peers that joined or returned")
+                    .register(meters);
             FunctionCounter.builder("anvil.cluster.leaves", gossip, ClusterGossip::leaves)
-                    .description("Members that went down")
-                    .register(registry);
+                    .description("Peers that went down")
+                    .register(meters);
             for (GossipMetric event : GossipMetric.values()) {
                 FunctionCounter.builder("anvil.cluster.gossip", gossip, g -> g.gossipCount(event))
                         .tag("event", event.name().toLowerCase(Locale.ROOT))
                         .description("Gossip messages: received, sent and dropped, by result")
-                        .register(registry);
+                        .register(meters);
             }
         };
     }

@@ -17,13 +17,13 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * Settings of the cluster network.
  *
  * @param listen the multiaddresses of the QUIC sockets
- * @param announce the addresses to announce, if others cannot reach those that this member listens on
+ * @param announce the addresses to announce, if others cannot reach those that this peer listens on
  * @param publicGrpc the address at which the node serves clients, which is only announced
- * @param bootstrap the members to join; they are redialed indefinitely, and names are resolved at each dial
- * @param mdns whether to discover members on the local network
- * @param initialise whether this is the first member of a new cluster, which joins no others
+ * @param bootstrap the peers to join; they are redialed indefinitely, and names are resolved at each dial
+ * @param mdns whether to discover peers on the local network
+ * @param initialise whether this is the first peer of a new cluster, which joins no others
  * @param data the folder with the key
- * @param joinWithin the time after which this member continues without the members that it should join
+ * @param joinWithin the time after which this peer continues without the peers that it should join
  */
 @ConfigurationProperties("anvil.cluster")
 record ClusterNetworkSettings(
@@ -91,7 +91,7 @@ record ClusterNetworkSettings(
         return Path.of(data).resolve("intents");
     }
 
-    Path membersFile() {
+    Path peersFile() {
         return Path.of(data).resolve("members");
     }
 
@@ -99,7 +99,7 @@ record ClusterNetworkSettings(
         return Path.of(data).resolve("lost");
     }
 
-    /** Returns whether there are members to join first. */
+    /** Returns whether there are peers to join first. */
     boolean joinsExistingCluster() {
         return !initialise && !bootstrapAddresses().isEmpty();
     }

@@ -5,7 +5,7 @@ import dev.anvil.admin.v1.Node;
 import dev.anvil.membership.view.Announcement;
 import dev.anvil.membership.view.MembershipView;
 import dev.anvil.membership.view.NodeEntry;
-import dev.anvil.membership.view.RequestedNodeStateChange;
+import dev.anvil.membership.view.NodeIntent;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
 import dev.anvil.model.RegionName;
@@ -54,7 +54,7 @@ public final class ClusterProtoConverter {
                         view.draining().stream().map(DriveId::toString).sorted().toList())
                 .setSettling(view.settling())
                 .addAllNodes(
-                        view.members().stream().map(ClusterProtoConverter::node).toList())
+                        view.entries().stream().map(ClusterProtoConverter::node).toList())
                 .build();
     }
 
@@ -64,11 +64,10 @@ public final class ClusterProtoConverter {
         Map<NodeId, NodeEntry> removed = new HashMap<>();
         List<NodeEntry> changed = new ArrayList<>();
         if (view.version() != previous.version()) {
-            previous.members()
-                    .forEach(member -> removed.put(member.announcement().node(), member));
-            for (NodeEntry member : view.members()) {
-                if (!member.equals(removed.remove(member.announcement().node()))) {
-                    changed.add(member);
+            previous.entries().forEach(entry -> removed.put(entry.announcement().node(), entry));
+            for (NodeEntry entry : view.entries()) {
+                if (!entry.equals(removed.remove(entry.announcement().node()))) {
+                    changed.add(entry);
                 }
             }
         }
@@ -81,15 +80,15 @@ public final class ClusterProtoConverter {
                 .build();
     }
 
-    static Node node(NodeEntry member) {
-        Announcement announcement = member.announcement();
+    static Node node(NodeEntry entry) {
+        Announcement announcement = entry.announcement();
         return Node.newBuilder()
                 .setNodeId(announcement.node().toString())
                 .setRole(MembershipProtoConverter.role(announcement.role()))
                 .setGrpcAddress(announcement.address())
                 .setZone(announcement.zone())
-                .setState(state(member.state()))
-                .setSinceMillis(member.since().toEpochMilli())
+                .setState(state(entry.state()))
+                .setSinceMillis(entry.since().toEpochMilli())
                 .addAllDrives(announcement.drives().stream()
                         .map(MembershipProtoConverter::drive)
                         .toList())
@@ -99,7 +98,7 @@ public final class ClusterProtoConverter {
                 .build();
     }
 
-    static dev.anvil.membership.v1.Intent intent(RequestedNodeStateChange intent) {
+    static dev.anvil.membership.v1.Intent intent(NodeIntent intent) {
         return dev.anvil.membership.v1.Intent.newBuilder()
                 .setNodeId(intent.node().toString())
                 .setState(
@@ -113,8 +112,8 @@ public final class ClusterProtoConverter {
                 .build();
     }
 
-    static RequestedNodeStateChange intent(dev.anvil.membership.v1.Intent intent) {
-        return new RequestedNodeStateChange(
+    static NodeIntent intent(dev.anvil.membership.v1.Intent intent) {
+        return new NodeIntent(
                 NodeId.parse(intent.getNodeId()),
                 requestedState(intent.getState()),
                 Instant.ofEpochMilli(intent.getAtMillis()),
@@ -122,11 +121,11 @@ public final class ClusterProtoConverter {
     }
 
     /** Converts an operator's request. */
-    public static RequestedNodeStateChange.RequestedState requestedState(dev.anvil.admin.v1.NodeState state) {
+    public static NodeIntent.RequestedState requestedState(dev.anvil.admin.v1.NodeState state) {
         return switch (state) {
-            case NODE_STATE_UP -> RequestedNodeStateChange.RequestedState.SERVE;
-            case NODE_STATE_DRAINING -> RequestedNodeStateChange.RequestedState.DRAIN;
-            case NODE_STATE_DECOMMISSIONED -> RequestedNodeStateChange.RequestedState.DECOMMISSION;
+            case NODE_STATE_UP -> NodeIntent.RequestedState.SERVE;
+            case NODE_STATE_DRAINING -> NodeIntent.RequestedState.DRAIN;
+            case NODE_STATE_DECOMMISSIONED -> NodeIntent.RequestedState.DECOMMISSION;
             case NODE_STATE_UNSPECIFIED,
                     NODE_STATE_JOINING,
                     NODE_STATE_SUSPECT,

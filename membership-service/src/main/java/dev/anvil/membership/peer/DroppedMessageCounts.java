@@ -26,7 +26,7 @@ final class DroppedMessageCounts {
                     reason,
                     Counter.builder("anvil.cluster.messages.dropped")
                             .tag("reason", reason.name().toLowerCase(Locale.ROOT))
-                            .description("Messages from other members that were dropped")
+                            .description("Messages from other peers that were dropped")
                             .register(meters));
         }
     }
@@ -44,17 +44,17 @@ final class DroppedMessageCounts {
                 logWarning(
                         author,
                         reason,
-                        "Two running members use the key of " + author
-                                + ": one of them runs on a copy of the other's data folder. Stop the copy. Messages of the member that joined"
+                        "Two running peers use the key of " + author
+                                + ": one of them runs on a copy of the other's data folder. Stop the copy. Messages of the peer that joined"
                                 + " later are ignored");
             case STALE, FUTURE ->
                 logWarning(
                         author,
                         reason,
-                        "The clock of member " + author
-                                + " differs too much from the clock of this member: synchronize both");
+                        "The clock of peer " + author
+                                + " differs too much from the clock of this peer: synchronize both");
             case MALFORMED, SIGNATURE, AUTHOR, REGION, ROLLED_BACK, FULL ->
-                logWarning(author, reason, "Messages of member " + author + " are dropped: " + reason);
+                logWarning(author, reason, "Messages of peer " + author + " are dropped: " + reason);
         }
     }
 

@@ -11,7 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores the lost nodes beside the key, so that they survive a stop of all members. The format is that of the gossip.
+ * Stores the lost nodes beside the key, so that they survive a stop of all peers. The format is that of the gossip.
  */
 final class LostNodesFile {
     private static final Logger LOG = LoggerFactory.getLogger(LostNodesFile.class);
@@ -30,7 +30,7 @@ final class LostNodesFile {
                             .toList()
                     : List.of();
         } catch (IOException | RuntimeException e) {
-            LOG.warn("Cannot read the lost nodes from {}; using those of other members", file, e);
+            LOG.warn("Cannot read the lost nodes from {}; using those of other peers", file, e);
             return List.of();
         }
     }
@@ -46,7 +46,7 @@ final class LostNodesFile {
                             .build()
                             .toByteArray());
         } catch (IOException e) {
-            LOG.warn("Cannot write the lost nodes to {}; after a stop of all members they are unknown", file, e);
+            LOG.warn("Cannot write the lost nodes to {}; after a stop of all peers they are unknown", file, e);
         }
     }
 }

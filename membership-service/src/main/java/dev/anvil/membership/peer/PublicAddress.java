@@ -14,7 +14,7 @@ sealed interface PublicAddress {
         };
     }
 
-    /** Returns the text that members exchange. */
+    /** Returns the text that peers exchange. */
     default String line() {
         return switch (this) {
             case Cluster cluster -> "cluster " + cluster.address();

@@ -2,10 +2,10 @@ package dev.anvil.membership.rpc;
 
 import dev.anvil.membership.peer.ClusterGossip;
 import dev.anvil.membership.peer.ClusterProtoConverter;
-import dev.anvil.membership.peer.KeyDerivedNodeId;
+import dev.anvil.membership.peer.OwnNodeId;
 import dev.anvil.membership.view.Announcement;
+import dev.anvil.membership.view.NodeRegistry;
 import dev.anvil.membership.view.SilentNodeTimeouts;
-import dev.anvil.membership.view.ThreadSafeNodeRoster;
 import dev.anvil.model.NodeId;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.membership.AdvertisedAddressResolver;
@@ -31,41 +31,40 @@ import org.springframework.core.env.Environment;
 @EnableConfigurationProperties(MembershipSettings.class)
 class MembershipConfiguration {
     @Bean
-    ThreadSafeNodeRoster roster(MembershipSettings settings, InstantSource clock) {
-        return new ThreadSafeNodeRoster(settings.timings(), clock);
+    NodeRegistry registry(MembershipSettings settings, InstantSource clock) {
+        return new NodeRegistry(settings.timings(), clock);
     }
 
     @Bean
     MembershipService membershipService(
-            ThreadSafeNodeRoster roster,
+            NodeRegistry registry,
             MembershipSettings settings,
             ClusterGossip gossip,
             InstantSource clock,
             MeterRegistry meters) {
         return new MembershipService(
-                roster,
+                registry,
                 view -> ClusterProtoConverter.view(view, settings.regionName(), gossip.address(), gossip.warnings()),
-                new RefusedAnnouncementStatusConverter(clock, meters),
+                new AnnouncementRefusals(clock, meters),
                 clock);
     }
 
     @Bean
-    BackgroundTask heartbeat(ThreadSafeNodeRoster roster, SelfAnnouncementSupplier self, MembershipSettings settings) {
-        SilentNodeTimeouts timings = settings.timings();
-        PeriodicNodeRosterUpdater ticker = new PeriodicNodeRosterUpdater(
-                roster, self, new NodeStateChangeLogger(timings.suspectAfter(), timings.pruneAfter()));
+    BackgroundTask heartbeat(NodeRegistry registry, OwnAnnouncement self, MembershipSettings settings) {
+        SilentNodeTimeouts timeouts = settings.timings();
+        RegistryUpdater ticker = new RegistryUpdater(
+                registry, self, new NodeStateChangeLogger(timeouts.suspectAfter(), timeouts.pruneAfter()));
         return new BackgroundTask("membership-heartbeat", ticker::tick);
     }
 
     @Bean
-    SelfAnnouncementSupplier selfAnnouncement(
-            MembershipSettings settings, KeyDerivedNodeId self, Environment environment) {
+    OwnAnnouncement selfAnnouncement(MembershipSettings settings, OwnNodeId self, Environment environment) {
         NodeId node = self.node();
         // Resolved at startup, so that an invalid address is reported immediately.
         HostPort address = AdvertisedAddressResolver.of(
                 settings.publicAddress(), environment.getProperty("spring.grpc.server.address", ""), 0);
         String name = NodeName.of(settings.nodeName());
-        return new SelfAnnouncementSupplier(port -> new Announcement(
+        return new OwnAnnouncement(port -> new Announcement(
                 node,
                 NodeRole.MEMBERSHIP,
                 (address.port() > 0 ? address : new HostPort(address.host(), port)).toString(),
@@ -76,27 +75,27 @@ class MembershipConfiguration {
     }
 
     @Bean
-    ApplicationListener<ContextClosedEvent> closeStreamsOnShutdown(MembershipService rpc) {
-        return _ -> rpc.closeStreams();
+    ApplicationListener<ContextClosedEvent> closeStreamsOnShutdown(MembershipService service) {
+        return _ -> service.closeStreams();
     }
 
     @Bean
-    MeterBinder membershipMeters(ThreadSafeNodeRoster roster, MembershipService rpc) {
-        return registry -> {
+    MeterBinder membershipMeters(NodeRegistry registry, MembershipService service) {
+        return meters -> {
             for (NodeRole role : NodeRole.values()) {
                 for (NodeState state : NodeState.values()) {
                     Gauge.builder(
-                                    "anvil.membership.members",
-                                    () -> roster.view().count(role, state))
+                                    "anvil.membership.services",
+                                    () -> registry.view().count(role, state))
                             .tag("role", role.name().toLowerCase(Locale.ROOT))
                             .tag("state", state.name().toLowerCase(Locale.ROOT))
-                            .description("Services by role and state, as this member sees them")
-                            .register(registry);
+                            .description("Services by role and state, as this peer sees them")
+                            .register(meters);
                 }
             }
-            Gauge.builder("anvil.membership.streams", rpc::streams)
-                    .description("Services that are registered with this member")
-                    .register(registry);
+            Gauge.builder("anvil.membership.streams", service::streams)
+                    .description("Services that are registered with this peer")
+                    .register(meters);
         };
     }
 }

@@ -1,6 +1,6 @@
 package dev.anvil.membership.rpc;
 
-import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
+import static dev.anvil.runtime.failure.RequestArguments.read;
 
 import dev.anvil.admin.v1.ClusterView;
 import dev.anvil.admin.v1.GetViewRequest;
@@ -11,8 +11,8 @@ import dev.anvil.membership.v1.ForgetDrivesRequest;
 import dev.anvil.membership.v1.MembershipServiceGrpc;
 import dev.anvil.membership.view.MembershipView;
 import dev.anvil.membership.view.NodeEntry;
-import dev.anvil.membership.view.RequestedNodeStateChange;
-import dev.anvil.membership.view.ThreadSafeNodeRoster;
+import dev.anvil.membership.view.NodeIntent;
+import dev.anvil.membership.view.NodeRegistry;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
 import dev.anvil.runtime.failure.ServiceFailure;
@@ -26,24 +26,24 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The gRPC service through which services register and watch the roster. */
+/** The gRPC service through which services register and watch the registry. */
 final class MembershipService extends MembershipServiceGrpc.MembershipServiceImplBase {
     /** Each stream uses one waiting virtual thread. */
     static final int MAX_STREAMS = 10_000;
 
-    private final ThreadSafeNodeRoster roster;
+    private final NodeRegistry registry;
     private final Function<MembershipView, ClusterView> toMessage;
-    private final RefusedAnnouncementStatusConverter refusals;
+    private final AnnouncementRefusals refusals;
     private final InstantSource clock;
     private final Set<RegistrationStreamHandler> streams = ConcurrentHashMap.newKeySet();
     private volatile boolean closing;
 
     MembershipService(
-            ThreadSafeNodeRoster roster,
+            NodeRegistry registry,
             Function<MembershipView, ClusterView> toMessage,
-            RefusedAnnouncementStatusConverter refusals,
+            AnnouncementRefusals refusals,
             InstantSource clock) {
-        this.roster = roster;
+        this.registry = registry;
         this.toMessage = toMessage;
         this.refusals = refusals;
         this.clock = clock;
@@ -52,16 +52,16 @@ final class MembershipService extends MembershipServiceGrpc.MembershipServiceImp
     @Override
     public StreamObserver<Announcement> register(StreamObserver<ClusterView> responses) {
         if (closing) {
-            throw new ServiceFailure(Kind.UNAVAILABLE, "CLOSING", "this member is stopping: use another one");
+            throw new ServiceFailure(Kind.UNAVAILABLE, "CLOSING", "this peer is stopping: use another one");
         }
         if (streams.size() >= MAX_STREAMS) {
             throw new ServiceFailure(
                     Kind.EXHAUSTED,
                     "TOO_MANY_STREAMS",
-                    "this member already has " + MAX_STREAMS + " registered services");
+                    "this peer already has " + MAX_STREAMS + " registered services");
         }
         RegistrationStreamHandler stream = new RegistrationStreamHandler(
-                roster, toMessage, (ServerCallStreamObserver<ClusterView>) responses, refusals, streams::remove);
+                registry, toMessage, (ServerCallStreamObserver<ClusterView>) responses, refusals, streams::remove);
         streams.add(stream);
         stream.open();
         return stream;
@@ -69,14 +69,14 @@ final class MembershipService extends MembershipServiceGrpc.MembershipServiceImp
 
     @Override
     public void getView(GetViewRequest request, StreamObserver<ClusterView> responses) {
-        responses.onNext(toMessage.apply(roster.view()));
+        responses.onNext(toMessage.apply(registry.view()));
         responses.onCompleted();
     }
 
     @Override
     public void setNodeState(SetNodeStateRequest request, StreamObserver<ClusterView> responses) {
         NodeId node = read(request.getNodeId(), NodeId::parse);
-        boolean known = roster.view().members().stream()
+        boolean known = registry.view().entries().stream()
                 .map(NodeEntry::announcement)
                 .anyMatch(announcement -> announcement.belongsTo(node));
         if (!known && drivesOf(node).isEmpty()) {
@@ -85,29 +85,28 @@ final class MembershipService extends MembershipServiceGrpc.MembershipServiceImp
                     "NO_SUCH_NODE",
                     "unknown node " + node + ": list the nodes with `anvil admin nodes list`");
         }
-        RequestedNodeStateChange.RequestedState requestedState =
-                ClusterProtoConverter.requestedState(request.getState());
-        roster.addIntent(new RequestedNodeStateChange(
+        NodeIntent.RequestedState requestedState = ClusterProtoConverter.requestedState(request.getState());
+        registry.addIntent(new NodeIntent(
                 node,
                 requestedState,
                 clock.instant(),
-                requestedState == RequestedNodeStateChange.RequestedState.DECOMMISSION ? drivesOf(node) : Set.of()));
-        responses.onNext(toMessage.apply(roster.view()));
+                requestedState == NodeIntent.RequestedState.DECOMMISSION ? drivesOf(node) : Set.of()));
+        responses.onNext(toMessage.apply(registry.view()));
         responses.onCompleted();
     }
 
     @Override
     public void forgetDrives(ForgetDrivesRequest request, StreamObserver<ClusterView> responses) {
-        roster.forgetDrives(request.getDriveIdsList().stream()
+        registry.forgetDrives(request.getDriveIdsList().stream()
                 .map(id -> read(id, DriveId::parse))
                 .collect(Collectors.toSet()));
-        responses.onNext(toMessage.apply(roster.view()));
+        responses.onNext(toMessage.apply(registry.view()));
         responses.onCompleted();
     }
 
     /** Returns the drives of the node with this id, or the one drive that has it. */
     private Set<DriveId> drivesOf(NodeId node) {
-        return roster.view().members().stream()
+        return registry.view().entries().stream()
                 .map(NodeEntry::announcement)
                 .flatMap(announcement -> announcement.drives().stream()
                         .filter(drive -> announcement.belongsTo(node)
@@ -121,7 +120,7 @@ final class MembershipService extends MembershipServiceGrpc.MembershipServiceImp
         return streams.size();
     }
 
-    /** Ends all streams during shutdown, so that their services connect to another member immediately. */
+    /** Ends all streams during shutdown, so that their services connect to another peer immediately. */
     void closeStreams() {
         closing = true;
         streams.forEach(RegistrationStreamHandler::closeForShutdown);

@@ -12,7 +12,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * Settings of the membership service.
  *
  * @param nodeName the name of the node for operators; blank for that of the machine
- * @param publicAddress HOST:PORT at which others reach this member; blank for the address that it listens on
+ * @param publicAddress HOST:PORT at which others reach this peer; blank for the address that it listens on
  */
 @ConfigurationProperties("anvil.membership")
 record MembershipSettings(

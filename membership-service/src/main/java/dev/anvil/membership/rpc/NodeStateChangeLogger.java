@@ -76,22 +76,22 @@ final class NodeStateChangeLogger {
 
     private static Map<String, Node> nodes(MembershipView view) {
         Map<String, List<NodeEntry>> services = new TreeMap<>();
-        for (NodeEntry member : view.members()) {
-            Announcement announcement = member.announcement();
+        for (NodeEntry entry : view.entries()) {
+            Announcement announcement = entry.announcement();
             String name = announcement.processNodeId().isEmpty()
                     ? announcement.node().toString()
                     : announcement.processNodeId();
-            services.computeIfAbsent(name, _ -> new ArrayList<>()).add(member);
+            services.computeIfAbsent(name, _ -> new ArrayList<>()).add(entry);
         }
         Map<String, Node> nodes = new TreeMap<>();
-        services.forEach((name, members) -> {
-            members.sort(Comparator.comparingInt(
-                    member -> ADDRESS_PRIORITY.indexOf(member.announcement().role())));
-            NodeState worst = members.stream()
+        services.forEach((name, entries) -> {
+            entries.sort(Comparator.comparingInt(
+                    entry -> ADDRESS_PRIORITY.indexOf(entry.announcement().role())));
+            NodeState worst = entries.stream()
                     .map(NodeEntry::state)
                     .max(Comparator.naturalOrder())
                     .orElseThrow();
-            nodes.put(name, new Node(members.getFirst().announcement().address(), worst));
+            nodes.put(name, new Node(entries.getFirst().announcement().address(), worst));
         });
         return nodes;
     }
@@ -114,7 +114,7 @@ final class NodeStateChangeLogger {
                         ? "removed: it did not return and has no drives"
                         : "removed: it was stopped and has no drives";
             case UP -> change.before() == null ? "joined" : "reachable again";
-            case JOINING -> "starting, and not connected to the other members yet";
+            case JOINING -> "starting, and not connected to the other peers yet";
             case SUSPECT ->
                 "no heartbeat for " + suspectAfter.toSeconds() + " s, or connection lost: requests wait less for it";
             case DOWN ->

@@ -1,13 +1,13 @@
 package dev.anvil.membership.rpc;
 
-import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
+import static dev.anvil.runtime.failure.RequestArguments.read;
 
 import dev.anvil.admin.v1.ClusterView;
 import dev.anvil.membership.peer.ClusterProtoConverter;
 import dev.anvil.membership.v1.Announcement;
 import dev.anvil.membership.view.MembershipView;
-import dev.anvil.membership.view.ThreadSafeNodeRoster;
-import dev.anvil.membership.view.ThreadSafeNodeRoster.Registration;
+import dev.anvil.membership.view.NodeRegistry;
+import dev.anvil.membership.view.NodeRegistry.Registration;
 import dev.anvil.model.NodeId;
 import dev.anvil.runtime.failure.GrpcStatusConverter;
 import dev.anvil.runtime.failure.ServiceFailure;
@@ -22,7 +22,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles the stream of one service. Announcements go directly to the roster. A virtual thread sends the views: it
+ * Handles the stream of one service. Announcements go directly to the registry. A virtual thread sends the views: it
  * waits until there is a newer view and the client is ready to receive it. Changes in the meantime are combined in the
  * next view, so a slow client costs only one waiting thread.
  */
@@ -41,11 +41,11 @@ final class RegistrationStreamHandler implements StreamObserver<Announcement> {
     /** The stream is closed if the client accepts no view for this long. */
     private static final Duration SEND_TIMEOUT = Duration.ofSeconds(30);
 
-    private final ThreadSafeNodeRoster roster;
+    private final NodeRegistry registry;
     private final Function<MembershipView, ClusterView> toMessage;
     private final Registration registration;
     private final ServerCallStreamObserver<ClusterView> views;
-    private final RefusedAnnouncementStatusConverter refusals;
+    private final AnnouncementRefusals refusals;
     private final Consumer<RegistrationStreamHandler> onEnded;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition signal = lock.newCondition();
@@ -54,14 +54,14 @@ final class RegistrationStreamHandler implements StreamObserver<Announcement> {
     private volatile boolean acceptsChanges;
 
     RegistrationStreamHandler(
-            ThreadSafeNodeRoster roster,
+            NodeRegistry registry,
             Function<MembershipView, ClusterView> toMessage,
             ServerCallStreamObserver<ClusterView> views,
-            RefusedAnnouncementStatusConverter refusals,
+            AnnouncementRefusals refusals,
             Consumer<RegistrationStreamHandler> onEnded) {
-        this.roster = roster;
+        this.registry = registry;
         this.toMessage = toMessage;
-        this.registration = roster.register();
+        this.registration = registry.register();
         this.views = views;
         this.refusals = refusals;
         this.onEnded = onEnded;
@@ -97,7 +97,7 @@ final class RegistrationStreamHandler implements StreamObserver<Announcement> {
         end(registration::leave, views::onCompleted);
     }
 
-    /** Ends the stream because this member stops. The service then connects to another member. */
+    /** Ends the stream because this peer stops. The service then connects to another peer. */
     void closeForShutdown() {
         end(() -> {}, views::onCompleted);
     }
@@ -119,7 +119,7 @@ final class RegistrationStreamHandler implements StreamObserver<Announcement> {
             awaitFirstAnnouncement();
             MembershipView previous = null;
             while (true) {
-                MembershipView view = roster.awaitNewer(previous == null ? -1 : previous.version(), RESEND_INTERVAL);
+                MembershipView view = registry.awaitNewer(previous == null ? -1 : previous.version(), RESEND_INTERVAL);
                 if (!awaitReady() || !send(previous, view)) {
                     return;
                 }
@@ -186,7 +186,7 @@ final class RegistrationStreamHandler implements StreamObserver<Announcement> {
         }
     }
 
-    private void end(Runnable updateRoster, Runnable respond) {
+    private void end(Runnable updateRegistry, Runnable respond) {
         lock.lock();
         try {
             if (ended) {
@@ -198,7 +198,7 @@ final class RegistrationStreamHandler implements StreamObserver<Announcement> {
         } finally {
             lock.unlock();
         }
-        updateRoster.run();
+        updateRegistry.run();
         onEnded.accept(this);
     }
 }

@@ -13,7 +13,7 @@ import java.util.Set;
  *
  * @param processNodeId a node id that all services of one process share; empty for a service that runs alone
  * @param name the name of the node for operators, which is not unique; empty if it has none
- * @param unreachable no other member reaches the address; the member that the node is registered with adds this
+ * @param unreachable no other peer reaches the address; the peer that the node is registered with adds this
  */
 public record Announcement(
         NodeId node,

@@ -18,39 +18,39 @@ import java.util.stream.Collectors;
 final class DuplicateDriveResolver {
     private DuplicateDriveResolver() {}
 
-    static List<NodeEntry> withUniqueDrives(List<NodeEntry> members) {
+    static List<NodeEntry> withUniqueDrives(List<NodeEntry> entries) {
         Map<DriveId, Claim> owners = new HashMap<>();
         int driveCount = 0;
-        for (NodeEntry member : members) {
-            for (DriveView drive : member.announcement().drives()) {
-                owners.merge(drive.id(), new Claim(member, drive.readable()), Claim::preferred);
+        for (NodeEntry entry : entries) {
+            for (DriveView drive : entry.announcement().drives()) {
+                owners.merge(drive.id(), new Claim(entry, drive.readable()), Claim::preferred);
                 driveCount++;
             }
         }
         if (owners.size() == driveCount) {
-            return members;
+            return entries;
         }
-        return members.stream().map(member -> without(member, owners)).toList();
+        return entries.stream().map(entry -> without(entry, owners)).toList();
     }
 
-    private record Claim(NodeEntry member, boolean readable) {
+    private record Claim(NodeEntry entry, boolean readable) {
         private boolean isServed() {
-            return readable && member.state() == NodeState.UP;
+            return readable && entry.state() == NodeState.UP;
         }
 
         Claim preferred(Claim other) {
             if (isServed() != other.isServed()) {
                 return isServed() ? this : other;
             }
-            return member.healthier(other.member) == member ? this : other;
+            return entry.healthier(other.entry) == entry ? this : other;
         }
     }
 
-    private static NodeEntry without(NodeEntry member, Map<DriveId, Claim> owners) {
-        Set<DriveId> ownedByOthers = member.announcement().drives().stream()
+    private static NodeEntry without(NodeEntry entry, Map<DriveId, Claim> owners) {
+        Set<DriveId> ownedByOthers = entry.announcement().drives().stream()
                 .map(DriveView::id)
-                .filter(drive -> requireNonNull(owners.get(drive)).member() != member)
+                .filter(drive -> requireNonNull(owners.get(drive)).entry() != entry)
                 .collect(Collectors.toSet());
-        return new NodeEntry(member.announcement().without(ownedByOthers), member.state(), member.since());
+        return new NodeEntry(entry.announcement().without(ownedByOthers), entry.state(), entry.since());
     }
 }

@@ -13,14 +13,14 @@ import java.util.TreeMap;
  * Nodes with drives that did not return. Operators must know which data is missing, and workers must know which nodes
  * were removed, until no object has a shard on their drives.
  *
- * <p>Members exchange this list, and the later of two entries for a node counts. A node without remaining drives is
- * kept as a hidden entry for a while, so that an older entry of another member does not bring it back.
+ * <p>Peers exchange this list, and the later of two entries for a node counts. A node without remaining drives is
+ * kept as a hidden entry for a while, so that an older entry of another peer does not bring it back.
  */
 final class LostNodes {
     /** Limits the size of the gossip messages. */
     static final int MAX_NODES = 256;
 
-    /** Longer than members are usually disconnected from each other. */
+    /** Longer than peers are usually disconnected from each other. */
     private static final Duration HIDDEN_ENTRY_RETENTION = Duration.ofDays(7);
 
     private final Map<String, NodeEntry> nodes = new TreeMap<>();

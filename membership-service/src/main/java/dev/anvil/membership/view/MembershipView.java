@@ -7,26 +7,25 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The nodes that one member knows, ordered by node id.
+ * The nodes that one peer knows, ordered by node id.
  *
  * @param version increases with every change
  * @param givenUp the drives of decommissioned nodes, including forgotten ones
  * @param draining the drives that are drained, singly or with their nodes
- * @param settling whether the member has just started and may not know all nodes yet; receivers keep an older view
+ * @param settling whether the peer has just started and may not know all nodes yet; receivers keep an older view
  * meanwhile
  */
 public record MembershipView(
-        long version, List<NodeEntry> members, boolean settling, Set<DriveId> givenUp, Set<DriveId> draining) {
+        long version, List<NodeEntry> entries, boolean settling, Set<DriveId> givenUp, Set<DriveId> draining) {
     public MembershipView {
         givenUp = Set.copyOf(givenUp);
         draining = Set.copyOf(draining);
-        members = List.copyOf(members);
+        entries = List.copyOf(entries);
     }
 
     public long count(NodeRole role, NodeState state) {
-        return members.stream()
-                .filter(member ->
-                        member.state() == state && member.announcement().role() == role)
+        return entries.stream()
+                .filter(entry -> entry.state() == state && entry.announcement().role() == role)
                 .count();
     }
 }

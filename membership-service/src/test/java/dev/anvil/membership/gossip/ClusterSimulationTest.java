@@ -32,13 +32,13 @@ class ClusterSimulationTest {
 
     @ParameterizedTest
     @CsvSource({"3, 0.0", "3, 0.2", "7, 0.1", "30, 0.2"})
-    void allMembersDetectFailuresAndAgree(int size, double loss) {
+    void allPeersDetectFailuresAndAgree(int size, double loss) {
         for (int run = 0; run < simulations; run++) {
             SimulatedCluster cluster = new SimulatedCluster(size, loss, seed + run);
             assertThat(cluster.runUntil(TO_MEET, SimulatedCluster::agrees)).isLessThan(TO_MEET);
             cluster.run(Duration.ofSeconds(20));
             assertThat(cluster.runUntil(TO_REFUTE, SimulatedCluster::agrees))
-                    .as("with message loss a member may be suspected for a short time")
+                    .as("with message loss a peer may be suspected for a short time")
                     .isLessThan(TO_REFUTE);
 
             int dead = Math.max(1, size / 5);
@@ -56,7 +56,7 @@ class ClusterSimulationTest {
 
     @ParameterizedTest
     @CsvSource({"3", "34"})
-    void memberThatStartsAfterAFailureKnowsTheFailedOneAsLongAsTheOthers(int size) {
+    void peerThatStartsAfterAFailureKnowsTheFailedOneAsLongAsTheOthers(int size) {
         SimulatedCluster cluster = settled(size);
         Machine dead = cluster.machine(0);
         dead.stopped = true;
@@ -75,7 +75,7 @@ class ClusterSimulationTest {
 
     @RunsIn(Level.MODELS)
     @Test
-    void twoHundredMembersAgree() {
+    void twoHundredPeersAgree() {
         assertLargeClusterAgrees(200, seed);
     }
 
@@ -99,7 +99,7 @@ class ClusterSimulationTest {
 
     @ParameterizedTest
     @CsvSource({"3, 3400", "32, 3400", "33, 3700", "70, 3700"})
-    void allMembersSuspectAFailedOneAfterThreeSeconds(int size, int millis) {
+    void allPeersSuspectAFailedOneAfterThreeSeconds(int size, int millis) {
         SimulatedCluster cluster = settled(size);
         Machine failed = cluster.machine(0);
         failed.stopped = true;
@@ -124,13 +124,13 @@ class ClusterSimulationTest {
             cluster.machines().forEach(machine -> machine.side = 0);
             assertAgreesWithin(TO_HEAL, cluster);
             assertThat(cluster.machines().subList(cut, LARGE))
-                    .as("only the other side considers a member down")
+                    .as("only the other side considers a peer down")
                     .allMatch(machine -> machine.timesDown <= cut);
         }
     }
 
     @Test
-    void largeClusterKeepsTheFullRateWhileAMemberHasAnEarlierRelease() {
+    void largeClusterKeepsTheFullRateWhileAPeerHasAnEarlierRelease() {
         SimulatedCluster cluster = new SimulatedCluster(LARGE, 0, seed);
         Machine last = cluster.machine(0);
         last.earlierRelease = true;
@@ -182,7 +182,7 @@ class ClusterSimulationTest {
     }
 
     @Test
-    void suspendedMemberReturnsWithoutSuspectingOthers() {
+    void suspendedPeerReturnsWithoutSuspectingOthers() {
         SimulatedCluster cluster = new SimulatedCluster(7, 0.05, seed);
         cluster.run(TO_MEET);
         Machine suspended = cluster.machine(3);

@@ -16,9 +16,9 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class FailureDetectorTest {
-    private static final MemberId SELF = new MemberId("self");
-    private static final MemberId OTHER = new MemberId("other");
-    private static final MemberId THIRD = new MemberId("third");
+    private static final PeerName SELF = new PeerName("self");
+    private static final PeerName OTHER = new PeerName("other");
+    private static final PeerName THIRD = new PeerName("third");
 
     private final Instant start = Instant.parse("2026-01-01T00:00:00Z");
     private final FailureDetector cluster =
@@ -38,16 +38,16 @@ class FailureDetectorTest {
             new Announcement(NodeId.create(), NodeRole.GATEWAY, "a:2", "", List.of(), "", ""), NodeState.UP, start);
 
     @Test
-    void memberIsUpAfterItsFirstHeartbeat() {
+    void peerIsUpAfterItsFirstHeartbeat() {
         assertThat(cluster.receive(heartbeat(OTHER, 1, 1), at(0))).isEmpty();
 
         assertThat(cluster.states()).containsEntry(OTHER, NodeState.UP);
-        assertThat(cluster.members()).containsExactly(storage, gateway);
+        assertThat(cluster.entries()).containsExactly(storage, gateway);
         assertThat(cluster.neighbours()).containsEntry(OTHER, List.of("at-other"));
     }
 
     @Test
-    void silentMemberIsPingedThenSuspectThenDownThenForgotten() {
+    void silentPeerIsPingedThenSuspectThenDownThenForgotten() {
         cluster.receive(heartbeat(OTHER, 1, 1), at(0));
         cluster.receive(heartbeat(THIRD, 1, 1), at(0));
         receiveAll(THIRD, 1, 2);
@@ -59,7 +59,7 @@ class FailureDetectorTest {
         cluster.receive(heartbeat(THIRD, 1, 3), at(3));
         cluster.tick(at(3));
         assertThat(cluster.states()).containsEntry(OTHER, NodeState.SUSPECT);
-        assertThat(cluster.members().getFirst().state()).isEqualTo(NodeState.SUSPECT);
+        assertThat(cluster.entries().getFirst().state()).isEqualTo(NodeState.SUSPECT);
         assertThat(nextHeartbeat(4).failureReports()).containsExactly(new FailureReport(OTHER, 1, false));
         for (int second = 4; second < 600; second++) {
             cluster.receive(heartbeat(THIRD, 1, second), at(second));
@@ -71,10 +71,10 @@ class FailureDetectorTest {
     }
 
     @Test
-    void largeClusterAdoptsAFewReportsButNotThoseOfAMemberThatWasCutOff() {
+    void largeClusterAdoptsAFewReportsButNotThoseOfAPeerThatWasCutOff() {
         FailureReport[] all = new FailureReport[FailureDetector.MAX_SMALL_CLUSTER];
         for (int i = 0; i < all.length; i++) {
-            all[i] = new FailureReport(new MemberId("member" + i), 1, true);
+            all[i] = new FailureReport(new PeerName("member" + i), 1, true);
             cluster.receive(heartbeat(all[i].peer(), 1, 1), at(0));
         }
         cluster.receive(heartbeat(OTHER, 1, 1), at(0));
@@ -112,8 +112,8 @@ class FailureDetectorTest {
     }
 
     @Test
-    void memberRefutesASuspicionAtOnce() {
-        MemberHeartbeat before = nextHeartbeat(1);
+    void peerRefutesASuspicionAtOnce() {
+        PeerHeartbeat before = nextHeartbeat(1);
         FailureReport report = new FailureReport(SELF, before.incarnation(), false);
 
         cluster.receive(heartbeat(OTHER, 1, 1, SelfReportedStatus.UP, report), at(1));
@@ -123,7 +123,7 @@ class FailureDetectorTest {
     }
 
     @Test
-    void reportOfADownMemberIsAcceptedForSuspectsOnly() {
+    void reportOfADownPeerIsAcceptedForSuspectsOnly() {
         cluster.receive(heartbeat(OTHER, 1, 1), at(0));
         cluster.receive(heartbeat(THIRD, 1, 1, SelfReportedStatus.UP, new FailureReport(OTHER, 1, true)), at(1));
         assertThat(cluster.states()).containsEntry(OTHER, NodeState.UP);
@@ -134,12 +134,12 @@ class FailureDetectorTest {
     }
 
     @Test
-    void leavingMemberIsDownAtOnce() {
+    void leavingPeerIsDownAtOnce() {
         cluster.receive(heartbeat(OTHER, 1, 1), at(0));
         cluster.receive(heartbeat(OTHER, 1, 2, SelfReportedStatus.LEAVING), at(1));
 
         assertThat(cluster.states()).containsEntry(OTHER, NodeState.DOWN);
-        assertThat(cluster.members()).containsExactly(new NodeEntry(storage.announcement(), NodeState.DOWN, at(1)));
+        assertThat(cluster.entries()).containsExactly(new NodeEntry(storage.announcement(), NodeState.DOWN, at(1)));
     }
 
     @Test
@@ -156,7 +156,7 @@ class FailureDetectorTest {
     @Test
     void secondProcessWithTheSameKeyIsRefused() {
         cluster.receive(heartbeat(OTHER, 5, 1), at(0));
-        MemberHeartbeat twin = new MemberHeartbeat(
+        PeerHeartbeat twin = new PeerHeartbeat(
                 OTHER,
                 List.of("elsewhere"),
                 "",
@@ -184,9 +184,9 @@ class FailureDetectorTest {
     }
 
     @Test
-    void drivesOfARestartingMemberStayKnown() {
+    void drivesOfARestartingPeerStayKnown() {
         cluster.receive(heartbeat(OTHER, 5, 1), at(0));
-        MemberHeartbeat empty = new MemberHeartbeat(
+        PeerHeartbeat empty = new PeerHeartbeat(
                 OTHER,
                 List.of("at-other"),
                 "",
@@ -201,14 +201,14 @@ class FailureDetectorTest {
                 List.of(),
                 1);
         cluster.receive(empty, at(1));
-        assertThat(cluster.members()).containsExactly(new NodeEntry(storage.announcement(), NodeState.DOWN, at(1)));
+        assertThat(cluster.entries()).containsExactly(new NodeEntry(storage.announcement(), NodeState.DOWN, at(1)));
 
         cluster.receive(heartbeatOf(OTHER, 2, 6, 2, start), at(2));
-        assertThat(cluster.members()).containsExactly(storage, gateway);
+        assertThat(cluster.entries()).containsExactly(storage, gateway);
     }
 
     @Test
-    void joiningMemberIsUpAfterTheFirstContact() {
+    void joiningPeerIsUpAfterTheFirstContact() {
         FailureDetector joining = new FailureDetector(SELF, true, SimulatedCluster.TIMINGS, start, new Random(1));
         joining.tick(at(1));
         assertThat(joining.isJoining()).isTrue();
@@ -234,7 +234,7 @@ class FailureDetectorTest {
     @Test
     void memoryIsBounded() {
         for (int i = 0; i < FailureDetector.MAX_PEERS; i++) {
-            assertThat(cluster.receive(heartbeat(new MemberId("p" + i), 1, 1), at(0)))
+            assertThat(cluster.receive(heartbeat(new PeerName("p" + i), 1, 1), at(0)))
                     .isEmpty();
         }
         assertThat(cluster.receive(heartbeat(OTHER, 1, 1), at(0))).contains(MessageDropReason.FULL);
@@ -246,7 +246,7 @@ class FailureDetectorTest {
         }
     }
 
-    private void receiveAll(MemberId peer, int from, int to) {
+    private void receiveAll(PeerName peer, int from, int to) {
         for (int second = from; second <= to; second++) {
             cluster.receive(heartbeat(peer, 1, second), at(second));
             if (second < to) {
@@ -255,16 +255,16 @@ class FailureDetectorTest {
         }
     }
 
-    private MemberHeartbeat nextHeartbeat(int second) {
+    private PeerHeartbeat nextHeartbeat(int second) {
         return cluster.nextHeartbeat(List.of(), "", List.of(), at(second));
     }
 
-    private MemberHeartbeat heartbeat(MemberId peer, long incarnation, long sequence) {
+    private PeerHeartbeat heartbeat(PeerName peer, long incarnation, long sequence) {
         return heartbeat(peer, incarnation, sequence, SelfReportedStatus.UP);
     }
 
-    private MemberHeartbeat heartbeatOf(MemberId peer, long instance, long incarnation, long sequence, Instant when) {
-        return new MemberHeartbeat(
+    private PeerHeartbeat heartbeatOf(PeerName peer, long instance, long incarnation, long sequence, Instant when) {
+        return new PeerHeartbeat(
                 peer,
                 List.of("at-" + peer),
                 "",
@@ -280,13 +280,13 @@ class FailureDetectorTest {
                 1);
     }
 
-    private MemberHeartbeat heartbeat(
-            MemberId peer,
+    private PeerHeartbeat heartbeat(
+            PeerName peer,
             long incarnation,
             long sequence,
             SelfReportedStatus status,
             FailureReport... failureReports) {
-        return new MemberHeartbeat(
+        return new PeerHeartbeat(
                 peer,
                 List.of("at-" + peer),
                 "",

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anvil.admin.v1.ClusterView;
 import dev.anvil.libp2p.hostkey.HostKey;
 import dev.anvil.membership.peer.ClusterProtoConverter;
-import dev.anvil.membership.peer.MemberHeartbeatCodec;
+import dev.anvil.membership.peer.HeartbeatCodec;
 import dev.anvil.membership.view.Announcement;
 import dev.anvil.membership.view.MembershipView;
 import dev.anvil.membership.view.NodeEntry;
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Prints what one member receives from the others and sends to a service, for nodes with all roles and 12 drives. */
+/** Prints what one peer receives from the others and sends to a service, for nodes with all roles and 12 drives. */
 @RunsIn(Level.BY_HAND)
 class MembershipCostSpeedTest {
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
@@ -92,10 +92,10 @@ class MembershipCostSpeedTest {
     }
 
     private static int heartbeatBytes() {
-        MemberId member = new MemberId(HostKey.generate().peerId().toString());
-        MemberHeartbeat heartbeat = new FailureDetector(member, false, SimulatedCluster.TIMINGS, START, Seed.random())
+        PeerName name = new PeerName(HostKey.generate().peerId().toString());
+        PeerHeartbeat heartbeat = new FailureDetector(name, false, SimulatedCluster.TIMINGS, START, Seed.random())
                 .nextHeartbeat(List.of(address()), "203.0.113.1:50051", servicesOfANode(), START);
-        return new MemberHeartbeatCodec(ClusterSecret.of("a1".repeat(32)), "us-east-1").encode(heartbeat).length;
+        return new HeartbeatCodec(ClusterSecret.of("a1".repeat(32)), "us-east-1").encode(heartbeat).length;
     }
 
     private static String address() {

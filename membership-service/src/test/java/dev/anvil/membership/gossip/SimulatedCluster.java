@@ -14,8 +14,8 @@ import java.util.SplittableRandom;
 import java.util.function.Predicate;
 
 /**
- * Members with different clocks in a network with loss, delay and partitions. The seed determines everything. Pings
- * need a connection between neighbours. Gossipsub is not simulated: a heartbeat goes straight to every member.
+ * Peers with different clocks in a network with loss, delay and partitions. The seed determines everything. Pings
+ * need a connection between neighbours. Gossipsub is not simulated: a heartbeat goes straight to every peer.
  */
 final class SimulatedCluster {
     static final GossipTimings TIMINGS = new GossipTimings(
@@ -32,21 +32,21 @@ final class SimulatedCluster {
     /** One machine. Its state is lost when it stops. */
     static final class Machine {
         final int number;
-        final MemberId name;
+        final PeerName name;
         Duration skew;
         int side;
         boolean stopped;
         FailureDetector cluster;
-        /** How often a running member considered it down. */
+        /** How often a running peer considered it down. */
         int timesDown;
 
         int timesSuspect;
-        /** An earlier release announces no interval factor, ignores that of others, and cannot be asked for members. */
+        /** An earlier release announces no interval factor, ignores that of others, and cannot be asked for peers. */
         boolean earlierRelease;
 
         private long observedRevision = -1;
-        private Set<MemberId> neighbours = Set.of();
-        private Map<MemberId, NodeState> notUp = Map.of();
+        private Set<PeerName> neighbours = Set.of();
+        private Map<PeerName, NodeState> notUp = Map.of();
 
         Machine(int number, Duration skew, FailureDetector cluster) {
             this.number = number;
@@ -71,7 +71,7 @@ final class SimulatedCluster {
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
     private long order;
 
-    /** What all members together have received. */
+    /** What all peers together have received. */
     long heartbeats;
 
     long pings;
@@ -86,8 +86,8 @@ final class SimulatedCluster {
     }
 
     /** Like real ids, the names have no relation to the order of the machines. */
-    private static MemberId nameOf(int number) {
-        return new MemberId("%08x-%d".formatted(new SplittableRandom(number).nextInt(), number));
+    private static PeerName nameOf(int number) {
+        return new PeerName("%08x-%d".formatted(new SplittableRandom(number).nextInt(), number));
     }
 
     private FailureDetector fresh(int number, Duration skew) {
@@ -144,24 +144,24 @@ final class SimulatedCluster {
                 case FailureDetectorAction.Ping ping -> ping(machine, machine, find(ping.peer()));
                 case FailureDetectorAction.PingThrough through ->
                     through.helpers().forEach(helper -> ping(machine, find(helper), find(through.peer())));
-                case FailureDetectorAction.FetchMembers _ -> fetch(machine);
+                case FailureDetectorAction.FetchPeers _ -> fetch(machine);
             }
         }
         observe(machine);
     }
 
-    private void publish(Machine from, MemberHeartbeat heartbeat) {
+    private void publish(Machine from, PeerHeartbeat heartbeat) {
         for (Machine to : machines) {
             if (to != from && arrives(from, to)) {
                 heartbeats++;
-                MemberHeartbeat read = from.earlierRelease || to.earlierRelease ? withoutFactor(heartbeat) : heartbeat;
+                PeerHeartbeat read = from.earlierRelease || to.earlierRelease ? withoutFactor(heartbeat) : heartbeat;
                 later(to, () -> to.cluster.receive(read, clockOf(to)));
             }
         }
     }
 
-    private static MemberHeartbeat withoutFactor(MemberHeartbeat heartbeat) {
-        return new MemberHeartbeat(
+    private static PeerHeartbeat withoutFactor(PeerHeartbeat heartbeat) {
+        return new PeerHeartbeat(
                 heartbeat.peer(),
                 heartbeat.addresses(),
                 heartbeat.publicAddress(),
@@ -184,8 +184,8 @@ final class SimulatedCluster {
         }
         Machine source = connected.get(random.nextInt(connected.size()));
         if (!source.earlierRelease && answers(asking, source)) {
-            List<FetchedMember> all = source.cluster.membersAfter("", clockOf(source));
-            later(asking, () -> all.forEach(member -> asking.cluster.receiveFetched(member, clockOf(asking))));
+            List<FetchedPeer> all = source.cluster.peersAfter("", clockOf(source));
+            later(asking, () -> all.forEach(peer -> asking.cluster.receiveFetched(peer, clockOf(asking))));
         }
     }
 
@@ -223,19 +223,19 @@ final class SimulatedCluster {
         }));
     }
 
-    private Machine find(MemberId name) {
+    private Machine find(PeerName name) {
         return machines.get(Integer.parseInt(name.value().substring(name.value().indexOf('-') + 1)));
     }
 
-    /** Like a real member, it reads the state only after the revision has changed. */
+    /** Like a real peer, it reads the state only after the revision has changed. */
     private void observe(Machine observer) {
         if (observer.observedRevision == observer.cluster.revision()) {
             return;
         }
         observer.observedRevision = observer.cluster.revision();
         observer.neighbours = Set.copyOf(observer.cluster.neighbours().keySet());
-        Map<MemberId, NodeState> states = observer.cluster.states();
-        Map<MemberId, NodeState> notUp = new HashMap<>();
+        Map<PeerName, NodeState> states = observer.cluster.states();
+        Map<PeerName, NodeState> notUp = new HashMap<>();
         states.forEach((peer, state) -> {
             if (state != NodeState.UP) {
                 notUp.put(peer, state);
@@ -248,17 +248,17 @@ final class SimulatedCluster {
         observer.notUp = notUp;
     }
 
-    /** Returns whether all running members agree: running machines are up, stopped ones down. */
+    /** Returns whether all running peers agree: running machines are up, stopped ones down. */
     boolean agrees() {
         return machines.stream().filter(machine -> !machine.stopped).allMatch(this::isRight);
     }
 
     private boolean isRight(Machine observer) {
-        Map<MemberId, NodeState> states = observer.cluster.states();
+        Map<PeerName, NodeState> states = observer.cluster.states();
         return machines.stream()
                 .filter(machine -> machine != observer)
                 .allMatch(machine -> machine.stopped
-                        // Members that started later do not know the machine.
+                        // Peers that started later do not know the machine.
                         ? states.getOrDefault(machine.name, NodeState.DOWN) == NodeState.DOWN
                         : states.get(machine.name) == NodeState.UP);
     }

@@ -6,7 +6,7 @@ import dev.anvil.libp2p.address.Multiaddr;
 import dev.anvil.libp2p.host.Host;
 import dev.anvil.libp2p.host.HostSettings;
 import dev.anvil.libp2p.hostkey.HostKey;
-import dev.anvil.membership.gossip.MemberId;
+import dev.anvil.membership.gossip.PeerName;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import java.util.List;
@@ -24,11 +24,11 @@ class ClusterConnectionsIT {
     void duplicatedAddressHasOneConnection() {
         try (Host host = new Host(HostKey.generate(), HostSettings.listeningOn("test", Multiaddr.parse(ADDRESS)))) {
             ClusterConnections connections = new ClusterConnections(host);
-            MemberId member = new MemberId(HostKey.generate().peerId().toString());
+            PeerName name = new PeerName(HostKey.generate().peerId().toString());
 
             assertThatCode(() -> {
                         for (int i = 0; i < 5_000; i++) {
-                            connections.updateMembers(Map.of(member, List.of(ADDRESS, ADDRESS)));
+                            connections.updatePeers(Map.of(name, List.of(ADDRESS, ADDRESS)));
                         }
                     })
                     .doesNotThrowAnyException();

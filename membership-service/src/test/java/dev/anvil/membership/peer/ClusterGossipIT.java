@@ -17,15 +17,15 @@ import dev.anvil.libp2p.host.HostSettings;
 import dev.anvil.libp2p.host.PeerListener;
 import dev.anvil.libp2p.hostkey.HostKey;
 import dev.anvil.libp2p.hostkey.PeerId;
-import dev.anvil.membership.gossip.FetchedMember;
-import dev.anvil.membership.gossip.MemberHeartbeat;
-import dev.anvil.membership.gossip.MemberId;
+import dev.anvil.membership.gossip.FetchedPeer;
+import dev.anvil.membership.gossip.PeerHeartbeat;
+import dev.anvil.membership.gossip.PeerName;
 import dev.anvil.membership.gossip.SelfReportedStatus;
 import dev.anvil.membership.view.Announcement;
 import dev.anvil.membership.view.NodeEntry;
-import dev.anvil.membership.view.RequestedNodeStateChange;
+import dev.anvil.membership.view.NodeIntent;
+import dev.anvil.membership.view.NodeRegistry;
 import dev.anvil.membership.view.SilentNodeTimeouts;
-import dev.anvil.membership.view.ThreadSafeNodeRoster;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
 import dev.anvil.runtime.background.BackgroundTask;
@@ -67,7 +67,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members over real sockets, and hosts without the cluster secret. */
+/** Peers over real sockets, and hosts without the cluster secret. */
 @Timeout(300)
 @RunsIn(Level.CI)
 class ClusterGossipIT {
@@ -89,7 +89,7 @@ class ClusterGossipIT {
         final NodeId node = NodeId.create();
         final Path data = folder.resolve(node.toString());
         final SimpleMeterRegistry meters = new SimpleMeterRegistry();
-        final ThreadSafeNodeRoster roster = new ThreadSafeNodeRoster(
+        final NodeRegistry registry = new NodeRegistry(
                 new SilentNodeTimeouts(
                         Duration.ofSeconds(60),
                         Duration.ofSeconds(70),
@@ -120,19 +120,20 @@ class ClusterGossipIT {
                     Duration.ofMinutes(1),
                     Duration.ofSeconds(30));
             host = host(settings.listenAddresses());
-            gossip = new ClusterGossip(settings, InstantSource.system(), roster, host, secret, memory, meters);
-            roster.register().announce(new Announcement(node, NodeRole.GATEWAY, "127.0.0.1:1", "", List.of(), "", ""));
+            gossip = new ClusterGossip(settings, InstantSource.system(), registry, host, secret, memory, meters);
+            registry.register()
+                    .announce(new Announcement(node, NodeRole.GATEWAY, "127.0.0.1:1", "", List.of(), "", ""));
             gossip.start();
             open.add(gossip);
         }
 
         long upNodes() {
-            return roster.view().count(NodeRole.GATEWAY, NodeState.UP);
+            return registry.view().count(NodeRole.GATEWAY, NodeState.UP);
         }
 
-        /** Returns when the member has processed and stored the request. */
-        void request(RequestedNodeStateChange.RequestedState requestedState) {
-            roster.addIntent(new RequestedNodeStateChange(node, requestedState, Instant.now(), Set.of()));
+        /** Returns when the peer has processed and stored the request. */
+        void request(NodeIntent.RequestedState requestedState) {
+            registry.addIntent(new NodeIntent(node, requestedState, Instant.now(), Set.of()));
             await().until(() -> {
                 try {
                     Path intents = data.resolve("intents");
@@ -163,16 +164,14 @@ class ClusterGossipIT {
     }
 
     @Test
-    void allMembersHaveTheSameViewAndNoticeAShutdown() throws InterruptedException {
+    void allPeersHaveTheSameViewAndNoticeAShutdown() throws InterruptedException {
         Participant first = new Participant(OURS, "");
         Participant second = new Participant(OURS, first.gossip.address());
         Participant third = new Participant(OURS, second.gossip.address());
         await().until(() -> first.upNodes() == 3 && second.upNodes() == 3 && third.upNodes() == 3);
-        third.roster.addIntent(new RequestedNodeStateChange(
-                first.node, RequestedNodeStateChange.RequestedState.DRAIN, Instant.now(), Set.of()));
-        await().until(() -> second.roster.view().count(NodeRole.GATEWAY, NodeState.DRAINING) == 1);
-        third.roster.addIntent(new RequestedNodeStateChange(
-                first.node, RequestedNodeStateChange.RequestedState.SERVE, Instant.now(), Set.of()));
+        third.registry.addIntent(new NodeIntent(first.node, NodeIntent.RequestedState.DRAIN, Instant.now(), Set.of()));
+        await().until(() -> second.registry.view().count(NodeRole.GATEWAY, NodeState.DRAINING) == 1);
+        third.registry.addIntent(new NodeIntent(first.node, NodeIntent.RequestedState.SERVE, Instant.now(), Set.of()));
         await().until(() -> first.upNodes() == 3 && second.upNodes() == 3);
         Announcement drives = new Announcement(
                 NodeId.create(),
@@ -182,16 +181,16 @@ class ClusterGossipIT {
                 List.of(new DriveView(DriveId.create(), 1, 0, true, true)),
                 "",
                 "");
-        third.roster.addLost(List.of(new NodeEntry(drives, NodeState.LOST, Instant.now())));
-        await().until(() -> first.roster.view().count(NodeRole.STORAGE, NodeState.LOST) == 1);
-        long version = first.roster.view().version();
+        third.registry.addLost(List.of(new NodeEntry(drives, NodeState.LOST, Instant.now())));
+        await().until(() -> first.registry.view().count(NodeRole.STORAGE, NodeState.LOST) == 1);
+        long version = first.registry.view().version();
 
         open.remove(third.gossip);
         third.gossip.close();
 
         await().until(() -> first.upNodes() == 2 && second.upNodes() == 2);
-        assertThat(first.roster.view().version()).isGreaterThan(version);
-        assertThat(first.roster.view().members())
+        assertThat(first.registry.view().version()).isGreaterThan(version);
+        assertThat(first.registry.view().entries())
                 .extracting(NodeEntry::announcement)
                 .extracting(Announcement::node)
                 .doesNotContain(third.node);
@@ -200,7 +199,7 @@ class ClusterGossipIT {
     @RunsIn(Level.NODES)
     @Test
     void largeClusterNeedsFewConnectionsAndNoticesACrash() throws InterruptedException {
-        // All members share the processors of this machine.
+        // All peers share the processors of this machine.
         gossipEvery = Duration.ofSeconds(8);
         suspectAfter = Duration.ofSeconds(30);
         Duration limit = Duration.ofMinutes(3);
@@ -210,12 +209,10 @@ class ClusterGossipIT {
         while (all.size() < size) {
             all.add(new Participant(OURS, all.get(all.size() / 2).gossip.address()));
         }
-        await().atMost(limit).until(() -> all.stream().allMatch(member -> member.upNodes() == size));
+        await().atMost(limit).until(() -> all.stream().allMatch(peer -> peer.upNodes() == size));
         await().atMost(limit)
-                .until(() -> all.stream()
-                                .mapToInt(member -> member.gossip.connections())
-                                .sum()
-                        <= 14 * size);
+                .until(() ->
+                        all.stream().mapToInt(peer -> peer.gossip.connections()).sum() <= 14 * size);
 
         Participant crashed = all.removeLast();
         crashed.gossip.task().stop();
@@ -223,17 +220,17 @@ class ClusterGossipIT {
 
         await().atMost(limit)
                 .until(() -> all.stream()
-                        .allMatch(member -> member.upNodes() == size - 1
-                                && member.roster.view().count(NodeRole.GATEWAY, NodeState.DOWN) == 1));
+                        .allMatch(peer -> peer.upNodes() == size - 1
+                                && peer.registry.view().count(NodeRole.GATEWAY, NodeState.DOWN) == 1));
     }
 
     @Test
-    void onlyMembersCanFetchTheHeartbeatsOfALargeCluster() throws Exception {
-        List<FetchedMember> known = Stream.generate(
-                        () -> new MemberId(HostKey.generate().peerId().toString()))
+    void onlyPeersCanFetchTheHeartbeatsOfALargeCluster() throws Exception {
+        List<FetchedPeer> known = Stream.generate(
+                        () -> new PeerName(HostKey.generate().peerId().toString()))
                 .limit(300)
                 .sorted()
-                .map(id -> new MemberHeartbeat(
+                .map(id -> new PeerHeartbeat(
                         id,
                         Collections.nCopies(8, "a".repeat(200)),
                         "",
@@ -247,42 +244,42 @@ class ClusterGossipIT {
                         List.of(),
                         List.of(),
                         19))
-                .map(heartbeat -> new FetchedMember(
+                .map(heartbeat -> new FetchedPeer(
                         heartbeat,
                         heartbeat.peer().hashCode() % 2 == 0 ? Optional.empty() : Optional.of(Duration.ofMinutes(1))))
                 .toList();
         Host source = host(List.of(Multiaddr.parse("/ip4/127.0.0.1/udp/0/quic-v1")));
         Host asking = host(List.of(Multiaddr.parse("/ip4/127.0.0.1/udp/0/quic-v1")));
         open.addAll(List.of(source, asking));
-        MemberHeartbeatCodec codec = new MemberHeartbeatCodec(OURS, "here");
-        List<PeerId> members = new CopyOnWriteArrayList<>();
-        var _ = new MemberFetcher(
+        HeartbeatCodec codec = new HeartbeatCodec(OURS, "here");
+        List<PeerId> peers = new CopyOnWriteArrayList<>();
+        var _ = new HeartbeatFetcher(
                 source,
-                members::contains,
+                peers::contains,
                 codec,
                 after -> known.stream()
-                        .filter(member -> member.heartbeat().peer().value().compareTo(after) > 0)
+                        .filter(peer -> peer.heartbeat().peer().value().compareTo(after) > 0)
                         .toList());
-        MemberFetcher fetcher = new MemberFetcher(asking, _ -> true, codec, _ -> List.of());
+        HeartbeatFetcher fetcher = new HeartbeatFetcher(asking, _ -> true, codec, _ -> List.of());
         asking.start().dial(source.start().addresses().getFirst());
 
         assertThatThrownBy(() -> fetcher.fetchFrom(source.peerId())).isInstanceOf(ExchangeException.class);
-        members.add(asking.peerId());
+        peers.add(asking.peerId());
         await().ignoreException(ExchangeException.class)
                 .until(() -> fetcher.fetchFrom(source.peerId()).equals(known));
     }
 
     @Test
-    void otherMembersLearnThatDrivesAreUnreachable() throws Exception {
+    void otherPeersLearnThatDrivesAreUnreachable() throws Exception {
         Participant first = new Participant(OURS, "");
         Participant second = new Participant(OURS, first.gossip.address());
         await().until(() -> first.upNodes() == 2 && second.upNodes() == 2);
         NodeId storage = NodeId.create();
-        String process = KeyDerivedNodeId.of(second.host.peerId()).node().toString();
+        String process = OwnNodeId.of(second.host.peerId()).node().toString();
         BiConsumer<String, Boolean> announceAndAwait = (address, unreachable) -> {
-            ThreadSafeNodeRoster.Registration registration = second.roster.register();
+            NodeRegistry.Registration registration = second.registry.register();
             registration.announce(new Announcement(storage, NodeRole.STORAGE, address, "", List.of(), process, ""));
-            await().until(() -> first.roster.view().members().stream()
+            await().until(() -> first.registry.view().entries().stream()
                     .map(NodeEntry::announcement)
                     .anyMatch(node -> node.address().equals(address) && node.unreachable() == unreachable));
             registration.leave();
@@ -297,11 +294,11 @@ class ClusterGossipIT {
     }
 
     @Test
-    void memberPublishesNothingWhileItIsAlone() throws InterruptedException {
+    void peerPublishesNothingWhileItIsAlone() throws InterruptedException {
         Participant first = new Participant(OURS, "");
 
-        first.request(RequestedNodeStateChange.RequestedState.DRAIN);
-        first.request(RequestedNodeStateChange.RequestedState.SERVE);
+        first.request(NodeIntent.RequestedState.DRAIN);
+        first.request(NodeIntent.RequestedState.SERVE);
 
         assertThat(first.gossip.gossipCount(GossipMetric.PUBLISHED)).isZero();
         Participant second = new Participant(OURS, first.gossip.address());
@@ -309,7 +306,7 @@ class ClusterGossipIT {
     }
 
     @Test
-    void memberWithAnotherSecretIsExcluded() throws InterruptedException {
+    void peerWithAnotherSecretIsExcluded() throws InterruptedException {
         Participant first = new Participant(OURS, "");
         Participant second = new Participant(OURS, first.gossip.address());
         Participant stranger = new Participant(THEIRS, first.gossip.address());
@@ -321,7 +318,7 @@ class ClusterGossipIT {
                 .isPresent());
 
         assertThat(stranger.gossip.states()).isEmpty();
-        assertThat(stranger.roster.view().members())
+        assertThat(stranger.registry.view().entries())
                 .extracting(NodeEntry::state)
                 .containsExactly(NodeState.JOINING);
         assertThat(first.gossip.states()).hasSize(1);
@@ -390,7 +387,7 @@ class ClusterGossipIT {
     }
 
     @Test
-    void memberThatProvesTheOldSecretIsDisconnectedAfterARotation() throws InterruptedException {
+    void peerThatProvesTheOldSecretIsDisconnectedAfterARotation() throws InterruptedException {
         String old = "a1".repeat(32);
         String fresh = "c3".repeat(32);
         LiveSecret secret = new LiveSecret(List.of(old));
@@ -413,7 +410,7 @@ class ClusterGossipIT {
         Gossip gossip = Gossip.startOn(host, GossipSettings.DEFAULT.byAdmissionOnly());
         open.add(gossip);
         LogRateLimiter logLimiter = new LogRateLimiter(InstantSource.system());
-        GossipPeerAuthenticator admission = new GossipPeerAuthenticator(
+        PeerAuthenticator authenticator = new PeerAuthenticator(
                 host,
                 gossip,
                 OURS,
@@ -422,17 +419,17 @@ class ClusterGossipIT {
                 new MemoryBudget(512 << 20, 512 << 20).openShare("peers", MemoryArea.DIRECT, 4),
                 false,
                 () -> {});
-        host.addListener(admission);
+        host.addListener(authenticator);
         gossip.subscribe(TOPIC, MessageValidator.ACCEPT_ALL, _ -> {});
         host.start();
         host.dial(Multiaddr.parse(first.gossip.address()));
-        MemberId self = new MemberId(host.peerId().toString());
-        MemberHeartbeatCodec ours = new MemberHeartbeatCodec(OURS, "here");
+        PeerName self = new PeerName(host.peerId().toString());
+        HeartbeatCodec ours = new HeartbeatCodec(OURS, "here");
         Instant now = Instant.now();
 
         // A frame that is published before the other side's subscription is known is not delivered.
         await().until(() -> {
-            publish(gossip, new MemberHeartbeatCodec(THEIRS, "here").encode(heartbeat(self, 1, now)));
+            publish(gossip, new HeartbeatCodec(THEIRS, "here").encode(heartbeat(self, 1, now)));
             return first.dropped("signature") > 0;
         });
         publish(gossip, ours.encode(heartbeat(self, 2, now.minusSeconds(100))));
@@ -453,8 +450,8 @@ class ClusterGossipIT {
         }
     }
 
-    private static MemberHeartbeat heartbeat(MemberId self, long sequence, Instant when) {
-        return new MemberHeartbeat(
+    private static PeerHeartbeat heartbeat(PeerName self, long sequence, Instant when) {
+        return new PeerHeartbeat(
                 self,
                 List.of(),
                 "",

@@ -86,17 +86,17 @@ class NodeStateChangeLoggerTest {
     private static List<NodeEntry> node(int number, NodeState state) {
         String host = "host-" + number;
         return List.of(
-                member(number, NodeRole.STORAGE, ":50071", host, state),
-                member(number, NodeRole.GATEWAY, ":50051", host, state));
+                entry(number, NodeRole.STORAGE, ":50071", host, state),
+                entry(number, NodeRole.GATEWAY, ":50051", host, state));
     }
 
-    private static NodeEntry member(int number, NodeRole role, String port, String host, NodeState state) {
+    private static NodeEntry entry(int number, NodeRole role, String port, String host, NodeState state) {
         NodeId id = new NodeId(new UUID(number, role.ordinal()));
         return new NodeEntry(
                 new Announcement(id, role, "10.0.0." + number + port, "", List.of(), host, ""), state, Instant.EPOCH);
     }
 
-    private static MembershipView view(List<NodeEntry> members) {
-        return new MembershipView(1, members, false, Set.of(), Set.of());
+    private static MembershipView view(List<NodeEntry> entries) {
+        return new MembershipView(1, entries, false, Set.of(), Set.of());
     }
 }

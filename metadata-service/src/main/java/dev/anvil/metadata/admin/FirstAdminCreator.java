@@ -1,15 +1,15 @@
 package dev.anvil.metadata.admin;
 
-import dev.anvil.metadata.app.AppName;
-import dev.anvil.metadata.app.NewApp;
-import dev.anvil.metadata.app.TenantAppStore;
 import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.identity.ClientId;
 import dev.anvil.metadata.identity.ClientSecret;
 import dev.anvil.metadata.tenant.TenantName;
 import dev.anvil.metadata.tenant.TenantStore;
+import dev.anvil.metadata.user.NewUser;
+import dev.anvil.metadata.user.UserName;
+import dev.anvil.metadata.user.UserStore;
 import dev.anvil.model.AdminRole;
-import dev.anvil.model.AppPolicy;
+import dev.anvil.model.ShortPolicy;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.util.List;
@@ -19,21 +19,21 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 
 /**
- * Creates the tenant {@code default} and its app {@code admin} once, even if several services start at the same time.
+ * Creates the tenant {@code default} and its user {@code admin} once, even if several services start at the same time.
  */
 @GlobalComponent
 @EnableConfigurationProperties(FirstAdminSettings.class)
 final class FirstAdminCreator {
     private static final Logger LOG = LoggerFactory.getLogger(FirstAdminCreator.class);
     private static final TenantName TENANT = new TenantName("default");
-    private static final AppName APP = new AppName("admin");
+    private static final UserName USER = new UserName("admin");
 
     private final TenantStore tenants;
-    private final TenantAppStore apps;
+    private final UserStore users;
 
-    FirstAdminCreator(FirstAdminSettings settings, TenantStore tenants, TenantAppStore apps) {
+    FirstAdminCreator(FirstAdminSettings settings, TenantStore tenants, UserStore users) {
         this.tenants = tenants;
-        this.apps = apps;
+        this.users = users;
         if (settings.isSet()) {
             ensureExists(settings.id(), settings.secret());
         }
@@ -41,17 +41,17 @@ final class FirstAdminCreator {
 
     private void ensureExists(ClientId id, ClientSecret secret) {
         createIfMissing(() -> tenants.create(TENANT, "", ""));
-        boolean created = createIfMissing(() -> apps.create(new NewApp(
+        boolean created = createIfMissing(() -> users.create(new NewUser(
                 TENANT,
-                APP,
+                USER,
                 AdminRole.SUPER_ADMIN,
-                List.of(new AppPolicy("*", "*")),
+                List.of(new ShortPolicy("*", "*")),
                 Optional.of(id),
                 Optional.of(secret),
                 null,
                 false)));
         if (created) {
-            LOG.info("Created the first administrator: user '{}' of tenant '{}', client id {}", APP, TENANT, id);
+            LOG.info("Created the first administrator: user '{}' of tenant '{}', client id {}", USER, TENANT, id);
         } else if (!isCurrent(id, secret)) {
             // They are not applied, because the secret may have been changed after it was exposed.
             LOG.warn(
@@ -59,14 +59,14 @@ final class FirstAdminCreator {
                             + " credentials",
                     FirstAdminSettings.ID_VARIABLE,
                     FirstAdminSettings.SECRET_VARIABLE,
-                    APP,
+                    USER,
                     TENANT);
         }
     }
 
     private boolean isCurrent(ClientId id, ClientSecret secret) {
         try {
-            return apps.credential(id).secret().equals(secret);
+            return users.credential(id).secret().equals(secret);
         } catch (ServiceFailure failure) {
             if (failure.is(RefusalReason.NOT_FOUND)) {
                 return false;

@@ -5,7 +5,7 @@ import java.time.Instant;
 /**
  * An entry of the audit log.
  *
- * @param actor the app or administrator that requested the change
+ * @param actor the user or administrator that requested the change
  * @param action the kind of change, such as {@code tenant.create}
  * @param subject the changed resource
  */

@@ -7,10 +7,10 @@ import org.springframework.context.annotation.Configuration;
 
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnRegionalDatabase
-@EnableConfigurationProperties(ShardDeletionSafetySettings.class)
+@EnableConfigurationProperties(ShardAgeSettings.class)
 class BlobConfiguration {
     @Bean
-    BlobSqlParameters blobSqlParameters(ShardDeletionSafetySettings settings) {
+    BlobSqlParameters blobSqlParameters(ShardAgeSettings settings) {
         settings.validate();
         return new BlobSqlParameters(settings);
     }

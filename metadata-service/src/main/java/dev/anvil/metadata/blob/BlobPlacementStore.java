@@ -8,7 +8,7 @@ import dev.anvil.metadata.database.RequestBatcher;
 import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
-import dev.anvil.model.CatalogueIdAndEpoch;
+import dev.anvil.model.CatalogueStamp;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.RedundancyScheme;
 import dev.anvil.model.ShardId;
@@ -43,16 +43,16 @@ public final class BlobPlacementStore {
     private static final Duration DAMAGE_REPORT_INTERVAL = Duration.ofMinutes(10);
 
     private final RegionalDatabase database;
-    private final ShardDeletionSafetySettings settings;
-    private final PostRestoreDeletionHalt deletionHalt;
+    private final ShardAgeSettings settings;
+    private final DeletionHalt deletionHalt;
     private final RequestBatcher<Swap, String> swaps = new RequestBatcher<>(MAX_SWAPS, this::swapAll);
 
     record Swap(BlobId blob, int slot, int placementVersion, ShardPlacement replacement) {}
 
-    public BlobPlacementStore(RegionalDatabase database, ShardDeletionSafetySettings settings) {
+    public BlobPlacementStore(RegionalDatabase database, ShardAgeSettings settings) {
         this.database = database;
         this.settings = settings;
-        this.deletionHalt = new PostRestoreDeletionHalt(database);
+        this.deletionHalt = new DeletionHalt(database);
     }
 
     /** Returns the status of each blob, without unknown blobs. */
@@ -377,10 +377,9 @@ public final class BlobPlacementStore {
     }
 
     /** Identifies this catalogue and its epoch. */
-    public CatalogueIdAndEpoch catalogueStamp() {
+    public CatalogueStamp catalogueStamp() {
         return database.statement(jdbc -> jdbc.sql("select catalogue_id, epoch from catalogue")
-                .query((row, _) ->
-                        new CatalogueIdAndEpoch(row.getObject("catalogue_id", UUID.class), row.getLong("epoch")))
+                .query((row, _) -> new CatalogueStamp(row.getObject("catalogue_id", UUID.class), row.getLong("epoch")))
                 .single());
     }
 

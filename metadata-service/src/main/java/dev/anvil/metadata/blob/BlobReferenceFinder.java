@@ -7,7 +7,7 @@ import dev.anvil.model.BlobId;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.VersionId;
-import dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator;
+import dev.anvil.runtime.failure.RequestArguments;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -130,8 +130,7 @@ public final class BlobReferenceFinder {
             throw ServiceFailure.invalid(
                     "at most " + MAX_BLOBS + " blobs are allowed per request, not " + blobs.size());
         }
-        Position position =
-                after.isEmpty() ? Position.START : IllegalArgumentExceptionTranslator.read(after, Position::parse);
+        Position position = after.isEmpty() ? Position.START : RequestArguments.read(after, Position::parse);
         List<String> tables =
                 database.statement(jdbc -> jdbc.sql(TABLES).query(String.class).list());
         long remainingBlocks = MAX_BLOCKS;

@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The parameters of the SQL functions that add and release blobs. */
 public final class BlobSqlParameters {
-    private final ShardDeletionSafetySettings settings;
+    private final ShardAgeSettings settings;
 
-    public BlobSqlParameters(ShardDeletionSafetySettings settings) {
+    public BlobSqlParameters(ShardAgeSettings settings) {
         this.settings = settings;
     }
 

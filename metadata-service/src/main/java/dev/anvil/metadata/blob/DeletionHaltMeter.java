@@ -12,10 +12,10 @@ import org.springframework.context.annotation.Bean;
 final class DeletionHaltMeter {
     private static final Duration INTERVAL = Duration.ofSeconds(15);
 
-    private final PostRestoreDeletionHalt halt;
+    private final DeletionHalt halt;
     private volatile double halted = Double.NaN;
 
-    DeletionHaltMeter(PostRestoreDeletionHalt halt, MeterRegistry registry) {
+    DeletionHaltMeter(DeletionHalt halt, MeterRegistry registry) {
         this.halt = halt;
         Gauge.builder("anvil.deletions.halted", () -> halted)
                 .description("Whether the deletion of shards is halted after a restore or a recovery")

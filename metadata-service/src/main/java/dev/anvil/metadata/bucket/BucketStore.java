@@ -5,9 +5,9 @@ import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.catalogue.bucket.NewBucket;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.Page;
-import dev.anvil.metadata.change.CacheInvalidationNotifier;
 import dev.anvil.metadata.database.Global;
 import dev.anvil.metadata.database.GlobalComponent;
+import dev.anvil.metadata.invalidation.InvalidationNotifier;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.PointInTime;
@@ -45,14 +45,14 @@ public final class BucketStore {
     private final BucketRows rows;
     private final LocalRegion localRegion;
     private final TransactionTemplate transactions;
-    private final CacheInvalidationNotifier notifier;
+    private final InvalidationNotifier notifier;
     private final InstantSource clock;
 
     BucketStore(
             BucketRows rows,
             LocalRegion localRegion,
             @Global TransactionTemplate transactions,
-            CacheInvalidationNotifier notifier,
+            InvalidationNotifier notifier,
             InstantSource clock) {
         this.rows = rows;
         this.localRegion = localRegion;
@@ -98,16 +98,16 @@ public final class BucketStore {
     }
 
     public Bucket get(BucketName name) {
-        return rows.find(name).orElseThrow(() -> BucketFailureFactory.unknown(name));
+        return rows.find(name).orElseThrow(() -> BucketFailures.unknown(name));
     }
 
     /** Returns a bucket of this tenant in this region. Another tenant may have created it since authorization. */
     public Bucket getLocal(BucketName name, TenantId tenant) {
         Bucket bucket = rows.find(name)
                 .filter(found -> found.isOwnedBy(tenant))
-                .orElseThrow(() -> BucketFailureFactory.unknown(name));
+                .orElseThrow(() -> BucketFailures.unknown(name));
         if (!localRegion.serves(bucket.region())) {
-            throw BucketFailureFactory.otherRegion(bucket.region());
+            throw BucketFailures.otherRegion(bucket.region());
         }
         return bucket;
     }
@@ -141,7 +141,7 @@ public final class BucketStore {
     public void delete(BucketName name, TenantId tenant) {
         Bucket bucket = rows.find(name)
                 .filter(found -> found.tenant().equals(tenant))
-                .orElseThrow(() -> BucketFailureFactory.unknown(name));
+                .orElseThrow(() -> BucketFailures.unknown(name));
         if (!localRegion.bucketsOf(bucket.region()).markDeletedIfEmpty(bucket.id())) {
             throw RefusalReason.BUCKET_NOT_EMPTY.failure("bucket '" + name
                     + "' is not empty: delete its objects, and if it was ever versioned, also their noncurrent versions and"
@@ -279,7 +279,7 @@ public final class BucketStore {
 
     private void updateRegionalVersioning(Bucket bucket) {
         if (!localRegion.bucketsOf(bucket.region()).setVersioning(bucket.id(), bucket.versioning())) {
-            throw BucketFailureFactory.unknown(bucket.name());
+            throw BucketFailures.unknown(bucket.name());
         }
     }
 
@@ -291,11 +291,11 @@ public final class BucketStore {
     /** Locks the row until the end of the transaction. */
     private Bucket getForUpdate(BucketName name, @Nullable TenantId tenant) {
         if (!rows.lock(name)) {
-            throw BucketFailureFactory.unknown(name);
+            throw BucketFailures.unknown(name);
         }
         Bucket bucket = get(name);
         if (tenant != null && !bucket.tenant().equals(tenant)) {
-            throw BucketFailureFactory.unknown(name);
+            throw BucketFailures.unknown(name);
         }
         return bucket;
     }
@@ -308,7 +308,7 @@ public final class BucketStore {
         }
         Bucket bucket = existing.get();
         if (!isDeletedInRegion(bucket)) {
-            throw BucketFailureFactory.exists(bucket, newBucket.tenant());
+            throw BucketFailures.exists(bucket, newBucket.tenant());
         }
         completeDeletion(bucket);
     }
@@ -347,7 +347,7 @@ public final class BucketStore {
     /** Returns the failure if another request created the bucket between the check and the insert. */
     private RuntimeException nameTaken(Bucket bucket) {
         return rows.find(bucket.name())
-                .map(existing -> BucketFailureFactory.exists(existing, bucket.tenant()))
+                .map(existing -> BucketFailures.exists(existing, bucket.tenant()))
                 .orElseGet(() -> RefusalReason.CONFLICT.failure(
                         "bucket '" + bucket.name() + "' was changed by another request: try again"));
     }

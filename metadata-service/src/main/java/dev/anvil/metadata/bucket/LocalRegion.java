@@ -12,6 +12,6 @@ record LocalRegion(RegionName name, Optional<RegionalBucketStore> buckets) {
     }
 
     RegionalBucketStore bucketsOf(RegionName region) {
-        return buckets.filter(_ -> region.equals(name)).orElseThrow(() -> BucketFailureFactory.otherRegion(region));
+        return buckets.filter(_ -> region.equals(name)).orElseThrow(() -> BucketFailures.otherRegion(region));
     }
 }

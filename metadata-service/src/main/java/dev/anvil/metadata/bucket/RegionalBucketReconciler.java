@@ -4,13 +4,13 @@ import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.Page;
 import dev.anvil.metadata.audit.AuditLog;
-import dev.anvil.metadata.change.CacheInvalidationNotifier;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.DatabaseWritabilityCheck;
 import dev.anvil.metadata.database.Global;
 import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.database.PageReader;
 import dev.anvil.metadata.database.RegionalDatabase;
+import dev.anvil.metadata.invalidation.InvalidationNotifier;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.RegionName;
 import dev.anvil.runtime.credential.AuditActorContext;
@@ -85,7 +85,7 @@ final class RegionalBucketReconciler implements DatabaseWritabilityCheck {
     private final JdbcClient global;
     private final BucketRows rows;
     private final TransactionTemplate globalTransactions;
-    private final CacheInvalidationNotifier notifier;
+    private final InvalidationNotifier notifier;
     private final AuditLog audit;
     private final InstantSource clock;
     private String comparedServer = "";
@@ -96,7 +96,7 @@ final class RegionalBucketReconciler implements DatabaseWritabilityCheck {
             RegionName region,
             @Global JdbcClient global,
             @Global TransactionTemplate globalTransactions,
-            CacheInvalidationNotifier notifier,
+            InvalidationNotifier notifier,
             AuditLog audit,
             InstantSource clock) {
         this.audit = audit;

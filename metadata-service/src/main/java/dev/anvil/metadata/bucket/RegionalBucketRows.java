@@ -1,7 +1,7 @@
 package dev.anvil.metadata.bucket;
 
 import dev.anvil.catalogue.bucket.Versioning;
-import dev.anvil.metadata.blob.ShardDeletionSafetySettings;
+import dev.anvil.metadata.blob.ShardAgeSettings;
 import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.SqlValues;
@@ -21,8 +21,7 @@ public final class RegionalBucketRows implements RegionalBucketStore {
     private final Duration reclaimDelay;
     private final Duration defaultRetention;
 
-    public RegionalBucketRows(
-            RegionalDatabase database, ShardDeletionSafetySettings settings, HistorySettings history) {
+    public RegionalBucketRows(RegionalDatabase database, ShardAgeSettings settings, HistorySettings history) {
         this.database = database;
         this.reclaimDelay = settings.reclaimDelay();
         this.defaultRetention = history.retention();

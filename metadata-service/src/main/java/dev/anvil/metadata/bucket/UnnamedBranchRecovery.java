@@ -1,8 +1,8 @@
 package dev.anvil.metadata.bucket;
 
 import dev.anvil.catalogue.bucket.Bucket;
-import dev.anvil.metadata.change.CacheInvalidationNotifier;
 import dev.anvil.metadata.database.RegionalDatabase;
+import dev.anvil.metadata.invalidation.InvalidationNotifier;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
 import java.time.InstantSource;
@@ -31,10 +31,10 @@ final class UnnamedBranchRecovery {
     private record Branch(BucketId id, BucketId base) {}
 
     private final BucketRows rows;
-    private final CacheInvalidationNotifier notifier;
+    private final InvalidationNotifier notifier;
     private final InstantSource clock;
 
-    UnnamedBranchRecovery(BucketRows rows, CacheInvalidationNotifier notifier, InstantSource clock) {
+    UnnamedBranchRecovery(BucketRows rows, InvalidationNotifier notifier, InstantSource clock) {
         this.rows = rows;
         this.notifier = notifier;
         this.clock = clock;

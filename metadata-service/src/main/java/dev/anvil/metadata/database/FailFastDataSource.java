@@ -34,7 +34,7 @@ final class FailFastDataSource extends DelegatingDataSource implements AutoClose
     private final StandbyBarrier barrier;
     private final PrimaryWait primary;
     private final UnpooledConnectionFactory healthCheckConnections;
-    private final StartupDatabaseRetry wait;
+    private final DatabaseWait wait;
     private final BooleanSupplier starting;
     private final BackgroundTask healthCheck;
     /** The open connection of the health check. */
@@ -63,7 +63,7 @@ final class FailFastDataSource extends DelegatingDataSource implements AutoClose
             StandbyBarrier barrier,
             PrimaryWait primary,
             UnpooledConnectionFactory healthCheckConnections,
-            StartupDatabaseRetry wait,
+            DatabaseWait wait,
             BooleanSupplier starting) {
         super(pool);
         this.pool = pool;

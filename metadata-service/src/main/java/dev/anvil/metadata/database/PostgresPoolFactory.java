@@ -82,7 +82,7 @@ final class PostgresPoolFactory implements SmartInitializingSingleton {
 
     FailFastDataSource open(Schema schema, String variable, String url, DatabaseWritabilityCheck check) {
         Supplier<PostgresUrl> address = address(schema, variable, url);
-        StartupDatabaseRetry wait = new StartupDatabaseRetry(variable, address.get(), clock);
+        DatabaseWait wait = new DatabaseWait(variable, address.get(), clock);
         migrate(schema, address, wait);
 
         HikariConfig config = new HikariConfig();
@@ -128,7 +128,7 @@ final class PostgresPoolFactory implements SmartInitializingSingleton {
     }
 
     /** Uses its own connection, because migrations may take longer than the statement timeout. */
-    private void migrate(Schema schema, Supplier<PostgresUrl> address, StartupDatabaseRetry wait) {
+    private void migrate(Schema schema, Supplier<PostgresUrl> address, DatabaseWait wait) {
         DataSource dataSource = new CurrentServerDataSource(primary, address, properties(settings.connectionTimeout()));
         wait.retryUntilReachable(() -> {
             requireNoUnfinishedRestore(schema, dataSource);

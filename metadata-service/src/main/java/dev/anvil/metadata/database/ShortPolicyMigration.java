@@ -1,6 +1,6 @@
 package dev.anvil.metadata.database;
 
-import dev.anvil.model.AppPolicy;
+import dev.anvil.model.ShortPolicy;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -46,7 +46,7 @@ final class ShortPolicyMigration implements JavaMigration {
             statement.setFetchSize(ROWS_PER_FETCH);
             try (ResultSet rows = statement.executeQuery("select user_id, action, resource from short_policy")) {
                 while (rows.next()) {
-                    AppPolicy policy = new AppPolicy(rows.getString("action"), rows.getString("resource"));
+                    ShortPolicy policy = new ShortPolicy(rows.getString("action"), rows.getString("resource"));
                     insert.setObject(1, rows.getObject("user_id"));
                     insert.setString(2, policy.name());
                     insert.setString(3, policy.document());

@@ -1,6 +1,6 @@
 package dev.anvil.metadata.history;
 
-import dev.anvil.metadata.blob.ShardDeletionSafetySettings;
+import dev.anvil.metadata.blob.ShardAgeSettings;
 import dev.anvil.metadata.bucket.HistorySettings;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.RegionalDatabase;
@@ -55,8 +55,7 @@ public final class BucketHistoryStore {
     private final Duration defaultRetention;
     private final Duration reclaimDelay;
 
-    public BucketHistoryStore(
-            RegionalDatabase database, HistorySettings settings, ShardDeletionSafetySettings shardAges) {
+    public BucketHistoryStore(RegionalDatabase database, HistorySettings settings, ShardAgeSettings shardAges) {
         this.database = database;
         this.defaultRetention = settings.retention();
         this.reclaimDelay = shardAges.reclaimDelay();

@@ -7,7 +7,7 @@ import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.HistoryLimits;
 import dev.anvil.model.PointInTime;
-import dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator;
+import dev.anvil.runtime.failure.RequestArguments;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -109,7 +109,7 @@ public final class BucketSnapshotStore {
 
     /** Replaces the schedules. Existing snapshots keep their expiry and their locks. */
     public void setSchedules(BucketId bucket, List<Schedule> schedules) {
-        var _ = IllegalArgumentExceptionTranslator.read(schedules, HistoryLimits::requireValidSchedules);
+        var _ = RequestArguments.read(schedules, HistoryLimits::requireValidSchedules);
         // A schedule that stays keeps its next time, so that repeated calls create no further snapshots.
         int _ = database.statement(jdbc -> jdbc.sql("""
                         with removed as (

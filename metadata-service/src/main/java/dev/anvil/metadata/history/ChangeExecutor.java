@@ -2,11 +2,11 @@ package dev.anvil.metadata.history;
 
 import dev.anvil.catalogue.attribute.Retention;
 import dev.anvil.metadata.Page;
-import dev.anvil.metadata.blob.ShardDeletionSafetySettings;
+import dev.anvil.metadata.blob.ShardAgeSettings;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.SqlValues;
-import dev.anvil.metadata.object.LockAndEncryptionJsonCodec;
+import dev.anvil.metadata.object.ProtectionJsonCodec;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.Quota;
 import dev.anvil.runtime.failure.RefusalReason;
@@ -51,8 +51,7 @@ public final class ChangeExecutor {
 
     private final Semaphore previews = new Semaphore(2, true);
 
-    public ChangeExecutor(
-            RegionalDatabase database, ShardDeletionSafetySettings settings, Optional<HistoryQuotaEnforcer> quotas) {
+    public ChangeExecutor(RegionalDatabase database, ShardAgeSettings settings, Optional<HistoryQuotaEnforcer> quotas) {
         this.quotas = quotas;
         this.database = database;
         this.reclaimDelay = settings.reclaimDelay();
@@ -77,7 +76,7 @@ public final class ChangeExecutor {
                     jdbc -> jdbc.sql("select begin_change(" + ChangeRequest.SQL
                                     + ", ?::smallint, ?::timestamptz, ?::bigint, ?::bigint)")
                             .params(request.parameters())
-                            .param(retention == null ? null : LockAndEncryptionJsonCodec.number(retention.mode()))
+                            .param(retention == null ? null : ProtectionJsonCodec.number(retention.mode()))
                             .param(retention == null ? null : SqlValues.timestamp(retention.until()))
                             .param(limit.bytes())
                             .param(limit.objects())

@@ -1,6 +1,6 @@
 package dev.anvil.metadata.history;
 
-import dev.anvil.metadata.blob.PostRestoreDeletionHalt;
+import dev.anvil.metadata.blob.DeletionHalt;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.SqlValues;
@@ -76,14 +76,14 @@ public final class HistoryEviction {
     private final RegionalDatabase database;
     private final HistoryExpiry expiry;
     private final Optional<OwnedBucketRows> owned;
-    private final PostRestoreDeletionHalt deletionHalt;
+    private final DeletionHalt deletionHalt;
     private Instant lastAddition = Instant.EPOCH;
 
     HistoryEviction(RegionalDatabase database, HistoryExpiry expiry, Optional<OwnedBucketRows> owned) {
         this.database = database;
         this.expiry = expiry;
         this.owned = owned;
-        this.deletionHalt = new PostRestoreDeletionHalt(database);
+        this.deletionHalt = new DeletionHalt(database);
     }
 
     /**

@@ -1,6 +1,6 @@
 package dev.anvil.metadata.history;
 
-import dev.anvil.metadata.blob.ShardDeletionSafetySettings;
+import dev.anvil.metadata.blob.ShardAgeSettings;
 import dev.anvil.metadata.bucket.HistorySettings;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.RegionalDatabase;
@@ -39,7 +39,7 @@ public final class HistoryExpiry {
     private final Duration reclaimDelay;
     private UUID lastBucket = START;
 
-    public HistoryExpiry(RegionalDatabase database, HistorySettings settings, ShardDeletionSafetySettings shardAges) {
+    public HistoryExpiry(RegionalDatabase database, HistorySettings settings, ShardAgeSettings shardAges) {
         this.database = database;
         this.defaultRetention = settings.retention();
         this.reclaimDelay = shardAges.reclaimDelay();

@@ -21,7 +21,7 @@ final class AccountActions implements IamActionFamily {
 
     private final IdentityActionSupport identities;
     private final IdentityRows rows;
-    private final TagAndBoundaryActions attributes;
+    private final IdentityAttributeActions attributes;
     private final IdentityPolicyActions identityPolicyActions;
     private final ManagedPolicyRows managedPolicyRows;
     private final ManagedPolicyActions managedPolicyActions;
@@ -31,7 +31,7 @@ final class AccountActions implements IamActionFamily {
     AccountActions(
             IdentityActionSupport identities,
             IdentityRows rows,
-            TagAndBoundaryActions attributes,
+            IdentityAttributeActions attributes,
             IdentityPolicyActions identityPolicyActions,
             ManagedPolicyRows managedPolicyRows,
             ManagedPolicyActions managedPolicyActions,

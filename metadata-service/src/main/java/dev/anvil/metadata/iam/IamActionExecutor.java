@@ -84,7 +84,7 @@ public final class IamActionExecutor {
         } catch (IamFailure failure) {
             return IamActionResponse.of(failure.code(), failure.reason());
         } catch (DuplicateKeyException _) {
-            // An app was created at the same time, or has the name of the root user.
+            // A user was created at the same time, or has the name of the root user.
             return IamActionResponse.of(IamErrorCode.ENTITY_ALREADY_EXISTS, "The name is already in use.");
         } catch (ServiceFailure failure) {
             if (failure.is(RefusalReason.LAST_ADMIN)) {

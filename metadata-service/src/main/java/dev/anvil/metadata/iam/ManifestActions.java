@@ -1,20 +1,20 @@
 package dev.anvil.metadata.iam;
 
-import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
+import static dev.anvil.runtime.failure.RequestArguments.read;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.anvil.metadata.app.AppChange;
-import dev.anvil.metadata.app.AppName;
-import dev.anvil.metadata.app.AppPolicyValidator;
-import dev.anvil.metadata.app.TenantAppStore;
 import dev.anvil.metadata.database.Global;
 import dev.anvil.metadata.database.GlobalComponent;
 import dev.anvil.metadata.identity.AccessKeyStore;
 import dev.anvil.metadata.secret.EncryptedSecret;
 import dev.anvil.metadata.secret.SecretEncryptor;
+import dev.anvil.metadata.user.ShortPolicyValidator;
+import dev.anvil.metadata.user.UserChange;
+import dev.anvil.metadata.user.UserName;
+import dev.anvil.metadata.user.UserStore;
 import dev.anvil.model.AdminRole;
-import dev.anvil.model.AppPolicy;
 import dev.anvil.model.IamErrorCode;
+import dev.anvil.model.ShortPolicy;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.security.MessageDigest;
 import java.sql.ResultSet;
@@ -31,12 +31,12 @@ import org.springframework.jdbc.core.simple.JdbcClient;
  */
 @GlobalComponent
 final class ManifestActions implements IamActionFamily {
-    private final TenantAppStore apps;
+    private final UserStore users;
     private final SecretEncryptor encryptor;
     private final JdbcClient jdbc;
 
-    ManifestActions(TenantAppStore apps, SecretEncryptor encryptor, @Global JdbcClient jdbc) {
-        this.apps = apps;
+    ManifestActions(UserStore users, SecretEncryptor encryptor, @Global JdbcClient jdbc) {
+        this.users = users;
         this.encryptor = encryptor;
         this.jdbc = jdbc;
     }
@@ -101,18 +101,19 @@ final class ManifestActions implements IamActionFamily {
         try {
             Optional<Instant> expires =
                     call.optional("Expires").filter(time -> !time.isEmpty()).map(Instant::parse);
-            var _ = apps.update(call.account().name(), user(call), new AppChange(null, role, expires));
+            var _ = users.update(call.account().name(), user(call), new UserChange(null, role, expires));
         } catch (DateTimeParseException e) {
             throw ServiceFailure.invalid(String.valueOf(e.getMessage()));
         }
     }
 
     private void putShortPolicy(IamCall call) {
-        AppPolicy policy = read(call.text("Policy"), text -> AppPolicyValidator.requireValid(AppPolicy.parse(text)));
-        var _ = apps.grant(call.account().name(), user(call), policy);
+        ShortPolicy policy =
+                read(call.text("Policy"), text -> ShortPolicyValidator.requireValid(ShortPolicy.parse(text)));
+        var _ = users.grant(call.account().name(), user(call), policy);
     }
 
-    private static AppName user(IamCall call) {
-        return read(call.name("UserName"), AppName::new);
+    private static UserName user(IamCall call) {
+        return read(call.name("UserName"), UserName::new);
     }
 }

@@ -20,7 +20,7 @@ final class RoleActions implements IamActionFamily {
     private static final int MAX_SESSION_SECONDS = 43_200;
 
     private final IdentityActionSupport identities;
-    private final TagAndBoundaryActions attributes;
+    private final IdentityAttributeActions attributes;
     private final InstanceProfileActions profiles;
     private final JdbcClient jdbc;
     private final IdentityChangeNotifier changes;
@@ -28,7 +28,7 @@ final class RoleActions implements IamActionFamily {
 
     RoleActions(
             IdentityActionSupport identities,
-            TagAndBoundaryActions attributes,
+            IdentityAttributeActions attributes,
             InstanceProfileActions profiles,
             @Global JdbcClient jdbc,
             IdentityChangeNotifier changes,

@@ -19,13 +19,13 @@ final class UserActions implements IamActionFamily {
     private static final int MAX_NAME = 64;
 
     private final IdentityActionSupport identities;
-    private final TagAndBoundaryActions attributes;
+    private final IdentityAttributeActions attributes;
     private final JdbcClient jdbc;
     private final InstantSource clock;
 
     UserActions(
             IdentityActionSupport identities,
-            TagAndBoundaryActions attributes,
+            IdentityAttributeActions attributes,
             @Global JdbcClient jdbc,
             InstantSource clock) {
         this.identities = identities;

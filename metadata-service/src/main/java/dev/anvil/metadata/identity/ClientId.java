@@ -3,7 +3,7 @@ package dev.anvil.metadata.identity;
 import java.util.regex.Pattern;
 
 /**
- * The client id of an app, which S3 calls the access key id. It is part of signatures, so it must not contain '/' or
+ * The client id of a user, which S3 calls the access key id. It is part of signatures, so it must not contain '/' or
  * ','.
  */
 public record ClientId(String value) {

@@ -3,7 +3,7 @@ package dev.anvil.metadata.identity;
 import java.security.SecureRandom;
 import java.util.regex.Pattern;
 
-/** The secret of an app, which S3 calls the secret access key. {@link #toString} does not reveal it. */
+/** The secret of a user, which S3 calls the secret access key. {@link #toString} does not reveal it. */
 public record ClientSecret(String value) {
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final Pattern PATTERN = Pattern.compile("[\\x21-\\x7e]{8,128}");

@@ -1,8 +1,8 @@
 package dev.anvil.metadata.identity;
 
-import dev.anvil.metadata.change.CacheInvalidationNotifier;
 import dev.anvil.metadata.database.Global;
 import dev.anvil.metadata.database.GlobalComponent;
+import dev.anvil.metadata.invalidation.InvalidationNotifier;
 import java.util.List;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -28,9 +28,9 @@ public final class IdentityChangeNotifier {
             limit :limit""";
 
     private final JdbcClient jdbc;
-    private final CacheInvalidationNotifier notifier;
+    private final InvalidationNotifier notifier;
 
-    IdentityChangeNotifier(@Global JdbcClient jdbc, CacheInvalidationNotifier notifier) {
+    IdentityChangeNotifier(@Global JdbcClient jdbc, InvalidationNotifier notifier) {
         this.jdbc = jdbc;
         this.notifier = notifier;
     }

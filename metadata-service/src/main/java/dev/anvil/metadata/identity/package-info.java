@@ -1,6 +1,5 @@
 /**
- * The identities of accounts: users, groups and roles, their access keys, and the policies that apply to them. An app
- * is a user with an access key.
+ * The identities of accounts: users, groups and roles, their access keys, and the policies that apply to them.
  */
 @NullMarked
 package dev.anvil.metadata.identity;

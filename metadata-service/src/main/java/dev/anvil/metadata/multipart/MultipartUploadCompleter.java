@@ -1,6 +1,6 @@
 package dev.anvil.metadata.multipart;
 
-import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
+import static dev.anvil.runtime.failure.RequestArguments.read;
 
 import dev.anvil.catalogue.CommittedVersion;
 import dev.anvil.catalogue.WritePreconditions;

@@ -20,8 +20,8 @@ import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.SqlRecord;
 import dev.anvil.metadata.listing.ListingRowKind;
-import dev.anvil.metadata.object.LockAndEncryptionJsonCodec;
 import dev.anvil.metadata.object.ObjectMetadataJsonCodec;
+import dev.anvil.metadata.object.ProtectionJsonCodec;
 import dev.anvil.metadata.object.PutRecords;
 import dev.anvil.model.Checksum;
 import dev.anvil.runtime.failure.RefusalReason;
@@ -74,7 +74,7 @@ public final class MultipartUploadStore {
                 .with(
                         "tags",
                         ObjectMetadataJsonCodec.ofTags(newUpload.attributes().tags()))
-                .with("extras", LockAndEncryptionJsonCodec.toJson(newUpload.attributes(), newUpload.original()));
+                .with("extras", ProtectionJsonCodec.toJson(newUpload.attributes(), newUpload.original()));
         return jdbc.sql("select * from create_upload(?::put, ?, ?, ?)")
                 .param(upload.literal())
                 .param(id.value())

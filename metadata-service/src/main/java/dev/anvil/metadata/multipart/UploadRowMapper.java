@@ -4,10 +4,10 @@ import dev.anvil.catalogue.listing.Upload;
 import dev.anvil.catalogue.listing.UploadId;
 import dev.anvil.catalogue.multipart.Part;
 import dev.anvil.metadata.object.ObjectMetadataJsonCodec;
-import dev.anvil.model.AppId;
 import dev.anvil.model.Checksum;
 import dev.anvil.model.ETag;
 import dev.anvil.model.ObjectKey;
+import dev.anvil.model.UserId;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.OffsetDateTime;
@@ -34,7 +34,7 @@ final class UploadRowMapper {
                 new UploadId(row.getString("upload_id")),
                 new ObjectKey(row.getString("key")),
                 row.getObject("initiated", OffsetDateTime.class).toInstant(),
-                initiatedBy == null ? null : new AppId(initiatedBy),
+                initiatedBy == null ? null : new UserId(initiatedBy),
                 ObjectMetadataJsonCodec.attributes(row.getString("attributes"), row.getString("tags"), protection),
                 algorithm == null ? null : Checksum.Algorithm.valueOf(algorithm),
                 row.getBoolean("checksum_full_object"));

@@ -41,7 +41,7 @@ public final class ObjectMetadataJsonCodec {
         return node.isEmpty() ? null : node.toString();
     }
 
-    /** @param protection as {@link LockAndEncryptionJsonCodec} writes it */
+    /** @param protection as {@link ProtectionJsonCodec} writes it */
     public static ObjectAttributes attributes(
             @Nullable String json, @Nullable String tags, @Nullable String protection) {
         if (json == null && tags == null && protection == null) {
@@ -66,9 +66,9 @@ public final class ObjectMetadataJsonCodec {
                 headers,
                 userMetadata,
                 tags(tags),
-                LockAndEncryptionJsonCodec.parse(protection),
+                ProtectionJsonCodec.parse(protection),
                 acl,
-                LockAndEncryptionJsonCodec.parseTimes(protection));
+                ProtectionJsonCodec.parseTimes(protection));
     }
 
     /** Returns null if there are no tags. */

@@ -1,6 +1,6 @@
 package dev.anvil.metadata.object;
 
-import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
+import static dev.anvil.runtime.failure.RequestArguments.read;
 
 import dev.anvil.catalogue.CommittedVersion;
 import dev.anvil.catalogue.ObjectCommit;
@@ -72,7 +72,7 @@ public final class ObjectVersionCommitter {
         return PutRecords.withContent(put, commit.content())
                 .with("attributes", ObjectMetadataJsonCodec.of(commit.attributes()))
                 .with("tags", ObjectMetadataJsonCodec.ofTags(commit.attributes().tags()))
-                .with("extras", LockAndEncryptionJsonCodec.toJson(commit.attributes(), commit.original()));
+                .with("extras", ProtectionJsonCodec.toJson(commit.attributes(), commit.original()));
     }
 
     /**
@@ -85,9 +85,7 @@ public final class ObjectVersionCommitter {
                 .with("tags", copy.tags() == null ? null : ObjectMetadataJsonCodec.ofTags(copy.tags()));
         if (copy.attributes() != null) {
             put.with("attributes", ObjectMetadataJsonCodec.of(copy.attributes()))
-                    .with(
-                            "extras",
-                            LockAndEncryptionJsonCodec.toJson(copy.attributes().protection()));
+                    .with("extras", ProtectionJsonCodec.toJson(copy.attributes().protection()));
         }
         return database.changeKey(
                 new ChangedKey(copy.bucket(), copy.key()),

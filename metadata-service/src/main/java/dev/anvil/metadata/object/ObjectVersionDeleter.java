@@ -4,7 +4,7 @@ import dev.anvil.catalogue.DeletionRefused;
 import dev.anvil.catalogue.DeletionRequest;
 import dev.anvil.catalogue.DeletionResult;
 import dev.anvil.catalogue.DeletionSucceeded;
-import dev.anvil.catalogue.ReplicaSourceVersion;
+import dev.anvil.catalogue.Original;
 import dev.anvil.metadata.blob.BlobSqlParameters;
 import dev.anvil.metadata.database.ChangedKey;
 import dev.anvil.metadata.database.RegionalComponent;
@@ -64,7 +64,7 @@ public final class ObjectVersionDeleter {
 
     private SqlRecord toRecord(Deletion deletion) {
         DeletionRequest request = deletion.request();
-        ReplicaSourceVersion original = request.original();
+        Original original = request.original();
         VersionId marker = original == null ? VersionId.create(clock.instant()) : original.id();
         return new SqlRecord(SqlRecord.Type.DELETION)
                 .with("bucket_id", deletion.bucket().value())

@@ -4,11 +4,11 @@ import dev.anvil.catalogue.UncommittedContent;
 import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.metadata.blob.BlobSqlParameters;
 import dev.anvil.metadata.database.SqlRecord;
-import dev.anvil.model.AppId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.Checksum;
 import dev.anvil.model.ObjectKey;
+import dev.anvil.model.UserId;
 import org.jspecify.annotations.Nullable;
 
 /** Builds values of the SQL type {@code put}, which objects, copies, parts and completed uploads share. */
@@ -22,7 +22,7 @@ public final class PutRecords {
     }
 
     public static SqlRecord ofVersion(
-            BucketId bucket, ObjectKey key, CommitId id, WritePreconditions conditions, @Nullable AppId writer) {
+            BucketId bucket, ObjectKey key, CommitId id, WritePreconditions conditions, @Nullable UserId writer) {
         return ofKey(bucket, key)
                 .with("commit_id", id.value())
                 .with("created", id.createdAt())

@@ -44,7 +44,7 @@ public final class MembershipRegistration implements ApplicationListener<GrpcSer
         if (event.getPort() > 0) {
             HostPort address = AdvertisedAddressResolver.of("", settings.bind(), event.getPort());
             announcement = new NodeAnnouncement(self, NodeRole.METADATA, address, settings.zone(), List.of());
-            register(settings.members(), "");
+            register(settings.peers(), "");
         }
     }
 
@@ -56,14 +56,14 @@ public final class MembershipRegistration implements ApplicationListener<GrpcSer
     /**
      * Registers the started service. {@code anvil up} calls it, because it starts membership at the same time.
      *
-     * @param members nothing is registered if there are none
+     * @param peers nothing is registered if there are none
      * @param processNodeId the id that all services of the process share, or empty
      */
-    public synchronized void register(List<HostPort> members, String processNodeId) {
-        if (link == null && !members.isEmpty()) {
+    public synchronized void register(List<HostPort> peers, String processNodeId) {
+        if (link == null && !peers.isEmpty()) {
             Optional<NodeAnnouncement> described = Optional.ofNullable(announcement);
             link = MembershipLinkFactory.link(
-                    channels, members, processNodeId, NodeName.of(settings.nodeName()), () -> described);
+                    channels, peers, processNodeId, NodeName.of(settings.nodeName()), () -> described);
             link.start();
         }
     }

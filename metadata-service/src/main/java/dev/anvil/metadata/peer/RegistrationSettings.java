@@ -18,7 +18,7 @@ record RegistrationSettings(
         @DefaultValue("") String bind,
         @DefaultValue("") String zone,
         @DefaultValue("") String nodeName) {
-    List<HostPort> members() {
+    List<HostPort> peers() {
         return addresses.isBlank()
                 ? List.of()
                 : HostPort.parseRequiredList("MEMBERSHIP_ADDRS", "membership", addresses);

@@ -71,9 +71,9 @@ public final class VersionReplicationQueue {
      * @param all false for gateways of earlier releases, which know only the replication 0 of each bucket
      */
     public List<UnreplicatedVersion> lease(
-            int limit, Duration lease, List<String> busyEndpoints, boolean all, LongPoll wait)
+            int limit, Duration lease, List<String> busyEndpoints, boolean all, LongPoll poll)
             throws InterruptedException {
-        return wait.poll(
+        return poll.poll(
                 () -> lease(limit, lease, busyEndpoints, all),
                 pause -> isAnyBucketReplicated() ? LongPoll.shorter(pause, MAX_PAUSE) : PAUSE_WITHOUT_REPLICATION);
     }

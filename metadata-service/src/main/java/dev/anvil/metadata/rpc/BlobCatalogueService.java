@@ -1,7 +1,7 @@
 package dev.anvil.metadata.rpc;
 
 import static dev.anvil.metadata.rpc.UnaryCalls.respond;
-import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
+import static dev.anvil.runtime.failure.RequestArguments.read;
 
 import dev.anvil.admin.v1.FindObjectsOfBlobsRequest;
 import dev.anvil.admin.v1.FindObjectsOfBlobsResponse;
@@ -16,8 +16,8 @@ import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.metadata.audit.AuditLog;
 import dev.anvil.metadata.blob.BlobPlacementStore;
 import dev.anvil.metadata.blob.BlobReferenceFinder;
+import dev.anvil.metadata.blob.DeletionHalt;
 import dev.anvil.metadata.blob.LockedDataFinder;
-import dev.anvil.metadata.blob.PostRestoreDeletionHalt;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.v1.BlobCatalogueGrpc.BlobCatalogueImplBase;
 import dev.anvil.metadata.v1.ClassifyShardsRequest;
@@ -54,7 +54,7 @@ import dev.anvil.metadata.v1.SettleAbandonedShardsResponse;
 import dev.anvil.metadata.v1.SwapShardRequest;
 import dev.anvil.metadata.v1.SwapShardResponse;
 import dev.anvil.model.BlobId;
-import dev.anvil.model.CatalogueIdAndEpoch;
+import dev.anvil.model.CatalogueStamp;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.VersionId;
@@ -79,7 +79,7 @@ final class BlobCatalogueService extends BlobCatalogueImplBase {
 
     private final BlobPlacementStore blobs;
     private final BlobReferenceFinder referenceFinder;
-    private final PostRestoreDeletionHalt deletionHalt;
+    private final DeletionHalt deletionHalt;
     private final LockedDataFinder lockedData;
     private final Optional<AuditLog> audit;
 
@@ -87,7 +87,7 @@ final class BlobCatalogueService extends BlobCatalogueImplBase {
     BlobCatalogueService(
             BlobPlacementStore blobs,
             BlobReferenceFinder referenceFinder,
-            PostRestoreDeletionHalt deletionHalt,
+            DeletionHalt deletionHalt,
             LockedDataFinder lockedData,
             Optional<AuditLog> audit) {
         this.blobs = blobs;
@@ -201,7 +201,7 @@ final class BlobCatalogueService extends BlobCatalogueImplBase {
     public void describeCatalogue(
             DescribeCatalogueRequest request, StreamObserver<DescribeCatalogueResponse> observer) {
         respond(observer, () -> {
-            CatalogueIdAndEpoch stamp = blobs.catalogueStamp();
+            CatalogueStamp stamp = blobs.catalogueStamp();
             return DescribeCatalogueResponse.newBuilder()
                     .setCatalogueId(UuidBytes.of(stamp.catalogue()))
                     .setEpoch(stamp.epoch())
@@ -292,7 +292,7 @@ final class BlobCatalogueService extends BlobCatalogueImplBase {
         respond(observer, () -> {
             DriveId drive = read(request.getDriveId(), DriveId::parse);
             boolean before = deletionHalt.state().isHalted();
-            PostRestoreDeletionHalt.State after = deletionHalt.noteSeenEpoch(request.getEpoch());
+            DeletionHalt.State after = deletionHalt.noteSeenEpoch(request.getEpoch());
             if (after.isHalted() && !before) {
                 LOG.error(
                         "Sweep halted, because the catalogue was restored from a backup: drive {} has recorded epoch {}, the catalogue is at {}."
@@ -326,7 +326,7 @@ final class BlobCatalogueService extends BlobCatalogueImplBase {
     @Override
     public void resumeSweep(ResumeSweepRequest request, StreamObserver<SweepState> observer) {
         respond(observer, () -> {
-            PostRestoreDeletionHalt.State before = deletionHalt.state();
+            DeletionHalt.State before = deletionHalt.state();
             String detail = before.isHalted()
                     ? "halted since " + before.haltedSince().get() + " at epoch " + before.epoch()
                             + ", drives have recorded epoch " + before.seenEpoch()
@@ -337,7 +337,7 @@ final class BlobCatalogueService extends BlobCatalogueImplBase {
         });
     }
 
-    private static SweepState message(PostRestoreDeletionHalt.State state) {
+    private static SweepState message(DeletionHalt.State state) {
         return SweepState.newBuilder()
                 .setHalted(state.isHalted())
                 .setEpoch(state.epoch())

@@ -1,7 +1,7 @@
 package dev.anvil.metadata.rpc;
 
 import static dev.anvil.metadata.rpc.UnaryCalls.respond;
-import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
+import static dev.anvil.runtime.failure.RequestArguments.read;
 
 import dev.anvil.admin.v1.DeleteBucketResponse;
 import dev.anvil.admin.v1.ListAllBucketsRequest;

@@ -1,7 +1,7 @@
 package dev.anvil.metadata.rpc;
 
-import dev.anvil.metadata.change.CacheInvalidationBroadcaster;
 import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
+import dev.anvil.metadata.invalidation.InvalidationHub;
 import dev.anvil.metadata.v1.Change;
 import dev.anvil.metadata.v1.ChangeFeedGrpc;
 import dev.anvil.metadata.v1.WatchChangesRequest;
@@ -12,16 +12,16 @@ import org.springframework.grpc.server.service.GrpcService;
 @GrpcService
 @ConditionalOnGlobalDatabase
 final class ChangeFeedService extends ChangeFeedGrpc.ChangeFeedImplBase {
-    private final CacheInvalidationBroadcaster hub;
+    private final InvalidationHub hub;
     private final ShutdownSignal shutdown;
 
-    ChangeFeedService(CacheInvalidationBroadcaster hub, ShutdownSignal shutdown) {
+    ChangeFeedService(InvalidationHub hub, ShutdownSignal shutdown) {
         this.hub = hub;
         this.shutdown = shutdown;
     }
 
     @Override
     public void watchChanges(WatchChangesRequest request, StreamObserver<Change> observer) {
-        new CacheInvalidationStream((ServerCallStreamObserver<Change>) observer, hub, shutdown).open();
+        new InvalidationStream((ServerCallStreamObserver<Change>) observer, hub, shutdown).open();
     }
 }

@@ -1,7 +1,7 @@
 package dev.anvil.metadata.rpc;
 
 import static dev.anvil.metadata.rpc.UnaryCalls.respond;
-import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
+import static dev.anvil.runtime.failure.RequestArguments.read;
 
 import dev.anvil.catalogue.ObjectPartPage;
 import dev.anvil.catalogue.VersionFingerprint;
@@ -11,17 +11,17 @@ import dev.anvil.catalogue.listing.PageLimit;
 import dev.anvil.catalogue.peer.AttributeProtoConverter;
 import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.catalogue.peer.ListingProtoConverter;
-import dev.anvil.catalogue.peer.LockAndEncryptionProtoConverter;
 import dev.anvil.catalogue.peer.ObjectProtoConverter;
 import dev.anvil.catalogue.peer.PostgresTextValidator;
+import dev.anvil.catalogue.peer.ProtectionProtoConverter;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.DatabaseSpaceGuard;
 import dev.anvil.metadata.listing.ObjectLister;
 import dev.anvil.metadata.object.ObjectPartLister;
-import dev.anvil.metadata.object.ObjectTagAclAndLockUpdater;
 import dev.anvil.metadata.object.ObjectVersionCommitter;
 import dev.anvil.metadata.object.ObjectVersionDeleter;
 import dev.anvil.metadata.object.ObjectVersionFinder;
+import dev.anvil.metadata.object.ObjectVersionUpdater;
 import dev.anvil.metadata.v1.CommitObjectRequest;
 import dev.anvil.metadata.v1.CommitObjectResponse;
 import dev.anvil.metadata.v1.CopyObjectRequest;
@@ -55,23 +55,23 @@ import org.springframework.grpc.server.service.GrpcService;
 @ConditionalOnRegionalDatabase
 final class ObjectCatalogueService extends ObjectCatalogueImplBase {
     private final ObjectVersionCommitter commits;
-    private final ObjectVersionFinder lookups;
+    private final ObjectVersionFinder finder;
     private final ObjectVersionDeleter deletions;
-    private final ObjectTagAclAndLockUpdater updates;
+    private final ObjectVersionUpdater updates;
     private final ObjectPartLister parts;
     private final ObjectLister listings;
     private final DatabaseSpaceGuard space;
 
     ObjectCatalogueService(
             ObjectVersionCommitter commits,
-            ObjectVersionFinder lookups,
+            ObjectVersionFinder finder,
             ObjectVersionDeleter deletions,
-            ObjectTagAclAndLockUpdater updates,
+            ObjectVersionUpdater updates,
             ObjectPartLister parts,
             ObjectLister listings,
             DatabaseSpaceGuard space) {
         this.commits = commits;
-        this.lookups = lookups;
+        this.finder = finder;
         this.deletions = deletions;
         this.updates = updates;
         this.parts = parts;
@@ -91,7 +91,7 @@ final class ObjectCatalogueService extends ObjectCatalogueImplBase {
     public void lookUpObject(LookUpObjectRequest request, StreamObserver<ObjectVersion> observer) {
         respond(
                 observer,
-                () -> ObjectProtoConverter.message(lookups.lookUp(
+                () -> ObjectProtoConverter.message(finder.lookUp(
                         read(request.getBucketId(), IdBytesConverter::bucketToRead),
                         read(request.getKey(), ObjectKey::new),
                         request.hasVersionId() ? read(request.getVersionId(), VersionId::new) : null,
@@ -159,7 +159,7 @@ final class ObjectCatalogueService extends ObjectCatalogueImplBase {
                         request.getBypassGovernance());
             } else if (changesLock) {
                 changed = updates.putLock(
-                        bucket, key, version, read(request, LockAndEncryptionProtoConverter::objectLockChange));
+                        bucket, key, version, read(request, ProtectionProtoConverter::objectLockChange));
             } else if (request.hasAcl()) {
                 String acl = PostgresTextValidator.of("the access control list", request.getAcl());
                 changed = updates.putAcl(bucket, key, version, content, acl);

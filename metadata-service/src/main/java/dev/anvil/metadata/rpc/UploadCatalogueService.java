@@ -1,7 +1,7 @@
 package dev.anvil.metadata.rpc;
 
 import static dev.anvil.metadata.rpc.UnaryCalls.respond;
-import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
+import static dev.anvil.runtime.failure.RequestArguments.read;
 
 import com.google.protobuf.ByteString;
 import dev.anvil.catalogue.multipart.UploadRef;

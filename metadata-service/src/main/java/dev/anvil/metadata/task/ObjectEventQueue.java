@@ -6,8 +6,8 @@ import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.metadata.database.VersionUuidConverter;
-import dev.anvil.model.AppId;
 import dev.anvil.model.ObjectKey;
+import dev.anvil.model.UserId;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -30,8 +30,8 @@ public final class ObjectEventQueue {
         this.database = database;
     }
 
-    public List<ObjectEvent> lease(int limit, Duration lease, LongPoll wait) throws InterruptedException {
-        return wait.poll(() -> lease(limit, lease), pause -> LongPoll.shorter(pause, LONGEST_PAUSE));
+    public List<ObjectEvent> lease(int limit, Duration lease, LongPoll poll) throws InterruptedException {
+        return poll.poll(() -> lease(limit, lease), pause -> LongPoll.shorter(pause, LONGEST_PAUSE));
     }
 
     private List<ObjectEvent> lease(int limit, Duration lease) {
@@ -62,7 +62,7 @@ public final class ObjectEventQueue {
                 VersionUuidConverter.ofUuid(row.getObject("version_id", UUID.class)),
                 row.getLong("size"),
                 row.getString("etag"),
-                writtenBy == null ? null : new AppId(writtenBy),
+                writtenBy == null ? null : new UserId(writtenBy),
                 row.getObject("occurred", OffsetDateTime.class).toInstant(),
                 row.getInt("attempts"));
     }

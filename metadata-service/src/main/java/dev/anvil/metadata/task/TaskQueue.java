@@ -87,12 +87,12 @@ public final class TaskQueue {
 
     /** Leases more tasks of the same types, which the worker processes in batches with those just leased. */
     public List<Task> leaseForBatches(
-            List<Task> leased, TaskBatchingRule policy, RegionName region, WorkerId worker, LeaseTerm term) {
+            List<Task> leased, TaskBatchingRule batching, RegionName region, WorkerId worker, LeaseTerm term) {
         List<Task> additional = new ArrayList<>();
-        for (TaskType type : policy.types()) {
+        for (TaskType type : batching.types()) {
             long leasedCount =
                     leased.stream().filter(task -> task.type() == type).count();
-            int more = (int) Math.min(leasedCount * (policy.maxSize() - 1), MAX_ADDITIONAL_LEASES);
+            int more = (int) Math.min(leasedCount * (batching.maxSize() - 1), MAX_ADDITIONAL_LEASES);
             if (more > 0) {
                 additional.addAll(rows.lease(type, region, worker, more, term.length(), maxAttempts));
             }

@@ -5,7 +5,7 @@ import dev.anvil.model.RetentionLimits;
 import dev.anvil.model.TenantId;
 import java.time.Instant;
 
-/** A tenant, the owner of buckets and apps. In IAM it is an account. */
+/** A tenant, the owner of buckets and users. In IAM it is an account. */
 public record TenantDetails(
         TenantId id,
         TenantName name,

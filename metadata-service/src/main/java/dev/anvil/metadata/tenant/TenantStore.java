@@ -1,11 +1,11 @@
 package dev.anvil.metadata.tenant;
 
-import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
+import static dev.anvil.runtime.failure.RequestArguments.read;
 
 import dev.anvil.metadata.Page;
-import dev.anvil.metadata.change.CacheInvalidationNotifier;
 import dev.anvil.metadata.database.Global;
 import dev.anvil.metadata.database.GlobalComponent;
+import dev.anvil.metadata.invalidation.InvalidationNotifier;
 import dev.anvil.model.Quota;
 import dev.anvil.model.RetentionLimits;
 import dev.anvil.model.TenantId;
@@ -30,14 +30,14 @@ public final class TenantStore {
 
     private final JdbcClient jdbc;
     private final TransactionTemplate transactions;
-    private final CacheInvalidationNotifier notifier;
+    private final InvalidationNotifier notifier;
     private final LastAdministratorGuard administratorGuard;
     private final InstantSource clock;
 
     TenantStore(
             @Global JdbcClient jdbc,
             @Global TransactionTemplate transactions,
-            CacheInvalidationNotifier notifier,
+            InvalidationNotifier notifier,
             LastAdministratorGuard administratorGuard,
             InstantSource clock) {
         this.jdbc = jdbc;
@@ -140,7 +140,7 @@ public final class TenantStore {
                             set expires = least(expires, deleted + max_history_seconds * interval '1 second')
                             from tenant t
                             where t.tenant_id = ? and d.tenant_id = t.tenant_id and max_history_seconds is not null""").param(changed.id().value()).update();
-            // Gateways cache the tenant with its apps and buckets.
+            // Gateways cache the tenant with its users and buckets.
             notifier.everythingChanged();
             return changed;
         });

@@ -1,4 +1,4 @@
-/** Tenants, the owners of buckets and apps. */
+/** Tenants, the owners of buckets and users. */
 @NullMarked
 package dev.anvil.metadata.tenant;
 

@@ -1,6 +1,6 @@
 package dev.anvil.metadata.upkeep;
 
-import dev.anvil.metadata.blob.ShardDeletionSafetySettings;
+import dev.anvil.metadata.blob.ShardAgeSettings;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.peer.MembershipRegistration;
@@ -21,11 +21,10 @@ class UpkeepConfiguration {
             RegionalDatabase database,
             RegionalUsageStore usage,
             Optional<ReportedUsageRows> reported,
-            ShardDeletionSafetySettings shardAgeSettings,
+            ShardAgeSettings shardAgeSettings,
             UpkeepSettings upkeepSettings,
             MembershipRegistration membership) {
-        CatalogueMaintenance upkeep =
-                new CatalogueMaintenance(database, usage, reported, shardAgeSettings.commitRetention());
+        Upkeep upkeep = new Upkeep(database, usage, reported, shardAgeSettings.commitRetention());
         return BackgroundTask.every(upkeepSettings.pause(), "upkeep", () -> {
             upkeep.run();
             upkeep.noteDrivesOfBackups(membership.view());

@@ -5,7 +5,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Settings of the maintenance.
+ * Settings of the upkeep.
  *
  * @param pause between the end of a round and the start of the next one
  */

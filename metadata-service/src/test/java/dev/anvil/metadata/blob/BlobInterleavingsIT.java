@@ -82,7 +82,6 @@ class BlobInterleavingsIT {
     }
 
     private static RegionalCatalogue catalogue() {
-        return new RegionalCatalogue(
-                new ShardDeletionSafetySettings(Duration.ofHours(24), Duration.ofHours(48), Duration.ZERO));
+        return new RegionalCatalogue(new ShardAgeSettings(Duration.ofHours(24), Duration.ofHours(48), Duration.ZERO));
     }
 }

@@ -10,7 +10,7 @@ import dev.anvil.catalogue.UncommittedContent;
 import dev.anvil.catalogue.blob.BlobStatus;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.RegionalCatalogue;
-import dev.anvil.metadata.upkeep.CatalogueMaintenance;
+import dev.anvil.metadata.upkeep.Upkeep;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.BucketId;
@@ -34,8 +34,7 @@ class BlobPlacementStoreIT {
     private static final RegionalCatalogue CATALOGUE = new RegionalCatalogue();
     /** The same catalogue with rules under which shards become garbage immediately. */
     private static final BlobPlacementStore SWEEPING = new BlobPlacementStore(
-            CATALOGUE.database,
-            new ShardDeletionSafetySettings(Duration.ofMillis(1), Duration.ofMillis(2), Duration.ZERO));
+            CATALOGUE.database, new ShardAgeSettings(Duration.ofMillis(1), Duration.ofMillis(2), Duration.ZERO));
 
     private final BucketId bucket = CATALOGUE.bucket(Versioning.OFF);
 
@@ -271,9 +270,9 @@ class BlobPlacementStoreIT {
         BlobLayout layout = put("k");
         CATALOGUE.deleteForGood(bucket, "k");
         forget(layout, shards(layout));
-        new CatalogueMaintenance(CATALOGUE.database, CATALOGUE.usage, Optional.empty(), DAY).run();
+        new Upkeep(CATALOGUE.database, CATALOGUE.usage, Optional.empty(), DAY).run();
         assertThat(rows(layout.blob())).isEqualTo(1);
-        new CatalogueMaintenance(CATALOGUE.database, CATALOGUE.usage, Optional.empty(), Duration.ZERO).run();
+        new Upkeep(CATALOGUE.database, CATALOGUE.usage, Optional.empty(), Duration.ZERO).run();
         assertThat(rows(layout.blob())).isZero();
     }
 
@@ -282,8 +281,7 @@ class BlobPlacementStoreIT {
         BlobId blob = put("k").blob();
         CATALOGUE.deleteForGood(bucket, "k");
         CATALOGUE.jdbc.sql("delete from outbox").update();
-        CatalogueMaintenance upkeep =
-                new CatalogueMaintenance(CATALOGUE.database, CATALOGUE.usage, Optional.empty(), DAY);
+        Upkeep upkeep = new Upkeep(CATALOGUE.database, CATALOGUE.usage, Optional.empty(), DAY);
         upkeep.run();
         assertThat(CATALOGUE.reclaims()).as("the task may still be running").doesNotContain(blob);
 
@@ -300,7 +298,7 @@ class BlobPlacementStoreIT {
     @Test
     void epochNeverDecreases() {
         long before = epoch();
-        new CatalogueMaintenance(CATALOGUE.database, CATALOGUE.usage, Optional.empty(), DAY).run();
+        new Upkeep(CATALOGUE.database, CATALOGUE.usage, Optional.empty(), DAY).run();
         assertThat(epoch()).isGreaterThan(before);
     }
 
@@ -308,7 +306,7 @@ class BlobPlacementStoreIT {
     void restoredCatalogueHaltsDeletionsUntilAnOperatorResumes() {
         BlobLayout dead = put("k");
         CATALOGUE.deleteForGood(bucket, "k");
-        PostRestoreDeletionHalt deletionHalt = new PostRestoreDeletionHalt(CATALOGUE.database);
+        DeletionHalt deletionHalt = new DeletionHalt(CATALOGUE.database);
         assertThat(deletionHalt.noteSeenEpoch(epoch()).isHalted())
                 .as("a current epoch does not halt deletions")
                 .isFalse();
@@ -317,7 +315,7 @@ class BlobPlacementStoreIT {
         long seen = epoch() + 10;
         assertThat(deletionHalt.noteSeenEpoch(seen).isHalted()).isTrue();
         for (int i = 0; i < 20; i++) {
-            new CatalogueMaintenance(CATALOGUE.database, CATALOGUE.usage, Optional.empty(), DAY).run();
+            new Upkeep(CATALOGUE.database, CATALOGUE.usage, Optional.empty(), DAY).run();
         }
         assertThat(epoch()).as("the epoch exceeds the seen one after some time").isGreaterThan(seen);
         assertThat(deletionHalt.noteSeenEpoch(seen + 1).isHalted()).isTrue();

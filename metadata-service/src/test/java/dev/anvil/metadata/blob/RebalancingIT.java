@@ -40,8 +40,7 @@ class RebalancingIT {
 
     /** The same catalogue with rules under which shards become garbage immediately. */
     private static final BlobPlacementStore SWEEPING = new BlobPlacementStore(
-            CATALOGUE.database,
-            new ShardDeletionSafetySettings(Duration.ofMillis(1), Duration.ofMillis(2), Duration.ZERO));
+            CATALOGUE.database, new ShardAgeSettings(Duration.ofMillis(1), Duration.ofMillis(2), Duration.ZERO));
 
     private final BucketId bucket = CATALOGUE.bucket(Versioning.OFF);
     private final RebalancingPassStore passes = new RebalancingPassStore(CATALOGUE.database);

@@ -125,11 +125,11 @@ final class SimulationState {
     }
 
     /** Returns the rules for the simulated hour. */
-    ShardDeletionSafetySettings rules() {
+    ShardAgeSettings rules() {
         Duration since = Duration.between(began, Instant.now()).plus(Duration.ofHours((long) HOURS - hour));
         Duration commitAge = disabled == DisabledRule.COMMIT_AGE ? Duration.ofDays(9) : COMMIT_AGE;
         Duration sweepAge = disabled == DisabledRule.SWEEP_AGE ? Duration.ofMinutes(30) : SWEEP_AGE;
-        return new ShardDeletionSafetySettings(commitAge.plus(since), sweepAge.plus(since), Duration.ZERO);
+        return new ShardAgeSettings(commitAge.plus(since), sweepAge.plus(since), Duration.ZERO);
     }
 
     BlobPlacementStore blobs() {

@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.bucket.NewBucket;
 import dev.anvil.catalogue.bucket.Versioning;
-import dev.anvil.metadata.change.CacheInvalidationNotifier;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.metadata.database.ServedDatabase;
+import dev.anvil.metadata.invalidation.InvalidationNotifier;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.RegionName;
 import dev.anvil.model.TenantId;
@@ -51,7 +51,7 @@ class BucketStoreIT {
             new BucketRows(JDBC),
             new LocalRegion(REGION, Optional.of(regional)),
             new TransactionTemplate(new JdbcTransactionManager(DATABASE.dataSource())),
-            new CacheInvalidationNotifier(JDBC),
+            new InvalidationNotifier(JDBC),
             InstantSource.system());
 
     @AfterAll

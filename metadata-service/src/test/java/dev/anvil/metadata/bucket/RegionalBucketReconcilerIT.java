@@ -10,11 +10,11 @@ import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.Page;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.metadata.audit.AuditLog;
-import dev.anvil.metadata.blob.ShardDeletionSafetySettings;
-import dev.anvil.metadata.change.CacheInvalidationNotifier;
+import dev.anvil.metadata.blob.ShardAgeSettings;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.metadata.database.TestPostgres;
+import dev.anvil.metadata.invalidation.InvalidationNotifier;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.RegionName;
@@ -61,11 +61,10 @@ class RegionalBucketReconcilerIT {
                     REGION,
                     Optional.of(new RegionalBucketRows(
                             new RegionalDatabase(REGIONAL_JDBC, transactions(REGIONAL.dataSource())),
-                            new ShardDeletionSafetySettings(
-                                    Duration.ofHours(24), Duration.ofHours(48), Duration.ofSeconds(30)),
+                            new ShardAgeSettings(Duration.ofHours(24), Duration.ofHours(48), Duration.ofSeconds(30)),
                             RegionalCatalogue.WITHOUT_HISTORY))),
             transactions(GLOBAL.dataSource()),
-            new CacheInvalidationNotifier(GLOBAL_JDBC),
+            new InvalidationNotifier(GLOBAL_JDBC),
             InstantSource.system());
 
     @BeforeAll
@@ -362,7 +361,7 @@ class RegionalBucketReconcilerIT {
                 REGION,
                 jdbc,
                 transactions(global),
-                new CacheInvalidationNotifier(jdbc),
+                new InvalidationNotifier(jdbc),
                 new AuditLog(jdbc, transactions(global)),
                 () -> now);
     }

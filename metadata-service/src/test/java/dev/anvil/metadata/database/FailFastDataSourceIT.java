@@ -95,7 +95,7 @@ class FailFastDataSourceIT {
                 () -> {
                     throw new SQLException("refused", "08001");
                 },
-                new StartupDatabaseRetry("URL", PostgresUrl.parse("URL", database.url()), InstantSource.system()),
+                new DatabaseWait("URL", PostgresUrl.parse("URL", database.url()), InstantSource.system()),
                 () -> false);
     }
 }

@@ -3,7 +3,7 @@ package dev.anvil.metadata.database;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.metadata.Invariants;
-import dev.anvil.model.AppPolicy;
+import dev.anvil.model.ShortPolicy;
 import dev.anvil.model.task.TaskType;
 import java.time.Instant;
 import java.util.Collections;
@@ -188,7 +188,7 @@ class SchemaIT {
 
         Schema.GLOBAL.migrate(database.dataSource());
 
-        AppPolicy policy = new AppPolicy("object:read", "photos/*");
+        ShortPolicy policy = new ShortPolicy("object:read", "photos/*");
         assertThat(jdbc.sql("select name, document, short_action, short_resource from inline_policy")
                         .query()
                         .singleRow()

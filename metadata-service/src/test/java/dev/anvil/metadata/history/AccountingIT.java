@@ -20,9 +20,9 @@ import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.metadata.bucket.BucketStore;
 import dev.anvil.metadata.bucket.HistorySettings;
 import dev.anvil.metadata.database.RegionalDatabase;
-import dev.anvil.metadata.object.ObjectTagAclAndLockUpdater;
 import dev.anvil.metadata.object.ObjectVersionCommitter;
 import dev.anvil.metadata.object.ObjectVersionDeleter;
+import dev.anvil.metadata.object.ObjectVersionUpdater;
 import dev.anvil.metadata.rpc.RunningService;
 import dev.anvil.metadata.tenant.TenantDetails;
 import dev.anvil.metadata.tenant.TenantName;
@@ -221,7 +221,7 @@ class AccountingIT {
         assertRefused("quota", () -> delete(bucket, "y"));
         assertRefused(
                 "metadata alone",
-                () -> service.bean(ObjectTagAclAndLockUpdater.class)
+                () -> service.bean(ObjectVersionUpdater.class)
                         .putTags(bucket.id(), new ObjectKey("k"), null, null, List.of(new Tag("t", "v"))));
         assertRefused("metadata alone", () -> startUndeletion(bucket));
         delete(bucket, "k");

@@ -16,7 +16,7 @@ import dev.anvil.catalogue.listing.ObjectSummary;
 import dev.anvil.catalogue.listing.VersionQuery;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.metadata.blob.BlobReferenceFinder;
-import dev.anvil.metadata.blob.PostRestoreDeletionHalt;
+import dev.anvil.metadata.blob.DeletionHalt;
 import dev.anvil.metadata.usage.BucketUsage;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BucketId;
@@ -388,7 +388,7 @@ class HistoryIT {
                 alone.catalogue.delete(buckets.get(Math.min(i, 1)), "k" + i);
             }
 
-            PostRestoreDeletionHalt halt = new PostRestoreDeletionHalt(alone.catalogue.database);
+            DeletionHalt halt = new DeletionHalt(alone.catalogue.database);
             halt.noteSeenEpoch(halt.state().epoch() + 1);
             assertThat(eviction.dropOldest(250))
                     .as("while no shards are deleted")

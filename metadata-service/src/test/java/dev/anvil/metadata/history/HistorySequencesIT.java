@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.anvil.catalogue.ObjectCommit;
 import dev.anvil.catalogue.ObjectVersion;
-import dev.anvil.catalogue.ReplicaSourceVersion;
+import dev.anvil.catalogue.Original;
 import dev.anvil.catalogue.UncommittedContent;
 import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
@@ -634,7 +634,7 @@ class HistorySequencesIT {
 
     /** The ids end with the same digits, so replicas with the same time claim the same place among the versions. */
     private VersionId replicate(BucketId bucket, long size, Instant modified) {
-        var original = new ReplicaSourceVersion(new VersionId("%027xfffff".formatted(size)), modified, false);
+        var original = new Original(new VersionId("%027xfffff".formatted(size)), modified, false);
         catalogue.commits.commit(new ObjectCommit(
                 bucket,
                 KEY,
@@ -650,7 +650,7 @@ class HistorySequencesIT {
     /** Sends the replica of an object with one part of one byte, and returns its blob. */
     private BlobId repair(BucketId bucket) {
         ObjectVersion lost = catalogue.get(bucket, "key");
-        var original = new ReplicaSourceVersion(lost.version(), lost.modified(), false, blobOf(bucket));
+        var original = new Original(lost.version(), lost.modified(), false, blobOf(bucket));
         UploadRef upload = new UploadRef(
                 bucket,
                 KEY,

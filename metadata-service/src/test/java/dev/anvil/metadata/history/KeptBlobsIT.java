@@ -7,7 +7,7 @@ import dev.anvil.catalogue.blob.BlobStatus;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.metadata.blob.RebalancingPassStore;
-import dev.anvil.metadata.upkeep.CatalogueMaintenance;
+import dev.anvil.metadata.upkeep.Upkeep;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.BucketId;
@@ -224,7 +224,7 @@ class KeptBlobsIT {
 
     private static void deleteBackups(String condition) {
         CATALOGUE.jdbc.sql("delete from backup where " + condition).update();
-        new CatalogueMaintenance(CATALOGUE.database, CATALOGUE.usage, Optional.empty(), Duration.ofDays(2)).run();
+        new Upkeep(CATALOGUE.database, CATALOGUE.usage, Optional.empty(), Duration.ofDays(2)).run();
     }
 
     private static List<BlobId> kept() {

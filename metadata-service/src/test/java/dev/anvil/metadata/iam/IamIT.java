@@ -50,7 +50,7 @@ class IamIT {
     private final RunningService service = RunningService.shared();
     private final IdentityCatalogueGrpc.IdentityCatalogueBlockingStub identities =
             IdentityCatalogueGrpc.newBlockingStub(service.channel());
-    private final AppCatalogueGrpc.AppCatalogueBlockingStub apps = AppCatalogueGrpc.newBlockingStub(service.channel());
+    private final AppCatalogueGrpc.AppCatalogueBlockingStub users = AppCatalogueGrpc.newBlockingStub(service.channel());
     private final Tenant account = TenantCatalogueGrpc.newBlockingStub(service.channel())
             .createTenant(CreateTenantRequest.newBuilder()
                     .setName(RunningService.fresh("account"))
@@ -159,36 +159,36 @@ class IamIT {
     }
 
     @Test
-    void pagesOfAppsWithLargePoliciesEndAtASize() {
+    void pagesOfUsersWithLargePoliciesEndAtASize() {
         List<String> names = IntStream.range(10, 30).mapToObj(i -> "app" + i).toList();
-        names.forEach(name -> apps.createApp(appWithLongPolicies(name, 64)));
+        names.forEach(name -> users.createApp(userWithLongPolicies(name, 64)));
         ListAppsRequest.Builder request = ListAppsRequest.newBuilder().setTenant(account.getName());
         List<String> listed = new ArrayList<>();
         ListAppsResponse page;
         do {
-            page = apps.listApps(request.build());
+            page = users.listApps(request.build());
             assertThat(page.getSerializedSize()).isLessThan(Page.MAX_BYTES + 70_000);
-            page.getAppsList().forEach(app -> listed.add(app.getName()));
+            page.getAppsList().forEach(user -> listed.add(user.getName()));
             request.setAfter(listed.getLast());
         } while (page.getMore());
         assertThat(listed).isEqualTo(names);
     }
 
     @Test
-    void policiesOfAnAppAreLimitedInBytes() {
-        assertThatThrownBy(() -> apps.createApp(appWithLongPolicies("large", 65)))
+    void policiesOfAUserAreLimitedInBytes() {
+        assertThatThrownBy(() -> users.createApp(userWithLongPolicies("large", 65)))
                 .hasMessageContaining("65536 bytes");
-        apps.createApp(appWithLongPolicies("full", 64));
+        users.createApp(userWithLongPolicies("full", 64));
         PolicyRequest.Builder grant =
                 PolicyRequest.newBuilder().setTenant(account.getName()).setApp("full");
-        assertThat(apps.grantPolicy(grant.setPolicy(longPolicy(0)).build()).getPoliciesCount())
+        assertThat(users.grantPolicy(grant.setPolicy(longPolicy(0)).build()).getPoliciesCount())
                 .isEqualTo(64);
         assertThatThrownBy(
-                        () -> apps.grantPolicy(grant.setPolicy(longPolicy(64)).build()))
+                        () -> users.grantPolicy(grant.setPolicy(longPolicy(64)).build()))
                 .hasMessageContaining("65536 bytes");
     }
 
-    private CreateAppRequest appWithLongPolicies(String name, int policies) {
+    private CreateAppRequest userWithLongPolicies(String name, int policies) {
         return CreateAppRequest.newBuilder()
                 .setTenant(account.getName())
                 .setName(name)
@@ -361,18 +361,19 @@ class IamIT {
     }
 
     @Test
-    void enabledAppGetsBackOnlyTheAccessKeysThatWereDisabledWithIt() {
+    void userEnabledByAnAdministratorGetsBackOnlyTheAccessKeysThatWereDisabledWithIt() {
         String first = createApp("resting", false, AdminRole.ADMIN_ROLE_NONE);
         String second = textOf(call("CreateAccessKey", "UserName", "resting"), "AccessKeyId");
         String leaked = textOf(call("ImportAccessKey", "UserName", "resting"), "AccessKeyId");
         call("UpdateAccessKey", "UserName", "resting", "AccessKeyId", leaked, "Status", "Inactive");
         UpdateAppRequest.Builder update =
                 UpdateAppRequest.newBuilder().setTenant(account.getName()).setName("resting");
-        assertThat(apps.updateApp(update.setEnabled(false).build()).getEnabled())
+        assertThat(users.updateApp(update.setEnabled(false).build()).getEnabled())
                 .isFalse();
         assertThat(List.of(first, second, leaked))
                 .noneMatch(key -> lookUp(key).getApp().getEnabled());
-        assertThat(apps.updateApp(update.setEnabled(true).build()).getEnabled()).isTrue();
+        assertThat(users.updateApp(update.setEnabled(true).build()).getEnabled())
+                .isTrue();
         assertThat(List.of(first, second)).allMatch(key -> lookUp(key).getApp().getEnabled());
         assertThat(lookUp(leaked).getApp().getEnabled()).isFalse();
     }
@@ -556,7 +557,7 @@ class IamIT {
     }
 
     private String createApp(String name, boolean root, AdminRole role) {
-        return apps.createApp(CreateAppRequest.newBuilder()
+        return users.createApp(CreateAppRequest.newBuilder()
                         .setTenant(account.getName())
                         .setName(name)
                         .setRoot(root)
@@ -567,7 +568,7 @@ class IamIT {
     }
 
     private Credential lookUp(String key) {
-        return apps.lookUpCredential(
+        return users.lookUpCredential(
                 LookUpCredentialRequest.newBuilder().setClientId(key).build());
     }
 

@@ -17,8 +17,8 @@ import dev.anvil.catalogue.ObjectCommit;
 import dev.anvil.catalogue.ObjectLockChange;
 import dev.anvil.catalogue.ObjectPart;
 import dev.anvil.catalogue.ObjectVersion;
+import dev.anvil.catalogue.Original;
 import dev.anvil.catalogue.PartLayout;
-import dev.anvil.catalogue.ReplicaSourceVersion;
 import dev.anvil.catalogue.UncommittedContent;
 import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.attribute.AttributeChangeTimes;
@@ -26,7 +26,7 @@ import dev.anvil.catalogue.attribute.Encryption;
 import dev.anvil.catalogue.attribute.EncryptionContext;
 import dev.anvil.catalogue.attribute.KmsKeyReference;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
-import dev.anvil.catalogue.attribute.ObjectLockAndEncryption;
+import dev.anvil.catalogue.attribute.Protection;
 import dev.anvil.catalogue.attribute.Retention;
 import dev.anvil.catalogue.attribute.RetentionMode;
 import dev.anvil.catalogue.attribute.StoredChecksum;
@@ -49,7 +49,6 @@ import dev.anvil.catalogue.multipart.UploadCatalogue;
 import dev.anvil.catalogue.multipart.UploadCompletion;
 import dev.anvil.catalogue.multipart.UploadRef;
 import dev.anvil.metadata.RegionalCatalogue;
-import dev.anvil.model.AppId;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.BucketId;
@@ -58,6 +57,7 @@ import dev.anvil.model.Checksum;
 import dev.anvil.model.ObjectBlobOffsets;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.TenantId;
+import dev.anvil.model.UserId;
 import dev.anvil.model.VersionId;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
@@ -107,11 +107,11 @@ abstract class CatalogueContract {
         Retention ended = new Retention(RetentionMode.GOVERNANCE, PAST);
         Encryption named = new Encryption.NamedKey(
                 new KmsKeyReference(TenantId.create(), "name"), new EncryptionContext("{}"), true, "wrapped");
-        for (ObjectLockAndEncryption protection : List.of(
-                ObjectLockAndEncryption.NONE,
-                new ObjectLockAndEncryption(null, null, named),
-                new ObjectLockAndEncryption(ended, null, new Encryption.ServiceKey("id", "wrapped")),
-                new ObjectLockAndEncryption(null, false, new Encryption.CustomerKeyCheck("salt", "check")))) {
+        for (Protection protection : List.of(
+                Protection.NONE,
+                new Protection(null, null, named),
+                new Protection(ended, null, new Encryption.ServiceKey("id", "wrapped")),
+                new Protection(null, false, new Encryption.CustomerKeyCheck("salt", "check")))) {
             requireStored(content(1), attributes("first").with(protection), versioning);
             objects.putTags(bucket, current(), List.of(new Tag("changed", "")));
             requireStored(content(2), attributes("second"), versioning);
@@ -242,7 +242,7 @@ abstract class CatalogueContract {
 
     @Test
     void aReplicaHasTheIdAndThePlaceOfItsOriginal() {
-        ReplicaSourceVersion original = new ReplicaSourceVersion(versionId(), PAST, false);
+        Original original = new Original(versionId(), PAST, false);
         refused(RefusalReason.INVALID_BUCKET_STATE, () -> catalogue.commit(commit(NONE, original)));
         bucket = catalogue.bucket(Versioning.ENABLED);
         VersionId newer = put().version();
@@ -259,10 +259,10 @@ abstract class CatalogueContract {
     void aReplicaReplacesLostContent() {
         bucket = catalogue.bucket(Versioning.ENABLED);
         VersionId id = versionId();
-        ObjectCommit first = commit(NONE, new ReplicaSourceVersion(id, PAST, false));
+        ObjectCommit first = commit(NONE, new Original(id, PAST, false));
         catalogue.commit(first);
         BlobId lost = current().blobs().findFirst().orElseThrow();
-        ReplicaSourceVersion returning = new ReplicaSourceVersion(id, PAST, false, lost);
+        Original returning = new Original(id, PAST, false, lost);
         refused(RefusalReason.PRECONDITION_FAILED, () -> catalogue.commit(commit(NONE, returning)));
         long size = first.content().size();
         UncommittedContent same =
@@ -298,11 +298,11 @@ abstract class CatalogueContract {
         for (boolean inParts : List.of(false, true)) {
             bucket = catalogue.bucket(Versioning.ENABLED);
             VersionId id = versionId();
-            store(inParts, digested("a", storedSha256), storedKey, new ReplicaSourceVersion(id, PAST, false));
+            store(inParts, digested("a", storedSha256), storedKey, new Original(id, PAST, false));
             retain(held ? new Retention(RetentionMode.COMPLIANCE, FUTURE) : null);
             ObjectVersion lost = current();
-            ReplicaSourceVersion repair = new ReplicaSourceVersion(
-                    id, PAST, false, lost.blobs().findFirst().orElseThrow());
+            Original repair =
+                    new Original(id, PAST, false, lost.blobs().findFirst().orElseThrow());
             UncommittedContent replica = digested(md5, sha256);
 
             if (repaired) {
@@ -320,12 +320,12 @@ abstract class CatalogueContract {
     @Test
     void theTimeOfACompletionDoesNotTurnAnUploadIntoARepair() {
         bucket = catalogue.bucket(Versioning.ENABLED);
-        catalogue.commit(commit(NONE, new ReplicaSourceVersion(VersionId.NULL, PAST, false)));
+        catalogue.commit(commit(NONE, new Original(VersionId.NULL, PAST, false)));
         ObjectVersion stored = current();
 
         refused(
                 RefusalReason.CONFLICT,
-                () -> store(true, content(10), null, new ReplicaSourceVersion(VersionId.NULL, FUTURE, false)));
+                () -> store(true, content(10), null, new Original(VersionId.NULL, FUTURE, false)));
 
         assertThat(current().parts()).isEqualTo(stored.parts());
     }
@@ -343,10 +343,9 @@ abstract class CatalogueContract {
     }
 
     /** An upload in parts is completed with the time {@link #PAST}. */
-    private void store(
-            boolean inParts, UncommittedContent content, @Nullable String key, ReplicaSourceVersion original) {
+    private void store(boolean inParts, UncommittedContent content, @Nullable String key, Original original) {
         ObjectAttributes attributes = ObjectAttributes.NONE.with(
-                new ObjectLockAndEncryption(null, null, key == null ? null : new Encryption.ServiceKey("id", key)));
+                new Protection(null, null, key == null ? null : new Encryption.ServiceKey("id", key)));
         if (!inParts) {
             catalogue.commit(new ObjectCommit(bucket, KEY, versionId(), content, attributes, NONE, null, original));
             return;
@@ -464,7 +463,7 @@ abstract class CatalogueContract {
                 size == 0 ? null : RegionalCatalogue.blob(size + 16));
     }
 
-    private ObjectCommit commit(WritePreconditions conditions, @Nullable ReplicaSourceVersion original) {
+    private ObjectCommit commit(WritePreconditions conditions, @Nullable Original original) {
         return new ObjectCommit(bucket, KEY, versionId(), content(10), attributes("put"), conditions, null, original);
     }
 
@@ -492,7 +491,7 @@ abstract class CatalogueContract {
 
     private UploadRef upload(ObjectAttributes attributes, long... sizes) {
         Upload created = uploads.create(
-                new NewUpload(bucket, KEY, attributes, Checksum.Algorithm.CRC32, false, AppId.create(), null));
+                new NewUpload(bucket, KEY, attributes, Checksum.Algorithm.CRC32, false, UserId.create(), null));
         UploadRef upload = new UploadRef(bucket, KEY, created.id());
         assertThat(uploads.lookUp(upload)).isEqualTo(created);
         for (int i = 0; i < sizes.length; i++) {

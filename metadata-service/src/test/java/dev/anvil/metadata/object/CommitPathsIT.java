@@ -11,10 +11,10 @@ import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.Invariants;
 import dev.anvil.metadata.RegionalCatalogue;
-import dev.anvil.model.AppId;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.Checksum;
 import dev.anvil.model.ObjectKey;
+import dev.anvil.model.UserId;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The fast paths of {@code commit_objects} write the same row as the general one, also in internal columns. */
 class CommitPathsIT {
     private static final RegionalCatalogue CATALOGUE = new RegionalCatalogue();
-    private static final AppId WRITER = AppId.create();
+    private static final UserId WRITER = UserId.create();
 
     @AfterAll
     static void close() {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 class ObjectAclsIT {
     private static final RegionalCatalogue CATALOGUE = new RegionalCatalogue();
-    private static final ObjectTagAclAndLockUpdater UPDATES = new ObjectTagAclAndLockUpdater(CATALOGUE.database);
+    private static final ObjectVersionUpdater UPDATES = new ObjectVersionUpdater(CATALOGUE.database);
     private static final ObjectKey KEY = new ObjectKey("key");
 
     @AfterAll

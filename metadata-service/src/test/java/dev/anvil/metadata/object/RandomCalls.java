@@ -9,13 +9,13 @@ import dev.anvil.catalogue.ObjectCommit;
 import dev.anvil.catalogue.ObjectCopyCommit;
 import dev.anvil.catalogue.ObjectLockChange;
 import dev.anvil.catalogue.ObjectVersion;
-import dev.anvil.catalogue.ReplicaSourceVersion;
+import dev.anvil.catalogue.Original;
 import dev.anvil.catalogue.UncommittedContent;
 import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.attribute.AttributeChangeTimes;
 import dev.anvil.catalogue.attribute.Encryption;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
-import dev.anvil.catalogue.attribute.ObjectLockAndEncryption;
+import dev.anvil.catalogue.attribute.Protection;
 import dev.anvil.catalogue.attribute.Retention;
 import dev.anvil.catalogue.attribute.RetentionMode;
 import dev.anvil.catalogue.attribute.StoredChecksum;
@@ -74,7 +74,7 @@ final class RandomCalls {
     private final Random random;
     private final Map<String, String> idNames = new HashMap<>();
     private final Map<ObjectKey, UploadRef> openUploads = new HashMap<>();
-    private final List<ReplicaSourceVersion> originals = new ArrayList<>();
+    private final List<Original> originals = new ArrayList<>();
     private List<ObjectSummary> stored = List.of();
 
     RandomCalls(CatalogueUnderTest catalogue, Versioning initial, Random random) {
@@ -276,12 +276,12 @@ final class RandomCalls {
                 key, version, conditions(key), random.nextBoolean(), version == null ? original() : null);
     }
 
-    private @Nullable ReplicaSourceVersion original() {
+    private @Nullable Original original() {
         if (initial != Versioning.ENABLED || random.nextInt(3) > 0) {
             return null;
         } else if (originals.isEmpty() || random.nextBoolean()) {
             Instant modified = PAST.plusSeconds(random.nextInt(10_000)).plusMillis(originals.size());
-            originals.add(new ReplicaSourceVersion(versionId(), modified, false));
+            originals.add(new Original(versionId(), modified, false));
         }
         return originals.getLast();
     }
@@ -315,7 +315,7 @@ final class RandomCalls {
         boolean locks = initial == Versioning.ENABLED && random.nextBoolean();
         return ObjectAttributes.of(Map.of(StoredHttpHeader.STORAGE_CLASS, text()), Map.of("name", text()), tags())
                 .withAcl(sometimes(this::text))
-                .with(new ObjectLockAndEncryption(
+                .with(new Protection(
                         locks ? retention() : null,
                         locks ? sometimes(random::nextBoolean) : null,
                         sometimes(() -> new Encryption.ServiceKey(text(), text()))));

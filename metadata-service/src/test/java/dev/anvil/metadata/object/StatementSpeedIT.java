@@ -108,7 +108,7 @@ class StatementSpeedIT {
         private final SingleConnectionDataSource connection;
         private final JdbcClient jdbc;
         private final ObjectVersionCommitter commits;
-        private final ObjectVersionFinder lookups;
+        private final ObjectVersionFinder finder;
         private final ObjectLister listings;
         private final ObjectVersionDeleter deletions;
         private final BucketId bucket = BucketId.create();
@@ -133,7 +133,7 @@ class StatementSpeedIT {
                     new RegionalDatabase(jdbc, new TransactionTemplate(new JdbcTransactionManager(connection)));
             BlobSqlParameters blobs = new BlobSqlParameters(RegionalCatalogue.RULES);
             commits = new ObjectVersionCommitter(regional, blobs);
-            lookups = new ObjectVersionFinder(regional);
+            finder = new ObjectVersionFinder(regional);
             listings = new ObjectLister(regional);
             deletions = new ObjectVersionDeleter(regional, blobs, InstantSource.system());
         }
@@ -150,7 +150,7 @@ class StatementSpeedIT {
             List<String> keys = IntStream.range(first, first + count)
                     .mapToObj(i -> key(round, i))
                     .toList();
-            assertThat(lookups.findCurrent(keys.stream()
+            assertThat(finder.findCurrent(keys.stream()
                             .map(key -> new ObjectVersionFinder.LookupRequest(bucket, new ObjectKey(key), bytes))
                             .toList()))
                     .allMatch(answer -> answer.valid() && answer.version() != null);

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.anvil.catalogue.ObjectCommit;
 import dev.anvil.catalogue.ObjectLockChange.LegalHoldChange;
 import dev.anvil.catalogue.ObjectLockChange.RetentionChange;
-import dev.anvil.catalogue.ReplicaSourceVersion;
+import dev.anvil.catalogue.Original;
 import dev.anvil.catalogue.attribute.AttributeChangeTimes;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
-import dev.anvil.catalogue.attribute.ObjectLockAndEncryption;
+import dev.anvil.catalogue.attribute.Protection;
 import dev.anvil.catalogue.attribute.Retention;
 import dev.anvil.catalogue.attribute.RetentionMode;
 import dev.anvil.catalogue.attribute.Tag;
@@ -104,7 +104,7 @@ final class SettingMergeIT {
                         new Replica(
                                 site,
                                 ObjectAttributes.NONE
-                                        .with(new ObjectLockAndEncryption(null, random.nextBoolean(), null))
+                                        .with(new Protection(null, random.nextBoolean(), null))
                                         .with(new AttributeChangeTimes(
                                                 now, now, now.plusSeconds(3600 + random.nextInt(3))))),
                         version);
@@ -213,12 +213,12 @@ final class SettingMergeIT {
     }
 
     private static ObjectAttributes held(boolean on) {
-        return ObjectAttributes.NONE.with(new ObjectLockAndEncryption(null, on, null));
+        return ObjectAttributes.NONE.with(new Protection(null, on, null));
     }
 
     private static ObjectAttributes retained(@Nullable Retention retention, @Nullable Instant changed) {
         return ObjectAttributes.NONE
-                .with(new ObjectLockAndEncryption(retention, null, null))
+                .with(new Protection(retention, null, null))
                 .with(new AttributeChangeTimes(null, changed, null));
     }
 
@@ -232,7 +232,7 @@ final class SettingMergeIT {
                 attributes,
                 commit.preconditions(),
                 null,
-                new ReplicaSourceVersion(version, now, false)));
+                new Original(version, now, false)));
     }
 
     private static ObjectAttributes settings(BucketId site, VersionId version) {

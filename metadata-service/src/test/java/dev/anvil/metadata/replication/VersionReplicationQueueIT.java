@@ -8,7 +8,7 @@ import dev.anvil.catalogue.DeletionRequest;
 import dev.anvil.catalogue.ObjectCommit;
 import dev.anvil.catalogue.ObjectLockChange;
 import dev.anvil.catalogue.ObjectVersion;
-import dev.anvil.catalogue.ReplicaSourceVersion;
+import dev.anvil.catalogue.Original;
 import dev.anvil.catalogue.UncommittedContent;
 import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
@@ -362,12 +362,11 @@ final class VersionReplicationQueueIT {
         BucketId former = CATALOGUE.bucket(Versioning.OFF);
         CATALOGUE.put(former, "a", 10);
         assertThat(CATALOGUE.buckets.setVersioning(former, Versioning.ENABLED)).isTrue();
-        ReplicaSourceVersion older =
-                new ReplicaSourceVersion(VersionId.NULL, Instant.now().minusSeconds(60), false);
+        Original older = new Original(VersionId.NULL, Instant.now().minusSeconds(60), false);
         assertThatThrownBy(() -> CATALOGUE.commits.commit(replica(former, "a", older)))
                 .isInstanceOf(ServiceFailure.class);
-        ReplicaSourceVersion newer = new ReplicaSourceVersion(
-                VersionId.NULL, Instant.now().plusSeconds(60).truncatedTo(ChronoUnit.MILLIS), false);
+        Original newer =
+                new Original(VersionId.NULL, Instant.now().plusSeconds(60).truncatedTo(ChronoUnit.MILLIS), false);
         CATALOGUE.commits.commit(replica(former, "a", newer));
         assertThat(CATALOGUE.get(former, "a").modified()).isEqualTo(newer.modified());
     }
@@ -391,13 +390,13 @@ final class VersionReplicationQueueIT {
         startReplication();
         assertThat(lease()).as("existing versions").isEmpty();
         Instant start = Instant.parse("2026-12-01T00:00:00Z");
-        List<ReplicaSourceVersion> originals = new ArrayList<>(Stream.iterate(0, i -> i + 1)
+        List<Original> originals = new ArrayList<>(Stream.iterate(0, i -> i + 1)
                 .limit(20)
-                .map(i -> new ReplicaSourceVersion(VersionId.create(start.plusMillis(i)), start.plusMillis(i), false))
+                .map(i -> new Original(VersionId.create(start.plusMillis(i)), start.plusMillis(i), false))
                 .toList());
-        List<ReplicaSourceVersion> arrivals = new ArrayList<>(originals);
+        List<Original> arrivals = new ArrayList<>(originals);
         Collections.shuffle(arrivals, Seed.random());
-        for (ReplicaSourceVersion original : arrivals) {
+        for (Original original : arrivals) {
             if (originals.indexOf(original) % 5 == 3) {
                 CATALOGUE.deletions.delete(
                         bucket,
@@ -406,11 +405,11 @@ final class VersionReplicationQueueIT {
                 CATALOGUE.commits.commit(replica("a", original));
             }
         }
-        List<ReplicaSourceVersion> stored = CATALOGUE
+        List<Original> stored = CATALOGUE
                 .jdbc
                 .sql("select version_id, modified from object_version where bucket_id = ? order by ordinal")
                 .param(bucket.value())
-                .query((row, _) -> new ReplicaSourceVersion(
+                .query((row, _) -> new Original(
                         VersionUuidConverter.ofUuid(row.getObject("version_id", UUID.class)),
                         row.getObject("modified", OffsetDateTime.class).toInstant(),
                         false))
@@ -424,12 +423,12 @@ final class VersionReplicationQueueIT {
         BucketId former = CATALOGUE.bucket(Versioning.OFF);
         CATALOGUE.put(former, "a", 10);
         assertThat(CATALOGUE.buckets.setVersioning(former, Versioning.ENABLED)).isTrue();
-        ReplicaSourceVersion older = new ReplicaSourceVersion(
-                RegionalCatalogue.versionId(), Instant.now().minusSeconds(60), false);
+        Original older =
+                new Original(RegionalCatalogue.versionId(), Instant.now().minusSeconds(60), false);
         CATALOGUE.commits.commit(replica(former, "a", older));
         assertThat(CATALOGUE.get(former, "a").version()).isEqualTo(VersionId.NULL);
-        ReplicaSourceVersion newer = new ReplicaSourceVersion(
-                RegionalCatalogue.versionId(), Instant.now().plusSeconds(60), false);
+        Original newer =
+                new Original(RegionalCatalogue.versionId(), Instant.now().plusSeconds(60), false);
         CATALOGUE.commits.commit(replica(former, "a", newer));
         assertThat(CATALOGUE.get(former, "a").version()).isEqualTo(newer.id());
         VersionId newest = CATALOGUE.put(former, "a", 10).version();
@@ -446,8 +445,8 @@ final class VersionReplicationQueueIT {
         CATALOGUE.put(former, "a", 10);
         assertThat(CATALOGUE.buckets.setVersioning(former, Versioning.ENABLED)).isTrue();
         VersionId newest = CATALOGUE.put(former, "a", 10).version();
-        ReplicaSourceVersion older = new ReplicaSourceVersion(
-                RegionalCatalogue.versionId(), Instant.now().minusSeconds(60), false);
+        Original older =
+                new Original(RegionalCatalogue.versionId(), Instant.now().minusSeconds(60), false);
         CATALOGUE.commits.commit(replica(former, "a", older));
         for (VersionId version : List.of(newest, VersionId.NULL, older.id())) {
             assertThat(CATALOGUE.get(former, "a").version()).isEqualTo(version);
@@ -514,20 +513,20 @@ final class VersionReplicationQueueIT {
 
     @Test
     void storedReplicaIsRefused() {
-        ReplicaSourceVersion original = new ReplicaSourceVersion(RegionalCatalogue.versionId(), Instant.now(), false);
+        Original original = new Original(RegionalCatalogue.versionId(), Instant.now(), false);
         CATALOGUE.commits.commit(replica("a", original));
         assertRefused("CONFLICT", replica("a", original));
-        assertRefused("CONFLICT", replica("a", new ReplicaSourceVersion(original.id(), original.modified(), true)));
+        assertRefused("CONFLICT", replica("a", new Original(original.id(), original.modified(), true)));
         assertThat(CATALOGUE.get(bucket, "a").version()).isEqualTo(original.id());
     }
 
     @Test
     void deletedVersionDoesNotReturn() {
-        ReplicaSourceVersion original = new ReplicaSourceVersion(RegionalCatalogue.versionId(), Instant.now(), false);
+        Original original = new Original(RegionalCatalogue.versionId(), Instant.now(), false);
         CATALOGUE.commits.commit(replica("a", original));
         CATALOGUE.delete(bucket, "a", original.id());
         assertRefused("PRECONDITION_FAILED", replica("a", original));
-        ReplicaSourceVersion restored = new ReplicaSourceVersion(original.id(), original.modified(), true);
+        Original restored = new Original(original.id(), original.modified(), true);
         CATALOGUE.commits.commit(replica("a", restored));
         assertThat(CATALOGUE.get(bucket, "a").version()).isEqualTo(original.id());
     }
@@ -535,16 +534,15 @@ final class VersionReplicationQueueIT {
     @Test
     void heldNullVersionIsNotReplaced() {
         Instant written = Instant.now().truncatedTo(ChronoUnit.MILLIS);
-        CATALOGUE.commits.commit(replica("a", new ReplicaSourceVersion(VersionId.NULL, written, false)));
+        CATALOGUE.commits.commit(replica("a", new Original(VersionId.NULL, written, false)));
         CATALOGUE.updates.putLock(
                 bucket, new ObjectKey("a"), VersionId.NULL, new ObjectLockChange.LegalHoldChange(true));
-        assertRefused(
-                "OBJECT_LOCKED", replica("a", new ReplicaSourceVersion(VersionId.NULL, written.plusMillis(1), false)));
+        assertRefused("OBJECT_LOCKED", replica("a", new Original(VersionId.NULL, written.plusMillis(1), false)));
     }
 
     @Test
     void versionThatWasDeletedOnAConditionDoesNotReturn() {
-        ReplicaSourceVersion original = new ReplicaSourceVersion(RegionalCatalogue.versionId(), Instant.now(), false);
+        Original original = new Original(RegionalCatalogue.versionId(), Instant.now(), false);
         String tag = CATALOGUE.commits.commit(replica("a", original)).etag().value();
         WritePreconditions unchanged = new WritePreconditions(
                 tag, null, null, Instant.now().plusSeconds(1).truncatedTo(ChronoUnit.SECONDS), null);
@@ -555,30 +553,28 @@ final class VersionReplicationQueueIT {
     @Test
     void versionThatWasDeletedBeforeItArrivedIsRefused() {
         startReplication();
-        ReplicaSourceVersion original = new ReplicaSourceVersion(RegionalCatalogue.versionId(), Instant.now(), false);
+        Original original = new Original(RegionalCatalogue.versionId(), Instant.now(), false);
         CATALOGUE.delete(bucket, "a", original.id());
         assertRefused("PRECONDITION_FAILED", replica("a", original));
         CATALOGUE.delete(bucket, "a", VersionId.NULL);
-        assertRefused(
-                "PRECONDITION_FAILED",
-                replica("a", new ReplicaSourceVersion(VersionId.NULL, original.modified(), false)));
-        CATALOGUE.commits.commit(replica("b", new ReplicaSourceVersion(VersionId.NULL, original.modified(), false)));
+        assertRefused("PRECONDITION_FAILED", replica("a", new Original(VersionId.NULL, original.modified(), false)));
+        CATALOGUE.commits.commit(replica("b", new Original(VersionId.NULL, original.modified(), false)));
     }
 
     @Test
     void deletedMarkerReturnsOnlyIfItIsRestored() {
         put("a");
-        ReplicaSourceVersion original = new ReplicaSourceVersion(
-                RegionalCatalogue.versionId(), Instant.now().plusSeconds(1), false);
+        Original original =
+                new Original(RegionalCatalogue.versionId(), Instant.now().plusSeconds(1), false);
         deleteAsReplica(original);
         CATALOGUE.delete(bucket, "a", original.id());
         assertThatThrownBy(() -> deleteAsReplica(original)).isInstanceOf(ServiceFailure.class);
         assertThat(CATALOGUE.find(bucket, "a")).isInstanceOf(ObjectVersion.class);
-        deleteAsReplica(new ReplicaSourceVersion(original.id(), original.modified(), true));
+        deleteAsReplica(new Original(original.id(), original.modified(), true));
         assertThat(CATALOGUE.find(bucket, "a")).isInstanceOf(DeleteMarker.class);
     }
 
-    private void deleteAsReplica(ReplicaSourceVersion original) {
+    private void deleteAsReplica(Original original) {
         CATALOGUE.deletions.delete(
                 bucket, new DeletionRequest(new ObjectKey("a"), null, WritePreconditions.NONE, false, original));
     }
@@ -586,12 +582,12 @@ final class VersionReplicationQueueIT {
     @Test
     void deletedNullVersionIsReplacedOnlyByANewerOne() {
         Instant written = Instant.now().truncatedTo(ChronoUnit.MILLIS);
-        ReplicaSourceVersion original = new ReplicaSourceVersion(VersionId.NULL, written, false);
+        Original original = new Original(VersionId.NULL, written, false);
         CATALOGUE.commits.commit(replica("a", original));
         CATALOGUE.delete(bucket, "a", VersionId.NULL);
         assertRefused("PRECONDITION_FAILED", replica("a", original));
         CATALOGUE.commits.commit(replica("b", original));
-        CATALOGUE.commits.commit(replica("a", new ReplicaSourceVersion(VersionId.NULL, written.plusMillis(1), false)));
+        CATALOGUE.commits.commit(replica("a", new Original(VersionId.NULL, written.plusMillis(1), false)));
     }
 
     @Test
@@ -641,13 +637,12 @@ final class VersionReplicationQueueIT {
     @Test
     void replicaBringsLostContentBack() {
         for (VersionId id : List.of(RegionalCatalogue.versionId(), VersionId.NULL)) {
-            ReplicaSourceVersion original =
-                    new ReplicaSourceVersion(id, Instant.now().truncatedTo(ChronoUnit.MILLIS), false);
+            Original original = new Original(id, Instant.now().truncatedTo(ChronoUnit.MILLIS), false);
             CATALOGUE.commits.commit(replica("a", original));
             CATALOGUE.updates.putLock(bucket, new ObjectKey("a"), id, new ObjectLockChange.LegalHoldChange(false));
             ObjectVersion lost = CATALOGUE.get(bucket, "a", id);
             put("a");
-            ObjectCommit other = replica("a", new ReplicaSourceVersion(id, original.modified(), false, blobOf(lost)));
+            ObjectCommit other = replica("a", new Original(id, original.modified(), false, blobOf(lost)));
             assertRefused("PRECONDITION_FAILED", other);
             UncommittedContent same = new UncommittedContent(
                     10, lost.etag(), List.of(), other.content().blob());
@@ -669,11 +664,11 @@ final class VersionReplicationQueueIT {
 
     @Test
     void uploadDoesNotReplaceContentThatReturnedMeanwhile() {
-        ReplicaSourceVersion original = new ReplicaSourceVersion(
-                RegionalCatalogue.versionId(), Instant.now().truncatedTo(ChronoUnit.MILLIS), false);
+        Original original =
+                new Original(RegionalCatalogue.versionId(), Instant.now().truncatedTo(ChronoUnit.MILLIS), false);
         complete(upload(original));
         BlobId lost = blobOf(CATALOGUE.get(bucket, "a", original.id()));
-        ReplicaSourceVersion returning = new ReplicaSourceVersion(original.id(), original.modified(), false, lost);
+        Original returning = new Original(original.id(), original.modified(), false, lost);
         UploadRef slow = upload(returning);
         complete(upload(returning));
         BlobId present = blobOf(CATALOGUE.get(bucket, "a", original.id()));
@@ -683,7 +678,7 @@ final class VersionReplicationQueueIT {
         CATALOGUE.uploads.abort(slow);
     }
 
-    private UploadRef upload(ReplicaSourceVersion original) {
+    private UploadRef upload(Original original) {
         ObjectKey key = new ObjectKey("a");
         UploadId id = CATALOGUE
                 .uploads
@@ -740,7 +735,7 @@ final class VersionReplicationQueueIT {
 
     @Test
     void replicasRequireVersioning() {
-        ReplicaSourceVersion original = new ReplicaSourceVersion(RegionalCatalogue.versionId(), Instant.now(), false);
+        Original original = new Original(RegionalCatalogue.versionId(), Instant.now(), false);
         assertThat(CATALOGUE.buckets.receivesReplicas(bucket)).isFalse();
         CATALOGUE.commits.commit(replica("a", original));
         assertThat(CATALOGUE.buckets.receivesReplicas(bucket)).isTrue();
@@ -762,17 +757,17 @@ final class VersionReplicationQueueIT {
     void newestReplicaWithoutIdIsKeptInABucketThatNeverHadVersioning() {
         BucketId plain = CATALOGUE.bucket(Versioning.OFF);
         Instant written = Instant.now().minusSeconds(60).truncatedTo(ChronoUnit.MILLIS);
-        CATALOGUE.commits.commit(replica(plain, "a", new ReplicaSourceVersion(VersionId.NULL, written, false)));
+        CATALOGUE.commits.commit(replica(plain, "a", new Original(VersionId.NULL, written, false)));
         assertThat(CATALOGUE.get(plain, "a").modified()).isEqualTo(written);
         assertThatThrownBy(() -> CATALOGUE.commits.commit(
-                        replica(plain, "a", new ReplicaSourceVersion(VersionId.NULL, written.minusSeconds(1), false))))
+                        replica(plain, "a", new Original(VersionId.NULL, written.minusSeconds(1), false))))
                 .isInstanceOf(ServiceFailure.class);
         Instant later = written.plusSeconds(1);
-        CATALOGUE.commits.commit(replica(plain, "a", new ReplicaSourceVersion(VersionId.NULL, later, false)));
+        CATALOGUE.commits.commit(replica(plain, "a", new Original(VersionId.NULL, later, false)));
         assertThat(CATALOGUE.get(plain, "a").modified()).isEqualTo(later);
         CATALOGUE.put(plain, "a", 20);
         assertThatThrownBy(() -> CATALOGUE.commits.commit(
-                        replica(plain, "a", new ReplicaSourceVersion(VersionId.NULL, later.plusSeconds(1), false))))
+                        replica(plain, "a", new Original(VersionId.NULL, later.plusSeconds(1), false))))
                 .as("older than the object of a client")
                 .isInstanceOf(ServiceFailure.class);
         assertThat(CATALOGUE.get(plain, "a").size()).isEqualTo(20);
@@ -782,8 +777,8 @@ final class VersionReplicationQueueIT {
 
     @Test
     void copyOfAReplicaIsANewVersion() throws InterruptedException {
-        ReplicaSourceVersion original = new ReplicaSourceVersion(
-                RegionalCatalogue.versionId(), Instant.now().minusSeconds(60), false);
+        Original original =
+                new Original(RegionalCatalogue.versionId(), Instant.now().minusSeconds(60), false);
         startReplication();
         assertThat(lease()).as("existing versions").isEmpty();
         CATALOGUE.commits.commit(replica("a", original));
@@ -795,11 +790,11 @@ final class VersionReplicationQueueIT {
         assertThat(lease()).extracting(UnreplicatedVersion::version).containsExactly(copy);
     }
 
-    private ObjectCommit replica(String key, ReplicaSourceVersion original) {
+    private ObjectCommit replica(String key, Original original) {
         return replica(bucket, key, original);
     }
 
-    private static ObjectCommit replica(BucketId target, String key, ReplicaSourceVersion original) {
+    private static ObjectCommit replica(BucketId target, String key, Original original) {
         ObjectCommit commit = RegionalCatalogue.commit(target, key, 10);
         return new ObjectCommit(
                 target,

@@ -66,7 +66,7 @@ class AdministrationIT {
     private final TenantCatalogueGrpc.TenantCatalogueBlockingStub tenants = TenantCatalogueGrpc.newBlockingStub(
                     service.channel())
             .withInterceptors(AuditActorContext.clientInterceptor("default/admin (ID)"));
-    private final AppCatalogueGrpc.AppCatalogueBlockingStub apps = AppCatalogueGrpc.newBlockingStub(service.channel());
+    private final AppCatalogueGrpc.AppCatalogueBlockingStub users = AppCatalogueGrpc.newBlockingStub(service.channel());
     private final BucketCatalogueGrpc.BucketCatalogueBlockingStub buckets =
             BucketCatalogueGrpc.newBlockingStub(service.channel());
     private final UsageCatalogueGrpc.UsageCatalogueBlockingStub usage =
@@ -82,8 +82,8 @@ class AdministrationIT {
                 .build());
     }
 
-    private AppWithSecret createApp(AppCatalogueGrpc.AppCatalogueBlockingStub apps, String name, AdminRole role) {
-        return apps.createApp(CreateAppRequest.newBuilder()
+    private AppWithSecret createApp(AppCatalogueGrpc.AppCatalogueBlockingStub users, String name, AdminRole role) {
+        return users.createApp(CreateAppRequest.newBuilder()
                 .setTenant(tenant)
                 .setName(name)
                 .setAdminRole(role)
@@ -117,8 +117,8 @@ class AdministrationIT {
     @Test
     void auditLogContainsEveryChangeWithItsActor() {
         createTenant();
-        createApp(apps, "worker", AdminRole.ADMIN_ROLE_NONE);
-        var _ = apps.grantPolicy(PolicyRequest.newBuilder()
+        createApp(users, "worker", AdminRole.ADMIN_ROLE_NONE);
+        var _ = users.grantPolicy(PolicyRequest.newBuilder()
                 .setTenant(tenant)
                 .setApp("worker")
                 .setPolicy(Policy.newBuilder().setAction("policy:grant").setResource("photos/*"))
@@ -177,24 +177,24 @@ class AdministrationIT {
     @Test
     void oldSecretIsAcceptedDuringARotation() {
         createTenant();
-        AppWithSecret made = createApp(apps, "rotated", AdminRole.ADMIN_ROLE_NONE);
+        AppWithSecret made = createApp(users, "rotated", AdminRole.ADMIN_ROLE_NONE);
         RotateSecretRequest rotate = RotateSecretRequest.newBuilder()
                 .setTenant(tenant)
                 .setName("rotated")
                 .setOverlapSeconds(3_600)
                 .build();
-        AppWithSecret second = apps.rotateSecret(rotate);
-        AppWithSecret third = apps.rotateSecret(rotate);
+        AppWithSecret second = users.rotateSecret(rotate);
+        AppWithSecret third = users.rotateSecret(rotate);
         Credential credential = lookUp(made);
         assertThat(credential.getClientSecret()).isEqualTo(third.getClientSecret());
         assertThat(credential.getRetiringList())
                 .extracting(RetiringSecret::getClientSecret)
                 .containsExactly(second.getClientSecret(), made.getClientSecret());
-        apps.rotateSecret(rotate);
-        apps.rotateSecret(rotate);
-        assertRefused(RefusalReason.LIMIT_EXCEEDED, () -> apps.rotateSecret(rotate));
+        users.rotateSecret(rotate);
+        users.rotateSecret(rotate);
+        assertRefused(RefusalReason.LIMIT_EXCEEDED, () -> users.rotateSecret(rotate));
 
-        AppWithSecret reset = apps.resetSecret(ResetSecretRequest.newBuilder()
+        AppWithSecret reset = users.resetSecret(ResetSecretRequest.newBuilder()
                 .setTenant(tenant)
                 .setName("rotated")
                 .build());
@@ -202,26 +202,26 @@ class AdministrationIT {
         assertThat(lookUp(made).getRetiringList()).isEmpty();
     }
 
-    private Credential lookUp(AppWithSecret app) {
-        return apps.lookUpCredential(LookUpCredentialRequest.newBuilder()
-                .setClientId(app.getApp().getClientId())
+    private Credential lookUp(AppWithSecret user) {
+        return users.lookUpCredential(LookUpCredentialRequest.newBuilder()
+                .setClientId(user.getApp().getClientId())
                 .build());
     }
 
     @Test
-    void appCanBeDisabledAndExpires() {
+    void userCanBeDisabledAndExpires() {
         createTenant();
-        AppWithSecret made = createApp(apps, "leaving", AdminRole.ADMIN_ROLE_NONE);
+        AppWithSecret made = createApp(users, "leaving", AdminRole.ADMIN_ROLE_NONE);
         UpdateAppRequest.Builder update =
                 UpdateAppRequest.newBuilder().setTenant(tenant).setName("leaving");
-        assertThat(apps.updateApp(update.setEnabled(false).build()).getEnabled())
+        assertThat(users.updateApp(update.setEnabled(false).build()).getEnabled())
                 .isFalse();
         assertThat(lookUp(made).getApp().getEnabled()).isFalse();
         long expires = made.getApp().getCreatedMillis() + 60_000;
-        assertThat(apps.updateApp(
+        assertThat(users.updateApp(
                         update.setEnabled(true).setExpiresMillis(expires).build()))
-                .satisfies(app -> assertThat(app.getExpiresMillis()).isEqualTo(expires));
-        assertThat(apps.updateApp(update.clearEnabled().setExpiresMillis(0).build())
+                .satisfies(user -> assertThat(user.getExpiresMillis()).isEqualTo(expires));
+        assertThat(users.updateApp(update.clearEnabled().setExpiresMillis(0).build())
                         .getExpiresMillis())
                 .isZero();
     }
@@ -230,11 +230,11 @@ class AdministrationIT {
     @RunsIn(Level.CI)
     void lastAdministratorCannotBeRemoved() {
         try (RunningService fresh = RunningService.start(TestPostgres.empty(), TestPostgres.empty())) {
-            var freshApps = AppCatalogueGrpc.newBlockingStub(fresh.channel());
+            var freshUsers = AppCatalogueGrpc.newBlockingStub(fresh.channel());
             var freshTenants = TenantCatalogueGrpc.newBlockingStub(fresh.channel());
             var _ = freshTenants.createTenant(
                     CreateTenantRequest.newBuilder().setName(tenant).build());
-            createApp(freshApps, "root", AdminRole.ADMIN_ROLE_SUPER_ADMIN);
+            createApp(freshUsers, "root", AdminRole.ADMIN_ROLE_SUPER_ADMIN);
             DeleteTenantRequest deletion =
                     DeleteTenantRequest.newBuilder().setName(tenant).build();
             assertRefused(RefusalReason.LAST_ADMIN, () -> freshTenants.deleteTenant(deletion));
@@ -242,27 +242,27 @@ class AdministrationIT {
                     UpdateAppRequest.newBuilder().setTenant(tenant).setName("root");
             assertRefused(
                     RefusalReason.LAST_ADMIN,
-                    () -> freshApps.updateApp(root.setEnabled(false).build()));
+                    () -> freshUsers.updateApp(root.setEnabled(false).build()));
             assertRefused(
                     RefusalReason.LAST_ADMIN,
-                    () -> freshApps.deleteApp(DeleteAppRequest.newBuilder()
+                    () -> freshUsers.deleteApp(DeleteAppRequest.newBuilder()
                             .setTenant(tenant)
                             .setName("root")
                             .build()));
-            createApp(freshApps, "second", AdminRole.ADMIN_ROLE_SUPER_ADMIN);
-            assertThat(freshApps
+            createApp(freshUsers, "second", AdminRole.ADMIN_ROLE_SUPER_ADMIN);
+            assertThat(freshUsers
                             .updateApp(root.clearEnabled()
                                     .setAdminRole(AdminRole.ADMIN_ROLE_READ_ONLY_VIEWER)
                                     .build())
                             .getAdminRole())
                     .isEqualTo(AdminRole.ADMIN_ROLE_READ_ONLY_VIEWER);
-            assertThat(freshApps
+            assertThat(freshUsers
                             .listAdministrators(ListAdministratorsRequest.getDefaultInstance())
                             .getAppsList())
                     .hasSize(2);
             var _ = freshTenants.createTenant(
                     CreateTenantRequest.newBuilder().setName("successor").build());
-            var _ = freshApps.createApp(CreateAppRequest.newBuilder()
+            var _ = freshUsers.createApp(CreateAppRequest.newBuilder()
                     .setTenant("successor")
                     .setName("root")
                     .setAdminRole(AdminRole.ADMIN_ROLE_SUPER_ADMIN)

@@ -3,10 +3,10 @@ package dev.anvil.metadata.rpc;
 import dev.anvil.metadata.MetadataApplication;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.metadata.database.TestPostgres;
-import dev.anvil.runtime.channel.InProcessServerRegistry;
+import dev.anvil.runtime.channel.InProcessServers;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClusterSecret;
-import dev.anvil.runtime.credential.ClusterSecretProof;
+import dev.anvil.runtime.credential.ServiceCredential;
 import dev.anvil.runtime.setting.HostPort;
 import io.grpc.ManagedChannel;
 import java.net.URI;
@@ -36,8 +36,8 @@ public final class RunningService implements AutoCloseable {
         this.context = context;
         int port = context.getBean(GrpcServerLifecycle.class).getPort();
         this.channel = new ServiceChannelFactory(
-                        new ClusterSecretProof(ClusterSecret.of(CLUSTER_SECRET), InstantSource.system()),
-                        new InProcessServerRegistry(),
+                        new ServiceCredential(ClusterSecret.of(CLUSTER_SECRET), InstantSource.system()),
+                        new InProcessServers(),
                         Optional.empty())
                 .open(new HostPort("127.0.0.1", port));
     }

@@ -3,10 +3,10 @@ package dev.anvil.metadata.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.metadata.MetadataApplication;
-import dev.anvil.runtime.channel.InProcessServerRegistry;
+import dev.anvil.runtime.channel.InProcessServers;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClusterSecret;
-import dev.anvil.runtime.credential.ClusterSecretProof;
+import dev.anvil.runtime.credential.ServiceCredential;
 import dev.anvil.runtime.setting.HostPort;
 import io.grpc.ManagedChannel;
 import java.io.IOException;
@@ -46,8 +46,8 @@ final class ServiceProcess implements AutoCloseable {
         command.add("--anvil.database.global-url=" + globalUrl);
         command.add("--anvil.database.regional-url=" + regionalUrl);
         channel = new ServiceChannelFactory(
-                        new ClusterSecretProof(ClusterSecret.of(CLUSTER_SECRET), InstantSource.system()),
-                        new InProcessServerRegistry(),
+                        new ServiceCredential(ClusterSecret.of(CLUSTER_SECRET), InstantSource.system()),
+                        new InProcessServers(),
                         Optional.empty())
                 .open(new HostPort("127.0.0.1", port));
         process = launched();

@@ -12,7 +12,7 @@ import dev.anvil.model.FailureMessage;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.standalone.setting.BackupSettings;
 import dev.anvil.standalone.setting.DriveSelection;
-import dev.anvil.standalone.setting.PersistedStartOptions;
+import dev.anvil.standalone.setting.RememberedOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -274,7 +274,7 @@ public final class BackupCommands {
                                 output::line)
                         .restore();
             }
-            if (PersistedStartOptions.read(folder).values().containsKey(PersistedStartOptions.CATALOGUE)) {
+            if (RememberedOptions.read(folder).values().containsKey(RememberedOptions.CATALOGUE)) {
                 warn("Start this node before all others, which serve the former catalogue until they hear of it.");
             }
             output.show(Map.of("name", name), () -> """

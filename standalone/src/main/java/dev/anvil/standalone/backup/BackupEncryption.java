@@ -1,6 +1,6 @@
 package dev.anvil.standalone.backup;
 
-import dev.anvil.cli.instance.InstanceVariableNames;
+import dev.anvil.cli.instance.InstanceVariables;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.metadata.secret.SecretEncryptor;
 import dev.anvil.model.crypto.AesGcm;
@@ -35,8 +35,8 @@ import java.util.stream.Stream;
  * </pre>
  */
 final class BackupEncryption {
-    static final String KEY = InstanceVariableNames.SECRET_ENCRYPTION_KEY;
-    static final String FORMER_KEYS = InstanceVariableNames.SECRET_DECRYPTION_KEYS;
+    static final String KEY = InstanceVariables.SECRET_ENCRYPTION_KEY;
+    static final String FORMER_KEYS = InstanceVariables.SECRET_DECRYPTION_KEYS;
     static final int PIECE_BYTES = 1 << 16;
 
     private static final byte[] FORMAT = "anvil-backup-1\n".getBytes(StandardCharsets.US_ASCII);

@@ -10,7 +10,7 @@ import dev.anvil.standalone.member.MemberFolder;
 import dev.anvil.standalone.postgres.EmbeddedPostgres;
 import dev.anvil.standalone.setting.DatabaseUrls;
 import dev.anvil.standalone.setting.EncryptionKeyPrompt;
-import dev.anvil.standalone.setting.PersistedStartOptions;
+import dev.anvil.standalone.setting.RememberedOptions;
 import dev.anvil.standalone.setting.SecretKind;
 import dev.anvil.standalone.setting.SecretState;
 import dev.anvil.standalone.setting.Secrets;
@@ -33,7 +33,7 @@ record BackupEnvironment(DataFolder folder, Map<String, String> variables) {
 
     /** As for {@code anvil up}, the variables of the process override the files of the folder. */
     static BackupEnvironment read(DataFolder folder, Map<String, String> process) throws IOException {
-        WrappedKeys vault = WrappedKeys.of(PersistedStartOptions.read(folder).addTo(process));
+        WrappedKeys vault = WrappedKeys.of(RememberedOptions.read(folder).addTo(process));
         Map<String, String> variables = new HashMap<>(SettingsFile.read(folder).values());
         for (Path file : List.of(folder.secrets(), folder.databases())) {
             variables.putAll(vault.unwrap(variablesIn(file)));

@@ -14,7 +14,7 @@ import dev.anvil.standalone.postgres.EmbeddedPostgres;
 import dev.anvil.standalone.postgres.PostgresFolder;
 import dev.anvil.standalone.setting.DatabaseUrls;
 import dev.anvil.standalone.setting.DriveSelection;
-import dev.anvil.standalone.setting.PersistedStartOptions;
+import dev.anvil.standalone.setting.RememberedOptions;
 import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.standby.RestoreMarker;
 import dev.anvil.storage.engine.StorageFailure.DriveRefused;
@@ -56,7 +56,7 @@ record BackupRestorer(
             restoreExternal(external.get(), manifest.node(), secrets);
             return;
         }
-        InstanceDatabases.requireNoOtherDatabases(folder, PersistedStartOptions.read(folder));
+        InstanceDatabases.requireNoOtherDatabases(folder, RememberedOptions.read(folder));
         CatalogueTakeover _ = CatalogueTakeover.check(folder, environment.variables(), progress);
         Path beside = folder.restoring();
         TemporaryPostgres.delete(beside);

@@ -2,8 +2,8 @@ package dev.anvil.standalone.backup;
 
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.EnvFile;
-import dev.anvil.cli.instance.InstanceVariableNames;
-import dev.anvil.standalone.setting.PersistedStartOptions;
+import dev.anvil.cli.instance.InstanceVariables;
+import dev.anvil.standalone.setting.RememberedOptions;
 import dev.anvil.standalone.setting.SecretKind;
 import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.standby.InstanceFiles;
@@ -31,8 +31,8 @@ record SavedNodeFiles(EnvFile secrets, InstanceFiles others) {
         secrets.keySet()
                 .removeIf(name -> !SECRETS.contains(name) && !(hasDatabases && name.equals(Secrets.POSTGRES_PASSWORD)));
         Map<String, String> region =
-                new TreeMap<>(PersistedStartOptions.read(folder).values());
-        region.keySet().retainAll(Set.of(InstanceVariableNames.NODE_REGION));
+                new TreeMap<>(RememberedOptions.read(folder).values());
+        region.keySet().retainAll(Set.of(InstanceVariables.NODE_REGION));
         return new SavedNodeFiles(
                 new EnvFile(secrets),
                 hasDatabases

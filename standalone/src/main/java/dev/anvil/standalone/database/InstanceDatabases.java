@@ -23,7 +23,7 @@ import dev.anvil.standalone.postgres.EmbeddedPostgres;
 import dev.anvil.standalone.postgres.MemberPostgres;
 import dev.anvil.standalone.postgres.PostgresFolder;
 import dev.anvil.standalone.setting.DatabaseUrls;
-import dev.anvil.standalone.setting.PersistedStartOptions;
+import dev.anvil.standalone.setting.RememberedOptions;
 import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.setting.ServiceRole;
 import dev.anvil.standalone.setting.SettingsFile;
@@ -160,7 +160,7 @@ public final class InstanceDatabases implements MovedDatabaseUrls, PrimaryWait, 
                 .start(standbys.secrets().postgresPassword(), new CatalogueNodeStart.SingleStart() {
                     @Override
                     public SinglePrimary run() throws IOException, InterruptedException {
-                        requireNoOtherDatabases(folder, PersistedStartOptions.read(folder));
+                        requireNoOtherDatabases(folder, RememberedOptions.read(folder));
                         if (!options.seeds().isEmpty() && !EmbeddedPostgres.hasDatabases(folder.postgres())) {
                             requireUnusedDrives.run();
                         }
@@ -252,8 +252,7 @@ public final class InstanceDatabases implements MovedDatabaseUrls, PrimaryWait, 
             ReplicatedPostgres server = included;
             if (server == null && !drivesClaimed) {
                 ReplicatedPostgres.withdraw(standbys);
-                if (node.isPresent()
-                        || PersistedStartOptions.read(folder).values().containsKey(JOINED)) {
+                if (node.isPresent() || RememberedOptions.read(folder).values().containsKey(JOINED)) {
                     nodeRecords.start();
                 }
             }
@@ -324,7 +323,7 @@ public final class InstanceDatabases implements MovedDatabaseUrls, PrimaryWait, 
     }
 
     /** A second, empty catalogue would contain none of the objects. */
-    public static void requireNoOtherDatabases(DataFolder folder, PersistedStartOptions remembered) {
+    public static void requireNoOtherDatabases(DataFolder folder, RememberedOptions remembered) {
         if (remembered.values().containsKey(EXTERNAL)) {
             throw new ClientFailure(folder.databases() + " is missing, but the databases of this node are on another"
                     + " server: restore the file, or set GLOBAL_DATABASE_URL and REGIONAL_DATABASE_URL");
@@ -332,7 +331,7 @@ public final class InstanceDatabases implements MovedDatabaseUrls, PrimaryWait, 
         if (remembered.values().containsKey(JOINED)
                 && remembered
                         .values()
-                        .getOrDefault(PersistedStartOptions.CATALOGUE, "")
+                        .getOrDefault(RememberedOptions.CATALOGUE, "")
                         .isBlank()) {
             throw new ClientFailure("this node has joined a cluster, so the role metadata needs the databases of that"
                     + " cluster: copy databases.env of another node to " + folder

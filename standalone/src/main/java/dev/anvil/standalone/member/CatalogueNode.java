@@ -77,7 +77,7 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
     private final MemberFolder folder;
     private final CatalogueNodeStart.SingleStart singleStart;
     private final MemberLocation location;
-    private final FailoverClient nodes;
+    private final FailoverClient failoverClient;
     private final MemberServer server;
     private final MemberVoter voter;
     private final PrimaryConnections connections;
@@ -115,10 +115,10 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
         this.folder = new MemberFolder(options.folder());
         this.location = new MemberLocation(postgres.root());
         this.failover = newFailover(saved.id(), saved.roster());
-        this.nodes = new FailoverClient(options.channels());
+        this.failoverClient = new FailoverClient(options.channels());
         this.server = new MemberServer(postgres, options.environment(), password, single);
-        this.voter = new MemberVoter(folder, nodes, this::wake);
-        this.connections = new PrimaryConnections(() -> failover, nodes, server::port, this::hurry);
+        this.voter = new MemberVoter(folder, failoverClient, this::wake);
+        this.connections = new PrimaryConnections(() -> failover, failoverClient, server::port, this::hurry);
         // The port of the single primary later leads to its successors, so that the URLs of the databases stay valid.
         this.sessionPort = single.isPresent() ? server.port() : EmbeddedPostgres.choosePort(postgres);
         if (single.isEmpty()) {
@@ -228,7 +228,8 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
                 roster.primary().map(CatalogueMember::address).orElse("to be elected"),
                 roster.members().stream().map(CatalogueMember::address).toList(),
                 roster.learners().stream().map(CatalogueMember::address).toList());
-        nodes.retain(roster.listed().stream().map(CatalogueMember::address).collect(Collectors.toSet()));
+        failoverClient.retain(
+                roster.listed().stream().map(CatalogueMember::address).collect(Collectors.toSet()));
     }
 
     private void continueAlone() throws IOException, InterruptedException {
@@ -374,7 +375,7 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
     /** A node that does not call the primary may use another generation. One of the two then gives way. */
     private void announceTo(Failover current, String address) {
         try {
-            MemberStatus answer = nodes.exchange(address, current.status());
+            MemberStatus answer = failoverClient.exchange(address, current.status());
             callLog.answered(address);
             if (answer.roster().generation().number()
                     != current.roster().generation().number()) {
@@ -390,7 +391,7 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
     private void call(Failover current, String address) {
         boolean hadRoute = current.route().isPresent();
         try {
-            current.answered(nodes.exchange(address, current.status()));
+            current.answered(failoverClient.exchange(address, current.status()));
             callLog.answered(address);
             afterStatus();
         } catch (IOException e) {
@@ -441,7 +442,7 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
     public Optional<DatabaseUrls> findMove() {
         for (String address : knownNodes().toList()) {
             try {
-                Enrolment _ = nodes.enrol(address, "");
+                Enrolment _ = failoverClient.enrol(address, "");
             } catch (CatalogueMovedException e) {
                 return Optional.of(e.urls());
             } catch (StatusRuntimeException e) {
@@ -591,7 +592,7 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
         closed = true;
         connections.close();
         List.of(calls, proposals, steps).forEach(WakeableLoop::close);
-        try (nodes;
+        try (failoverClient;
                 voter;
                 upstream;
                 LoopbackPort _ = sessions) {

@@ -134,13 +134,13 @@ public final class CatalogueNodeStart {
             service.reportNoCatalogue();
         }
         StartupWaitLog wait = new StartupWaitLog("the catalogue at " + seeds, InstantSource.system());
-        try (FailoverClient nodes = new FailoverClient(options.channels())) {
+        try (FailoverClient failoverClient = new FailoverClient(options.channels())) {
             while (true) {
                 boolean mayCreate = options.seeds().getFirst().equals(options.address());
                 List<String> failures = new ArrayList<>();
                 for (String seed : seeds) {
                     try {
-                        return Optional.of(nodes.enrol(seed, ""));
+                        return Optional.of(failoverClient.enrol(seed, ""));
                     } catch (StatusRuntimeException e) {
                         mayCreate &= e.getStatus().getCode() == Status.Code.NOT_FOUND;
                         failures.add(seed + ": " + FailureMessage.of(e));

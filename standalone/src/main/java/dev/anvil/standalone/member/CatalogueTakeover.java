@@ -15,7 +15,7 @@ import dev.anvil.standalone.member.rpc.Enrolment;
 import dev.anvil.standalone.member.rpc.FailoverClient;
 import dev.anvil.standalone.node.NodeNetwork;
 import dev.anvil.standalone.postgres.PostgresFolder;
-import dev.anvil.standalone.setting.PersistedStartOptions;
+import dev.anvil.standalone.setting.RememberedOptions;
 import dev.anvil.standalone.standby.CatalogueRecovery;
 import dev.anvil.standalone.standby.LocalServer;
 import dev.anvil.standalone.standby.RestoreMarker;
@@ -61,13 +61,13 @@ public final class CatalogueTakeover {
     public static CatalogueTakeover check(DataFolder folder, Map<String, String> environment, Consumer<String> progress)
             throws IOException {
         Map<String, String> variables =
-                new HashMap<>(PersistedStartOptions.read(folder).addTo(environment));
+                new HashMap<>(RememberedOptions.read(folder).addTo(environment));
         if (Files.exists(folder.secrets())) {
             // A shell may have the variables of another instance, with whose secret no member would answer.
             variables.putAll(EnvFile.read(folder.secrets()).values());
         }
         List<String> seeds = HostPort.parseList(
-                        PersistedStartOptions.CATALOGUE, variables.getOrDefault(PersistedStartOptions.CATALOGUE, ""))
+                        RememberedOptions.CATALOGUE, variables.getOrDefault(RememberedOptions.CATALOGUE, ""))
                 .stream()
                 .map(HostPort::toString)
                 .toList();
@@ -91,12 +91,12 @@ public final class CatalogueTakeover {
         Deque<String> addresses = new ArrayDeque<>(seeds);
         rosters.forEach(roster -> roster.members().forEach(member -> addresses.add(member.address())));
         Set<String> asked = new HashSet<>();
-        try (FailoverClient nodes = new FailoverClient(channels.get())) {
+        try (FailoverClient failoverClient = new FailoverClient(channels.get())) {
             while (!addresses.isEmpty()) {
                 String address = addresses.remove();
                 if (!address.isEmpty() && asked.add(address)) {
                     // The members may have been replaced since this node last ran.
-                    requireNoMember(nodes, address, progress).ifPresent(roster -> {
+                    requireNoMember(failoverClient, address, progress).ifPresent(roster -> {
                         rosters.add(roster);
                         roster.members().forEach(member -> addresses.add(member.address()));
                     });
@@ -113,11 +113,11 @@ public final class CatalogueTakeover {
     }
 
     /** Returns the roster of the node, if it answers. */
-    private static Optional<Roster> requireNoMember(FailoverClient nodes, String address, Consumer<String> progress)
-            throws IOException {
+    private static Optional<Roster> requireNoMember(
+            FailoverClient failoverClient, String address, Consumer<String> progress) throws IOException {
         for (int attempt = 1; ; attempt++) {
             try {
-                Enrolment answer = nodes.enrol(address, "");
+                Enrolment answer = failoverClient.enrol(address, "");
                 if (answer.fromMember()) {
                     throw new ClientFailure(
                             "the node at " + address + " runs and has the catalogue of the cluster,"

@@ -7,7 +7,7 @@ import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.standalone.member.rpc.CatalogueMovedException;
 import dev.anvil.standalone.member.rpc.Enrolment;
 import dev.anvil.standalone.member.rpc.FailoverClient;
-import dev.anvil.standalone.setting.PersistedStartOptions;
+import dev.anvil.standalone.setting.RememberedOptions;
 import dev.anvil.standalone.setting.ServiceRole;
 import dev.anvil.standalone.setting.SettingsFile;
 import io.grpc.Status;
@@ -36,14 +36,13 @@ public record JoinedNodeRoles(
 
     /** Changes {@code settings.env}, which options and variables still override. */
     public void update() throws IOException, InterruptedException {
-        PersistedStartOptions options = PersistedStartOptions.read(folder);
-        String others = options.values().getOrDefault(PersistedStartOptions.METADATA, "");
+        RememberedOptions options = RememberedOptions.read(folder);
+        String others = options.values().getOrDefault(RememberedOptions.METADATA, "");
         List<String> roles = new ArrayList<>(List.of(
-                options.values().getOrDefault(PersistedStartOptions.ROLES, "").split(",", -1)));
+                options.values().getOrDefault(RememberedOptions.ROLES, "").split(",", -1)));
         boolean hasRole = roles.remove(ServiceRole.METADATA.toString());
-        boolean hasSeeds = !options.values()
-                .getOrDefault(PersistedStartOptions.CATALOGUE, "")
-                .isBlank();
+        boolean hasSeeds =
+                !options.values().getOrDefault(RememberedOptions.CATALOGUE, "").isBlank();
         boolean wantsRole = hasRole ? hasSeeds : !hasSeeds && roles.size() == ServiceRole.values().length - 1;
         if (others.isBlank()
                 || !wantsRole
@@ -51,8 +50,8 @@ public record JoinedNodeRoles(
                 || new MemberFolder(folder).read().isPresent()) {
             return;
         }
-        String seeds = hasSeeds ? options.values().getOrDefault(PersistedStartOptions.CATALOGUE, "") : others;
-        Optional<Enrolment> answer = ask(HostPort.parseList(PersistedStartOptions.METADATA, seeds));
+        String seeds = hasSeeds ? options.values().getOrDefault(RememberedOptions.CATALOGUE, "") : others;
+        Optional<Enrolment> answer = ask(HostPort.parseList(RememberedOptions.METADATA, seeds));
         if (answer.isEmpty()) {
             return;
         }
@@ -66,19 +65,19 @@ public record JoinedNodeRoles(
         if (admitted != hasRole) {
             SettingsFile.update(
                     folder,
-                    file -> file.with(PersistedStartOptions.ROLES, String.join(",", roles))
-                            .with(PersistedStartOptions.CATALOGUE, admitted ? seeds : ""));
+                    file -> file.with(RememberedOptions.ROLES, String.join(",", roles))
+                            .with(RememberedOptions.CATALOGUE, admitted ? seeds : ""));
         }
     }
 
     /** Returns empty if the roles stay as they are for this start. */
     private Optional<Enrolment> ask(List<HostPort> others) throws InterruptedException {
         long began = System.nanoTime();
-        try (FailoverClient nodes = new FailoverClient(channels.get())) {
+        try (FailoverClient failoverClient = new FailoverClient(channels.get())) {
             for (int attempt = 0; System.nanoTime() - began < MAX_WAIT.toNanos(); attempt++) {
                 HostPort other = others.get(attempt % others.size());
                 try {
-                    return Optional.of(nodes.enrol(other.toString(), address));
+                    return Optional.of(failoverClient.enrol(other.toString(), address));
                 } catch (CatalogueMovedException _) {
                     return Optional.empty();
                 } catch (StatusRuntimeException e) {

@@ -4,7 +4,7 @@ import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.failover.CatalogueMember;
 import dev.anvil.failover.Roster;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
-import dev.anvil.standalone.setting.PersistedStartOptions;
+import dev.anvil.standalone.setting.RememberedOptions;
 import dev.anvil.standalone.setting.SettingsFile;
 import java.io.IOException;
 import java.util.List;
@@ -40,7 +40,7 @@ public record MemberOptions(
                 .distinct()
                 .collect(Collectors.joining(","));
         if (!others.isEmpty()) {
-            SettingsFile.update(folder, file -> file.with(PersistedStartOptions.CATALOGUE, others));
+            SettingsFile.update(folder, file -> file.with(RememberedOptions.CATALOGUE, others));
         }
     }
 

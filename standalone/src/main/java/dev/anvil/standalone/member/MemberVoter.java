@@ -18,15 +18,15 @@ final class MemberVoter implements Closeable {
     private static final Duration REMOVAL_TIME = Duration.ofSeconds(10);
 
     private final MemberFolder folder;
-    private final FailoverClient nodes;
+    private final FailoverClient failoverClient;
     private final Runnable onChange;
     private volatile @Nullable RaftRegister register;
     private boolean warm;
     private long aliveNanos;
 
-    MemberVoter(MemberFolder folder, FailoverClient nodes, Runnable onChange) {
+    MemberVoter(MemberFolder folder, FailoverClient failoverClient, Runnable onChange) {
         this.folder = folder;
-        this.nodes = nodes;
+        this.failoverClient = failoverClient;
         this.onChange = onChange;
     }
 
@@ -62,7 +62,7 @@ final class MemberVoter implements Closeable {
         if (kind == RaftNetwork.Kind.APPEND_ENTRIES && failover.mayHaveHangingDisk()) {
             throw new IOException("this member leaves the lead to another one, because its disk is slow");
         }
-        return nodes.callRaft(
+        return failoverClient.callRaft(
                 failover.roster().member(recipient).orElseThrow(() -> new IOException(recipient + " is not a member")),
                 kind,
                 message);

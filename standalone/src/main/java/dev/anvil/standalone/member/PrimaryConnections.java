@@ -34,7 +34,7 @@ final class PrimaryConnections {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
     private final Supplier<Failover> current;
-    private final FailoverClient nodes;
+    private final FailoverClient failoverClient;
     private final IntSupplier serverPort;
     private final Runnable onChange;
     private final Tunnels own = new Tunnels();
@@ -47,9 +47,10 @@ final class PrimaryConnections {
     private int pathNumber;
 
     /** @param onChange is called when a connection suggests that a server has started or stopped */
-    PrimaryConnections(Supplier<Failover> current, FailoverClient nodes, IntSupplier serverPort, Runnable onChange) {
+    PrimaryConnections(
+            Supplier<Failover> current, FailoverClient failoverClient, IntSupplier serverPort, Runnable onChange) {
         this.current = current;
-        this.nodes = nodes;
+        this.failoverClient = failoverClient;
         this.serverPort = serverPort;
         this.onChange = onChange;
     }
@@ -143,7 +144,7 @@ final class PrimaryConnections {
         Failover failover = current.get();
         tunnels.forward(
                 client,
-                nodes.connect(
+                failoverClient.connect(
                         route.via().address(),
                         new TunnelRequest(purpose, failover.self().id(), route.term())),
                 () -> isConnected(failover, purpose, route.via().id(), route.term()) && permitted.getAsBoolean());

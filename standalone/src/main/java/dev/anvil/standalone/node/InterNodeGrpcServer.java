@@ -3,8 +3,8 @@ package dev.anvil.standalone.node;
 import com.google.protobuf.Empty;
 import dev.anvil.runtime.ServiceRuntimeAutoConfiguration;
 import dev.anvil.runtime.credential.ClientFacingGrpcServices;
-import dev.anvil.runtime.credential.ClusterSecretProof;
 import dev.anvil.runtime.credential.CredentialServerInterceptor;
+import dev.anvil.runtime.credential.ServiceCredential;
 import dev.anvil.runtime.port.CredentialCheckingNegotiator;
 import dev.anvil.runtime.port.UnverifiedConnectionLimiter;
 import dev.anvil.runtime.setting.HostPort;
@@ -53,12 +53,12 @@ public final class InterNodeGrpcServer implements AutoCloseable {
 
     private final Map<String, ServerMethodDefinition<?, ?>> methods = new ConcurrentHashMap<>();
     private final Set<String> statusMethods = ConcurrentHashMap.newKeySet();
-    private final ClusterSecretProof credential;
+    private final ServiceCredential credential;
     private volatile @Nullable Server server;
     private volatile @Nullable Server standIn;
     private volatile boolean complete;
 
-    public InterNodeGrpcServer(ClusterSecretProof credential) {
+    public InterNodeGrpcServer(ServiceCredential credential) {
         this.credential = credential;
     }
 

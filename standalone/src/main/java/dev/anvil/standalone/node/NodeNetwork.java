@@ -1,11 +1,11 @@
 package dev.anvil.standalone.node;
 
-import dev.anvil.cli.instance.InstanceVariableNames;
-import dev.anvil.runtime.channel.InProcessServerRegistry;
+import dev.anvil.cli.instance.InstanceVariables;
+import dev.anvil.runtime.channel.InProcessServers;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClusterSecret;
-import dev.anvil.runtime.credential.ClusterSecretProof;
 import dev.anvil.runtime.credential.LiveSecret;
+import dev.anvil.runtime.credential.ServiceCredential;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.runtime.tls.ClusterTls;
@@ -25,24 +25,24 @@ import java.util.Optional;
  * @param tls the certificates for connections to other nodes, if they use TLS
  */
 public record NodeNetwork(
-        InProcessServerRegistry local,
-        Optional<ClusterTls> tls,
-        ServiceChannelFactory channels,
-        InterNodeGrpcServer server) {
+        InProcessServers local, Optional<ClusterTls> tls, ServiceChannelFactory channels, InterNodeGrpcServer server) {
     /** Does not open a port yet. */
     public static NodeNetwork of(UpSettings settings, Secrets secrets) {
         LiveSecret secret = secrets.live().cluster();
         Optional<ClusterTls> tls = ClusterTls.of(settings.environment())
                 .or(() -> settings.network().map(_ -> ClusterCertificates.following(secret)));
-        ClusterSecretProof credential = new ClusterSecretProof(ClusterSecret.following(secret), InstantSource.system());
-        InProcessServerRegistry local = new InProcessServerRegistry();
+        ServiceCredential credential = new ServiceCredential(ClusterSecret.following(secret), InstantSource.system());
+        InProcessServers inProcess = new InProcessServers();
         return new NodeNetwork(
-                local, tls, new ServiceChannelFactory(credential, local, tls), new InterNodeGrpcServer(credential));
+                inProcess,
+                tls,
+                new ServiceChannelFactory(credential, inProcess, tls),
+                new InterNodeGrpcServer(credential));
     }
 
     /** Returns the channels with which a command calls the nodes of a cluster. */
     public static ServiceChannelFactory clientOf(Map<String, String> variables) {
-        String name = InstanceVariableNames.CLUSTER_SECRET;
+        String name = InstanceVariables.CLUSTER_SECRET;
         String value = variables.getOrDefault(name, "");
         InvalidSettingException.throwIf(value.isBlank(), name, "(not set)", "set it, so that the other nodes answer");
         return clientOf(
@@ -53,8 +53,8 @@ public record NodeNetwork(
 
     public static ServiceChannelFactory clientOf(Map<String, String> variables, LiveSecret secret) {
         return new ServiceChannelFactory(
-                new ClusterSecretProof(ClusterSecret.following(secret), InstantSource.system()),
-                new InProcessServerRegistry(),
+                new ServiceCredential(ClusterSecret.following(secret), InstantSource.system()),
+                new InProcessServers(),
                 ClusterTls.of(variables).or(() -> Optional.of(ClusterCertificates.following(secret))));
     }
 

@@ -34,27 +34,27 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Creates what an instance needs before it can be used: its region, a tenant, and an app with all permissions. Each
+ * Creates what an instance needs before it can be used: its region, a tenant, and a user with all permissions. Each
  * step creates only what is missing, so an interrupted start can be repeated, and several nodes can start at once with
  * the same databases.
  */
 public final class InitialTenantCreator {
     private static final String TENANT = "default";
-    private static final String APP = "admin";
+    private static final String USER = "admin";
     private static final int PAGE_SIZE = 1_000;
 
     private final RegionCatalogueBlockingStub regions;
     private final TenantCatalogueBlockingStub tenants;
-    private final AppCatalogueBlockingStub apps;
+    private final AppCatalogueBlockingStub users;
 
     public InitialTenantCreator(Channel metadata) {
         regions = RegionCatalogueGrpc.newBlockingStub(metadata);
         tenants = TenantCatalogueGrpc.newBlockingStub(metadata);
-        apps = AppCatalogueGrpc.newBlockingStub(metadata);
+        users = AppCatalogueGrpc.newBlockingStub(metadata);
     }
 
     /**
-     * The credentials of the app with all permissions.
+     * The credentials of the user with all permissions.
      *
      * @param isNew whether this start has generated them
      */
@@ -65,14 +65,14 @@ public final class InitialTenantCreator {
         }
     }
 
-    /** Creates what is missing and returns the access key of the app. */
+    /** Creates what is missing and returns the access key of the user. */
     public InitialAccessKey run(RegionName region) {
         createRegionAndTenant(region);
         return findOrCreateAccessKey();
     }
 
     /**
-     * Does the same, but returns empty if the app was deleted. It is not created again, because that would give back
+     * Does the same, but returns empty if the user was deleted. It is not created again, because that would give back
      * permissions that an administrator has taken away.
      */
     public Optional<InitialAccessKey> runUnlessDeleted(RegionName region) {
@@ -80,44 +80,46 @@ public final class InitialTenantCreator {
         return findAccessKey().or(() -> superAdminExists() ? findAccessKey() : Optional.of(findOrCreateAccessKey()));
     }
 
-    /** Returns whether the app exists and can administer everything. */
+    /** Returns whether the user exists and can administer everything. */
     public boolean isAdministrator(Instant now) {
-        return findApp()
-                .filter(app -> app.getEnabled() && app.getAdminRole() == AdminRole.ADMIN_ROLE_SUPER_ADMIN)
-                .filter(app -> app.getExpiresMillis() == 0 || app.getExpiresMillis() > now.toEpochMilli())
+        return findUser()
+                .filter(user -> user.getEnabled() && user.getAdminRole() == AdminRole.ADMIN_ROLE_SUPER_ADMIN)
+                .filter(user -> user.getExpiresMillis() == 0 || user.getExpiresMillis() > now.toEpochMilli())
                 .isPresent();
     }
 
     /** @param overlap how long the former secret stays valid */
     public InitialAccessKey replaceSecret(Duration overlap) {
         AppWithSecret changed = overlap.isZero()
-                ? apps.resetSecret(ResetSecretRequest.newBuilder()
+                ? users.resetSecret(ResetSecretRequest.newBuilder()
                         .setTenant(TENANT)
-                        .setName(APP)
+                        .setName(USER)
                         .build())
-                : apps.rotateSecret(RotateSecretRequest.newBuilder()
+                : users.rotateSecret(RotateSecretRequest.newBuilder()
                         .setTenant(TENANT)
-                        .setName(APP)
+                        .setName(USER)
                         .setOverlapSeconds(Math.clamp(overlap.toSeconds(), 1, Integer.MAX_VALUE))
                         .build());
         return new InitialAccessKey(changed.getApp().getClientId(), changed.getClientSecret(), true);
     }
 
-    /** Creates the app anew, so that none of its former keys and policies returns.  */
+    /** Creates the user anew, so that none of its former keys and policies returns.  */
     public InitialAccessKey createAgain() {
         createTenant();
         try {
-            var _ = find(() -> apps.deleteApp(
-                    DeleteAppRequest.newBuilder().setTenant(TENANT).setName(APP).build()));
+            var _ = find(() -> users.deleteApp(DeleteAppRequest.newBuilder()
+                    .setTenant(TENANT)
+                    .setName(USER)
+                    .build()));
         } catch (StatusRuntimeException e) {
             if (!RefusalReasonTrailer.reasonOf(e).equals(RefusalReason.LAST_ADMIN.name())) {
                 throw e;
             }
             // It cannot be deleted while no other administrator can sign in.
             InitialAccessKey key = replaceSecret(Duration.ZERO);
-            var _ = apps.updateApp(UpdateAppRequest.newBuilder()
+            var _ = users.updateApp(UpdateAppRequest.newBuilder()
                     .setTenant(TENANT)
-                    .setName(APP)
+                    .setName(USER)
                     .setEnabled(true)
                     .setExpiresMillis(0)
                     .build());
@@ -148,18 +150,18 @@ public final class InitialTenantCreator {
                 .or(this::createAccessKey)
                 .or(this::findAccessKey)
                 .orElseThrow(() -> new IllegalStateException(
-                        "the user '" + APP + "' of tenant '" + TENANT + "' can neither be found nor created"));
+                        "the user '" + USER + "' of tenant '" + TENANT + "' can neither be found nor created"));
     }
 
     /** There is none if the first start was interrupted, or if the tenant of the last one was deleted. */
     private boolean superAdminExists() {
-        return apps
+        return users
                 .listAdministrators(ListAdministratorsRequest.newBuilder()
                         .setLimit(PAGE_SIZE)
                         .build())
                 .getAppsList()
                 .stream()
-                .anyMatch(app -> app.getEnabled() && app.getAdminRole() == AdminRole.ADMIN_ROLE_SUPER_ADMIN);
+                .anyMatch(user -> user.getEnabled() && user.getAdminRole() == AdminRole.ADMIN_ROLE_SUPER_ADMIN);
     }
 
     private boolean regionExists(RegionName region) {
@@ -174,25 +176,25 @@ public final class InitialTenantCreator {
     }
 
     public Optional<InitialAccessKey> findAccessKey() {
-        return findApp()
+        return findUser()
                 .map(found -> new InitialAccessKey(
                         found.getClientId(),
-                        apps.lookUpCredential(LookUpCredentialRequest.newBuilder()
+                        users.lookUpCredential(LookUpCredentialRequest.newBuilder()
                                         .setClientId(found.getClientId())
                                         .build())
                                 .getClientSecret(),
                         false));
     }
 
-    private Optional<App> findApp() {
-        return find(() -> apps.getApp(
-                GetAppRequest.newBuilder().setTenant(TENANT).setName(APP).build()));
+    private Optional<App> findUser() {
+        return find(() -> users.getApp(
+                GetAppRequest.newBuilder().setTenant(TENANT).setName(USER).build()));
     }
 
     private Optional<InitialAccessKey> createAccessKey() {
-        return createIfMissing(() -> apps.createApp(CreateAppRequest.newBuilder()
+        return createIfMissing(() -> users.createApp(CreateAppRequest.newBuilder()
                         .setTenant(TENANT)
-                        .setName(APP)
+                        .setName(USER)
                         .setAdminRole(AdminRole.ADMIN_ROLE_SUPER_ADMIN)
                         .addPolicies(Policy.newBuilder().setAction("*").setResource("*"))
                         .build()))

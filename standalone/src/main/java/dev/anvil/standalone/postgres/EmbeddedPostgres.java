@@ -51,7 +51,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
             PostgresTools tools,
             int port,
             String password,
-            DiskSpaceReserveFile reserve,
+            SpaceReserve reserve,
             PrimarySettingsFile settings,
             boolean full) {
         this.tools = tools;
@@ -87,8 +87,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
         }
         Files.createDirectories(root);
         // Finding the file store reads the table of all mounts, so it is done once.
-        DiskSpaceReserveFile reserve =
-                new DiskSpaceReserveFile(folder.reserve(), Files.getFileStore(root)::getUsableSpace);
+        SpaceReserve reserve = new SpaceReserve(folder.reserve(), Files.getFileStore(root)::getUsableSpace);
         reserve.prepareStart();
         PostgresTools tools = PostgresTools.of(folder, environment);
         if (!hasDatabases(root)) {
@@ -111,7 +110,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
 
     /** On a full disk, gives up the reserve, so that the start of the instance can write its files. */
     public static void makeRoomForStart(Path root) throws IOException {
-        new DiskSpaceReserveFile(new PostgresFolder(root).reserve(), root.toFile()::getUsableSpace).prepareStart();
+        new SpaceReserve(new PostgresFolder(root).reserve(), root.toFile()::getUsableSpace).prepareStart();
     }
 
     public static boolean hasDatabases(Path root) {

@@ -27,8 +27,7 @@ public final class MemberPostgres {
         this.tools = tools;
         PostgresFolder folder = tools.folder();
         EmbeddedPostgres.requireVersion(folder);
-        DiskSpaceReserveFile reserve =
-                new DiskSpaceReserveFile(folder.reserve(), Files.getFileStore(folder.root())::getUsableSpace);
+        SpaceReserve reserve = new SpaceReserve(folder.reserve(), Files.getFileStore(folder.root())::getUsableSpace);
         reserve.prepareStart();
         DurableFile.write(folder.memberMark(), "");
         DurableFile.write(folder.data().resolve("standby.signal"), "");

@@ -13,12 +13,11 @@ final class PrimarySettingsFile {
 
     private final PostgresTools tools;
     private final int port;
-    private final DiskSpaceReserveFile reserve;
+    private final SpaceReserve reserve;
     private volatile boolean full;
     private StandbySettings standbys;
 
-    PrimarySettingsFile(
-            PostgresTools tools, int port, DiskSpaceReserveFile reserve, boolean full, StandbySettings standbys) {
+    PrimarySettingsFile(PostgresTools tools, int port, SpaceReserve reserve, boolean full, StandbySettings standbys) {
         this.tools = tools;
         this.port = port;
         this.reserve = reserve;

@@ -26,13 +26,13 @@ final class SpaceMonitor implements AutoCloseable {
         void apply(boolean full) throws IOException, InterruptedException;
     }
 
-    private final DiskSpaceReserveFile reserve;
+    private final SpaceReserve reserve;
     private final Settings settings;
     private final BackgroundTask task;
     private boolean full;
 
     /** @param full the state with which the server was started */
-    SpaceMonitor(DiskSpaceReserveFile reserve, boolean full, Settings settings) {
+    SpaceMonitor(SpaceReserve reserve, boolean full, Settings settings) {
         this.reserve = reserve;
         this.full = full;
         this.settings = settings;
@@ -42,7 +42,7 @@ final class SpaceMonitor implements AutoCloseable {
         });
     }
 
-    static boolean isFull(DiskSpaceReserveFile reserve) throws IOException {
+    static boolean isFull(SpaceReserve reserve) throws IOException {
         return reserve.available() < LIMIT;
     }
 

@@ -113,7 +113,7 @@ public final class ConsoleProcessSupervisor implements AutoCloseable {
     public static ConsoleProcessSupervisor start(
             UpSettings settings,
             Secrets secrets,
-            SelfLauncher program,
+            SelfLauncher launcher,
             ConsoleMetrics metrics,
             Optional<Credentials> firstSignIn) {
         Map<String, String> environment = new HashMap<>(settings.environment());
@@ -123,7 +123,7 @@ public final class ConsoleProcessSupervisor implements AutoCloseable {
                         && !SYSTEM_VARIABLES.matcher(name).matches());
         Map<String, String> variables = RunningConsole.variables(settings, secrets, environment);
         List<String> command = new ArrayList<>(SelfLauncher.inOwnSession());
-        command.addAll(program.command(
+        command.addAll(launcher.command(
                 jvmOptions(environment.getOrDefault(USER_OPTIONS, "")), List.of(ConsoleProcessCommand.NAME)));
         ConsoleProcessSupervisor console = new ConsoleProcessSupervisor(
                 command, environment, new ConsoleProcessInput(variables, firstSignIn), metrics);

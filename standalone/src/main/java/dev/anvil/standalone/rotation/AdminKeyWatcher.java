@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.standalone.rotation;
 
-import dev.anvil.gateway.backend.cache.CatalogueChangeListener;
+import dev.anvil.gateway.backend.cache.InvalidationListener;
 import dev.anvil.runtime.background.BackgroundTask;
 import java.time.Duration;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 
 /** Notices that the key in {@code anvil.env} was replaced, for example in the console. It polls nothing. */
-public final class AdminKeyWatcher implements CatalogueChangeListener {
+public final class AdminKeyWatcher implements InvalidationListener {
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     private final BlockingQueue<Boolean> changed = new ArrayBlockingQueue<>(1);

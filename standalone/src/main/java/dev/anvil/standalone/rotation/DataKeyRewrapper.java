@@ -2,8 +2,8 @@
 package dev.anvil.standalone.rotation;
 
 import dev.anvil.client.ClientFailure;
-import dev.anvil.gateway.operation.encryption.ObjectDataKeyFactory;
-import dev.anvil.metadata.object.LockAndEncryptionJsonCodec;
+import dev.anvil.gateway.operation.encryption.DataKeyFactory;
+import dev.anvil.metadata.object.ProtectionJsonCodec;
 import dev.anvil.standalone.database.PostgresSession;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -35,14 +35,14 @@ final class DataKeyRewrapper {
     private record Row(String bucket, String place, String encryption) {}
 
     private final PostgresSession session;
-    private final ObjectDataKeyFactory keys;
+    private final DataKeyFactory dataKeys;
     private final Consumer<String> progress;
     private long reportedNanos = System.nanoTime();
     private long changed;
 
-    private DataKeyRewrapper(PostgresSession session, ObjectDataKeyFactory keys, Consumer<String> progress) {
+    private DataKeyRewrapper(PostgresSession session, DataKeyFactory dataKeys, Consumer<String> progress) {
         this.session = session;
-        this.keys = keys;
+        this.dataKeys = dataKeys;
         this.progress = progress;
     }
 
@@ -51,7 +51,7 @@ final class DataKeyRewrapper {
             throws SQLException, InterruptedException {
         byte[][] bytes = keys.stream().map(HexFormat.of()::parseHex).toArray(byte[][]::new);
         try (PostgresSession session = PostgresSession.open(regionalUrl)) {
-            return new DataKeyRewrapper(session, ObjectDataKeyFactory.of(bytes), progress).rewrapAll();
+            return new DataKeyRewrapper(session, DataKeyFactory.of(bytes), progress).rewrapAll();
         }
     }
 
@@ -82,7 +82,7 @@ final class DataKeyRewrapper {
     /** A key of SSE-KMS begins with the id of the encryption key, unless another provider has wrapped it. */
     private String outdatedRows(Table table) {
         return "from %s where coalesce(%2$s ->> 'keyId', split_part(%2$s ->> 'key', ':', 1)) = any ('{%3$s}')"
-                .formatted(table.name(), table.encryption(), String.join(",", keys.formerKeyIds()));
+                .formatted(table.name(), table.encryption(), String.join(",", dataKeys.formerKeyIds()));
     }
 
     private void scan(Table table) throws SQLException {
@@ -110,7 +110,7 @@ final class DataKeyRewrapper {
         String[] places = rows.stream().map(Row::place).toArray(String[]::new);
         String[] former = rows.stream().map(Row::encryption).toArray(String[]::new);
         String[] rewrapped = Stream.of(former)
-                .map(json -> LockAndEncryptionJsonCodec.changeEncryption(json, keys::rewrap))
+                .map(json -> ProtectionJsonCodec.changeEncryption(json, dataKeys::rewrap))
                 .toArray(String[]::new);
         session.execute("begin");
         if (table.equals(HISTORY)) {

@@ -11,12 +11,12 @@ import dev.anvil.cli.instance.InstanceLock;
 import dev.anvil.cli.instance.ServiceAddresses;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.libp2p.address.Multiaddr;
-import dev.anvil.membership.peer.KeyDerivedNodeId;
-import dev.anvil.runtime.channel.InProcessServerRegistry;
+import dev.anvil.membership.peer.OwnNodeId;
+import dev.anvil.runtime.channel.InProcessServers;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClusterSecret;
-import dev.anvil.runtime.credential.ClusterSecretProof;
 import dev.anvil.runtime.credential.LiveSecret;
+import dev.anvil.runtime.credential.ServiceCredential;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.runtime.tls.ClusterTls;
@@ -27,7 +27,7 @@ import dev.anvil.standalone.peer.MembershipClient;
 import dev.anvil.standalone.rotation.rpc.RotationClient;
 import dev.anvil.standalone.rotation.rpc.SecretHolder;
 import dev.anvil.standalone.setting.DatabaseUrls;
-import dev.anvil.standalone.setting.PersistedStartOptions;
+import dev.anvil.standalone.setting.RememberedOptions;
 import dev.anvil.standalone.setting.SecretKind;
 import dev.anvil.standalone.setting.SecretState;
 import dev.anvil.standalone.setting.Secrets;
@@ -67,14 +67,14 @@ final class RunningCluster implements AutoCloseable {
                     + " DIR. For separate services and Kubernetes, see docs/operations/rotation.md");
         }
         this.folder = folder;
-        this.vault = WrappedKeys.of(PersistedStartOptions.read(folder).addTo(process));
+        this.vault = WrappedKeys.of(RememberedOptions.read(folder).addTo(process));
         this.environment = EnvFile.read(folder.env()).values();
         this.services = ServiceAddresses.of(EnvFile.read(folder.services())).addresses();
         this.secret = new LiveSecret(state(SecretKind.CLUSTER_SECRET).values());
-        Map<String, String> settings = PersistedStartOptions.read(folder).addTo(process);
+        Map<String, String> settings = RememberedOptions.read(folder).addTo(process);
         this.toOwnNode = new ServiceChannelFactory(
-                new ClusterSecretProof(ClusterSecret.following(secret), InstantSource.system()),
-                new InProcessServerRegistry(),
+                new ServiceCredential(ClusterSecret.following(secret), InstantSource.system()),
+                new InProcessServers(),
                 ClusterTls.of(settings));
         this.toOtherNodes = SingletonSupplier.of(() -> NodeNetwork.clientOf(settings, secret));
     }
@@ -147,7 +147,7 @@ final class RunningCluster implements AutoCloseable {
             Files.readAllLines(lastSeen).stream()
                     .flatMap(address -> Multiaddr.parse(address).expectedPeer().stream())
                     .forEach(peer ->
-                            stopped.add(List.of(KeyDerivedNodeId.of(peer).node().toString())));
+                            stopped.add(List.of(OwnNodeId.of(peer).node().toString())));
         }
         return stopped;
     }
@@ -182,7 +182,7 @@ final class RunningCluster implements AutoCloseable {
     }
 
     private boolean isInNetwork() {
-        return environment.containsKey(PersistedStartOptions.NETWORK);
+        return environment.containsKey(RememberedOptions.NETWORK);
     }
 
     private ManagedChannel ownService(String role) {

@@ -70,7 +70,7 @@ final class AotContextGenerator extends ContextAotProcessor {
         System.setProperty("spring.aot.repositories.enabled", "false");
         UpSettings settings = UpSettings.read(new UpOptions(output.resolve("data"), Map.of()), Map.of());
         Secrets secrets = new Secrets("unused", "unused", "unused-cluster-secret", "unused", "");
-        ServiceEnvironmentVariables variables = new ServiceEnvironmentVariables(settings, secrets);
+        ServiceVariables variables = new ServiceVariables(settings, secrets);
         ServiceLauncher services = new ServiceLauncher(
                 variables,
                 settings,
@@ -78,7 +78,7 @@ final class AotContextGenerator extends ContextAotProcessor {
                 new CompletableFuture<>(),
                 new StartupProgress(System.out));
         DatabaseUrls databases = new DatabaseUrls("postgres://unused", "postgres://unused");
-        List<HostPort> unused = List.of(new HostPort(ServiceEnvironmentVariables.LOOPBACK, 1));
+        List<HostPort> unused = List.of(new HostPort(ServiceVariables.LOOPBACK, 1));
         RequiredServiceAddresses addresses = new RequiredServiceAddresses(unused, unused, "");
         OneTimeSignInLink links = new OneTimeSignInLink(new SecureRandom(), InstantSource.system());
 

@@ -5,7 +5,7 @@ import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.standalone.member.MetadataNodes;
-import dev.anvil.standalone.setting.PersistedStartOptions;
+import dev.anvil.standalone.setting.RememberedOptions;
 import dev.anvil.standalone.setting.SettingsFile;
 import dev.anvil.standalone.setting.UpSettings;
 import java.io.IOException;
@@ -21,9 +21,9 @@ final class RemoteMetadataServices {
 
     /** Returns false if a variable names the services. */
     static boolean areFollowedBy(UpSettings settings) {
-        String remembered = settings.remembered().values().getOrDefault(PersistedStartOptions.METADATA, "");
+        String remembered = settings.remembered().values().getOrDefault(RememberedOptions.METADATA, "");
         return !remembered.isBlank()
-                && settings.roles().metadata().equals(HostPort.parseList(PersistedStartOptions.METADATA, remembered));
+                && settings.roles().metadata().equals(HostPort.parseList(RememberedOptions.METADATA, remembered));
     }
 
     static List<HostPort> current(UpSettings settings, ClusterView view) {
@@ -39,8 +39,7 @@ final class RemoteMetadataServices {
                 .toList();
         try {
             if (!running.isEmpty()) {
-                SettingsFile.update(
-                        folder, file -> file.with(PersistedStartOptions.METADATA, String.join(",", running)));
+                SettingsFile.update(folder, file -> file.with(RememberedOptions.METADATA, String.join(",", running)));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

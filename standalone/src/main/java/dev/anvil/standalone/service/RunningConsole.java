@@ -1,6 +1,6 @@
 package dev.anvil.standalone.service;
 
-import dev.anvil.cli.instance.InstanceVariableNames;
+import dev.anvil.cli.instance.InstanceVariables;
 import dev.anvil.console.ConsoleApplication;
 import dev.anvil.console.session.OneTimeSignInLink;
 import dev.anvil.console.session.SessionKey;
@@ -54,7 +54,7 @@ public final class RunningConsole implements AutoCloseable {
                 "REGION",
                 settings.region().value()));
         variables.putAll(settings.https().variables(settings.folder()));
-        variables.put(InstanceVariableNames.PUBLIC_URL, settings.publicUrl().orElse(""));
+        variables.put(InstanceVariables.PUBLIC_URL, settings.publicUrl().orElse(""));
         if (environment.getOrDefault(SESSION_KEY, "").isEmpty()) {
             variables.put(
                     SESSION_KEY, HexFormat.of().formatHex(SessionKey.derivedFrom(ClusterSecret.of(secrets.cluster()))));

@@ -8,14 +8,14 @@ import dev.anvil.gateway.protocol.http.ReadinessCondition;
 import dev.anvil.gateway.protocol.http.oneport.InterNodeRelayTarget;
 import dev.anvil.gc.GcWorkerApplication;
 import dev.anvil.membership.MembershipApplication;
-import dev.anvil.membership.peer.KeyDerivedNodeId;
+import dev.anvil.membership.peer.OwnNodeId;
 import dev.anvil.metadata.MetadataApplication;
 import dev.anvil.metadata.database.MovedDatabaseUrls;
 import dev.anvil.metadata.database.PrimaryWait;
 import dev.anvil.metadata.peer.MembershipRegistration;
 import dev.anvil.model.redundancy.RedundancyReport;
 import dev.anvil.runtime.background.BackgroundTask;
-import dev.anvil.runtime.channel.InProcessServerRegistry;
+import dev.anvil.runtime.channel.InProcessServers;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.LiveSecrets;
 import dev.anvil.runtime.membership.ClusterView;
@@ -29,7 +29,7 @@ import dev.anvil.standalone.database.InstanceDatabases;
 import dev.anvil.standalone.join.ConsoleInvitations;
 import dev.anvil.standalone.join.Invitations;
 import dev.anvil.standalone.join.JoinRequestHandler;
-import dev.anvil.standalone.join.NewNodeEnvironmentVariables;
+import dev.anvil.standalone.join.JoinVariables;
 import dev.anvil.standalone.join.rpc.JoinGrpcService;
 import dev.anvil.standalone.meter.CombinedMetricsRegistry;
 import dev.anvil.standalone.meter.ConsoleMetrics;
@@ -90,14 +90,14 @@ public final class ServiceLauncher implements AutoCloseable {
     /** The services for clients stop first, those for other services last. */
     private static final List<String> STOP_ORDER = List.of(GATEWAY, GC_WORKER, STORAGE, METADATA, MEMBERSHIP);
 
-    private final InProcessServerRegistry local;
+    private final InProcessServers inProcess;
     private final MemoryBudget memory = MemoryBudget.ofThisProcess();
     private final ClassMetadataCache classes = new ClassMetadataCache();
     private final ConcurrentMap<String, RunningService> running = new ConcurrentHashMap<>();
     private final RotationGrpcService rotations = new RotationGrpcService();
     private final AdminKeyWatcher adminKeyWatcher = new AdminKeyWatcher();
     private final ConsoleMetrics consoleMetrics = new ConsoleMetrics();
-    private final ServiceEnvironmentVariables variables;
+    private final ServiceVariables variables;
     private final UpSettings settings;
     private final CompletableFuture<InstanceDatabases> databases;
     private final StartupProgress progress;
@@ -114,7 +114,7 @@ public final class ServiceLauncher implements AutoCloseable {
     private volatile boolean firstStartCompleted;
 
     ServiceLauncher(
-            ServiceEnvironmentVariables variables,
+            ServiceVariables variables,
             UpSettings settings,
             NodeNetwork network,
             CompletableFuture<InstanceDatabases> databases,
@@ -124,7 +124,7 @@ public final class ServiceLauncher implements AutoCloseable {
         this.settings = settings;
         this.progress = progress;
         this.invitations = new Invitations(settings.folder());
-        this.local = network.local();
+        this.inProcess = network.local();
         this.tls = network.tls();
         this.channels = network.channels();
         this.nodeServer = network.server();
@@ -132,7 +132,8 @@ public final class ServiceLauncher implements AutoCloseable {
                 Duration.ofMinutes(1),
                 "metadata-addresses",
                 () -> RemoteMetadataServices.remember(settings.folder(), knownView.get()));
-        local.addAlias(RemoteMetadataServices.ALIAS, () -> RemoteMetadataServices.current(settings, knownView.get()));
+        inProcess.addAlias(
+                RemoteMetadataServices.ALIAS, () -> RemoteMetadataServices.current(settings, knownView.get()));
     }
 
     public static ServiceLauncher start(
@@ -142,8 +143,8 @@ public final class ServiceLauncher implements AutoCloseable {
             CompletableFuture<InstanceDatabases> databases,
             CertificateRenewal renewal,
             StartupProgress progress) {
-        ServiceLauncher services = new ServiceLauncher(
-                new ServiceEnvironmentVariables(settings, secrets), settings, network, databases, progress);
+        ServiceLauncher services =
+                new ServiceLauncher(new ServiceVariables(settings, secrets), settings, network, databases, progress);
         services.renewal = renewal;
         try (ExecutorService executor = Executors.newFixedThreadPool(STOP_ORDER.size())) {
             services.startAll(executor);
@@ -229,7 +230,7 @@ public final class ServiceLauncher implements AutoCloseable {
 
     private void registerBeans(String name, GenericApplicationContext context) {
         RunningService.register(context, ClassMetadataCache.NAME, ClassMetadataCache.class, () -> classes);
-        RunningService.register(context, "localServers", InProcessServerRegistry.class, () -> local);
+        RunningService.register(context, "localServers", InProcessServers.class, () -> inProcess);
         RunningService.register(context, "memoryBudget", MemoryBudget.class, memory::forAnotherService);
         RunningService.register(
                 context, "serviceLabel", ServiceLabelMeterFilter.class, () -> new ServiceLabelMeterFilter(name));
@@ -287,7 +288,7 @@ public final class ServiceLauncher implements AutoCloseable {
         }
         if (name.equals(STORAGE)) {
             // The drives are announced with this address. Services of this process call them without a socket.
-            local.add(
+            inProcess.add(
                     address,
                     context.getEnvironment().getRequiredProperty("spring.grpc.server.inprocess.name"),
                     List.of(),
@@ -304,7 +305,7 @@ public final class ServiceLauncher implements AutoCloseable {
     private JoinGrpcService joinService() {
         JoinRequestHandler admission = new JoinRequestHandler(
                 invitations,
-                () -> NewNodeEnvironmentVariables.forNewNode(
+                () -> JoinVariables.forNewNode(
                         settings, variables.secrets(), databases.join().external()),
                 new AuditLogClient(() -> channels.open(metadata()))::nodeJoined,
                 InstantSource.system());
@@ -411,7 +412,7 @@ public final class ServiceLauncher implements AutoCloseable {
         RunningService membership = running.get(MEMBERSHIP);
         return membership == null
                 ? ""
-                : membership.context().getBean(KeyDerivedNodeId.class).node().toString();
+                : membership.context().getBean(OwnNodeId.class).node().toString();
     }
 
     /** Which failures the store survives now; empty if this node has no gateway. */
@@ -443,7 +444,7 @@ public final class ServiceLauncher implements AutoCloseable {
         if (service == null) {
             throw new IllegalStateException(name + " is not running");
         }
-        return new HostPort(ServiceEnvironmentVariables.LOOPBACK, service.grpcPort());
+        return new HostPort(ServiceVariables.LOOPBACK, service.grpcPort());
     }
 
     /** The addresses of the services, for the status command. */

@@ -57,8 +57,8 @@ public final class ServiceSettingsCheck {
     private void services() {
         String secret = Secrets.generate(new SecureRandom());
         Secrets secrets = new Secrets(secret, secret, secret, secret, "");
-        ServiceEnvironmentVariables variables = new ServiceEnvironmentVariables(settings, secrets);
-        List<HostPort> address = List.of(new HostPort(ServiceEnvironmentVariables.LOOPBACK, 1));
+        ServiceVariables variables = new ServiceVariables(settings, secrets);
+        List<HostPort> address = List.of(new HostPort(ServiceVariables.LOOPBACK, 1));
         RequiredServiceAddresses addresses = new RequiredServiceAddresses(address, address, "");
         DatabaseUrls databases =
                 new DatabaseUrls("postgres://anvil@localhost/global", "postgres://anvil@localhost/regional");

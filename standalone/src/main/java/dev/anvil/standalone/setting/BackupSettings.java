@@ -24,16 +24,16 @@ public record BackupSettings(Optional<String> place, boolean turnedOff, Duration
     private static final Duration MIN_EVERY = Duration.ofMinutes(1);
 
     public static BackupSettings read(@Nullable String option, Map<String, String> environment) {
-        Optional<SettingValueWithOrigin> place = SettingValueWithOrigin.of("--backup-to", option, environment, PLACE);
+        Optional<SettingValue> place = SettingValue.of("--backup-to", option, environment, PLACE);
         boolean off =
                 place.filter(setting -> setting.value().equals(UpSettings.OFF)).isPresent();
         return new BackupSettings(
                 place.filter(_ -> !off).map(setting -> parsePlace(setting.name(), setting.value())),
                 off,
-                SettingValueWithOrigin.of(environment, "ANVIL_BACKUP_EVERY")
+                SettingValue.of(environment, "ANVIL_BACKUP_EVERY")
                         .map(BackupSettings::parseInterval)
                         .orElse(Duration.ofDays(1)),
-                SettingValueWithOrigin.of(environment, "ANVIL_BACKUP_KEEP")
+                SettingValue.of(environment, "ANVIL_BACKUP_KEEP")
                         .map(setting -> setting.number(1, MAX_KEEP))
                         .orElse(7));
     }
@@ -52,7 +52,7 @@ public record BackupSettings(Optional<String> place, boolean turnedOff, Duration
         return Path.of(text).toAbsolutePath().normalize().toString();
     }
 
-    private static Duration parseInterval(SettingValueWithOrigin setting) {
+    private static Duration parseInterval(SettingValue setting) {
         return HumanDurationFormat.parse(setting.value())
                 .filter(every -> every.compareTo(MIN_EVERY) >= 0)
                 .orElseThrow(() -> new InvalidSettingException(

@@ -53,7 +53,7 @@ public record ClusterDiscoverySettings(
                 publicApi.isEmpty() ? new HostPort(network.host(), apiPort).toString() : publicApi);
     }
 
-    /** Returns the address of the drives: local only, or the address on which this node listens for other members. */
+    /** Returns the address of the drives: local only, or the address on which this node listens for other peers. */
     public HostPort storage() {
         if (storagePort.isPresent()) {
             return new HostPort(listen.host(), storagePort.get());

@@ -38,8 +38,8 @@ public record DatabaseUrls(String global, String regional) {
     }
 
     public static Optional<DatabaseUrls> of(Map<String, String> environment) {
-        Optional<SettingValueWithOrigin> global = SettingValueWithOrigin.of(environment, GLOBAL);
-        Optional<SettingValueWithOrigin> regional = SettingValueWithOrigin.of(environment, REGIONAL);
+        Optional<SettingValue> global = SettingValue.of(environment, GLOBAL);
+        Optional<SettingValue> regional = SettingValue.of(environment, REGIONAL);
         if (global.isEmpty() && regional.isEmpty()) {
             return Optional.empty();
         }
@@ -47,7 +47,7 @@ public record DatabaseUrls(String global, String regional) {
         return Optional.of(new DatabaseUrls(globalUrl, checked(regional, REGIONAL, GLOBAL)));
     }
 
-    private static String checked(Optional<SettingValueWithOrigin> setting, String name, String otherName) {
+    private static String checked(Optional<SettingValue> setting, String name, String otherName) {
         String url = setting.orElseThrow(() -> new InvalidSettingException(
                         name,
                         "(not set)",

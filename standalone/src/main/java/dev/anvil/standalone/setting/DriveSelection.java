@@ -53,10 +53,9 @@ public final class DriveSelection {
      *
      * @param adopt whether drives of other nodes are accepted
      */
-    static DriveList read(DataFolder folder, Optional<SettingValueWithOrigin> setting, boolean adopt) {
+    static DriveList read(DataFolder folder, Optional<SettingValue> setting, boolean adopt) {
         DriveList known = folder.knownDrives();
-        Optional<SettingValueWithOrigin> paths =
-                setting.filter(given -> given.value().contains("/"));
+        Optional<SettingValue> paths = setting.filter(given -> given.value().contains("/"));
         List<Path> folders = paths.map(given -> merge(known, parse(given.name(), given.value())))
                 .orElseGet(() -> counted(folder, known, setting));
         Optional<String> node = adopt
@@ -145,7 +144,7 @@ public final class DriveSelection {
         }
     }
 
-    private static List<Path> counted(DataFolder folder, DriveList known, Optional<SettingValueWithOrigin> setting) {
+    private static List<Path> counted(DataFolder folder, DriveList known, Optional<SettingValue> setting) {
         List<Path> numbered = folder.drives(DriveList.MAX_DRIVES);
         int existing =
                 known.folders().stream().mapToInt(numbered::indexOf).max().orElse(-1) + 1;

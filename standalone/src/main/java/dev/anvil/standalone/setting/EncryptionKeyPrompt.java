@@ -2,7 +2,7 @@ package dev.anvil.standalone.setting;
 
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.EnvFile;
-import dev.anvil.cli.instance.InstanceVariableNames;
+import dev.anvil.cli.instance.InstanceVariables;
 import dev.anvil.cli.output.Terminal;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.runtime.vault.VaultClient;
@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 
 /** Finds the encryption key for a command that rebuilds a data folder. */
 public final class EncryptionKeyPrompt {
-    private static final String VARIABLE = InstanceVariableNames.SECRET_ENCRYPTION_KEY;
+    private static final String VARIABLE = InstanceVariables.SECRET_ENCRYPTION_KEY;
     private static final Predicate<String> VALID =
             Pattern.compile("[0-9a-fA-F]{64}").asMatchPredicate();
 
@@ -57,7 +57,7 @@ public final class EncryptionKeyPrompt {
     private static String unwrap(String text, DataFolder folder, Map<String, String> environment) throws IOException {
         String key = text.strip();
         return VaultClient.isCiphertext(key)
-                ? WrappedKeys.of(PersistedStartOptions.read(folder).addTo(environment))
+                ? WrappedKeys.of(RememberedOptions.read(folder).addTo(environment))
                         .unwrap(Map.of(VARIABLE, key))
                         .getOrDefault(VARIABLE, "")
                 : key;

@@ -1,6 +1,6 @@
 package dev.anvil.standalone.setting;
 
-import dev.anvil.cli.instance.InstanceVariableNames;
+import dev.anvil.cli.instance.InstanceVariables;
 import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.credential.LiveSecret;
 import dev.anvil.runtime.setting.InvalidSettingException;
@@ -24,23 +24,21 @@ public record EnvironmentSecrets(Map<String, String> values, VaultSettings vault
 
     public static EnvironmentSecrets of(Map<String, String> environment) {
         Map<String, String> values = new LinkedHashMap<>();
-        SettingValueWithOrigin.of(environment, InstanceVariableNames.JWT_SECRET).ifPresent(setting -> {
+        SettingValue.of(environment, InstanceVariables.JWT_SECRET).ifPresent(setting -> {
             if (setting.value().length() < MIN_JWT_CHARACTERS) {
                 throw invalid(
                         setting,
                         "give at least " + MIN_JWT_CHARACTERS + " characters, for example from: openssl rand -hex 32");
             }
-            values.put(InstanceVariableNames.JWT_SECRET, setting.value());
+            values.put(InstanceVariables.JWT_SECRET, setting.value());
         });
-        SettingValueWithOrigin.of(environment, InstanceVariableNames.SECRET_ENCRYPTION_KEY)
-                .ifPresent(setting -> {
-                    if (!isKey(setting.value())) {
-                        throw invalid(
-                                setting, "give exactly 64 hexadecimal digits, for example from: openssl rand -hex 32");
-                    }
-                    values.put(InstanceVariableNames.SECRET_ENCRYPTION_KEY, setting.value());
-                });
-        SettingValueWithOrigin.of(environment, InstanceVariableNames.CLUSTER_SECRET, "CLUSTER_SECRET")
+        SettingValue.of(environment, InstanceVariables.SECRET_ENCRYPTION_KEY).ifPresent(setting -> {
+            if (!isKey(setting.value())) {
+                throw invalid(setting, "give exactly 64 hexadecimal digits, for example from: openssl rand -hex 32");
+            }
+            values.put(InstanceVariables.SECRET_ENCRYPTION_KEY, setting.value());
+        });
+        SettingValue.of(environment, InstanceVariables.CLUSTER_SECRET, "CLUSTER_SECRET")
                 .ifPresent(setting -> {
                     if (setting.value().length() < ClusterSecret.MIN_CHARACTERS) {
                         throw invalid(
@@ -48,19 +46,16 @@ public record EnvironmentSecrets(Map<String, String> values, VaultSettings vault
                                 "give at least " + ClusterSecret.MIN_CHARACTERS
                                         + " characters, for example from: openssl rand -hex 32");
                     }
-                    values.put(InstanceVariableNames.CLUSTER_SECRET, setting.value());
+                    values.put(InstanceVariables.CLUSTER_SECRET, setting.value());
                 });
-        SettingValueWithOrigin.of(environment, InstanceVariableNames.SECRET_DECRYPTION_KEYS)
-                .ifPresent(setting -> {
-                    if (!LiveSecret.split(setting.value()).stream().allMatch(EnvironmentSecrets::isKey)) {
-                        throw invalid(setting, "give keys of 64 hexadecimal digits, separated by commas");
-                    }
-                    values.put(
-                            InstanceVariableNames.SECRET_DECRYPTION_KEYS,
-                            setting.value().replaceAll("\\s", ""));
-                });
+        SettingValue.of(environment, InstanceVariables.SECRET_DECRYPTION_KEYS).ifPresent(setting -> {
+            if (!LiveSecret.split(setting.value()).stream().allMatch(EnvironmentSecrets::isKey)) {
+                throw invalid(setting, "give keys of 64 hexadecimal digits, separated by commas");
+            }
+            values.put(InstanceVariables.SECRET_DECRYPTION_KEYS, setting.value().replaceAll("\\s", ""));
+        });
         for (SecretKind kind : List.of(SecretKind.TOKEN_SECRET, SecretKind.CLUSTER_SECRET)) {
-            SettingValueWithOrigin.of(environment, kind.othersVariable()).ifPresent(setting -> {
+            SettingValue.of(environment, kind.othersVariable()).ifPresent(setting -> {
                 if (LiveSecret.split(setting.value()).stream()
                         .anyMatch(other -> other.length() < ClusterSecret.MIN_CHARACTERS)) {
                     throw invalid(
@@ -78,7 +73,7 @@ public record EnvironmentSecrets(Map<String, String> values, VaultSettings vault
         return text.matches("[0-9a-fA-F]{64}") || VaultClient.isCiphertext(text);
     }
 
-    private static InvalidSettingException invalid(SettingValueWithOrigin setting, String fix) {
+    private static InvalidSettingException invalid(SettingValue setting, String fix) {
         return new InvalidSettingException(setting.name(), "(" + setting.value().length() + " characters)", fix);
     }
 

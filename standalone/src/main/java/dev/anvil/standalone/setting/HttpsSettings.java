@@ -3,7 +3,7 @@ package dev.anvil.standalone.setting;
 import static dev.anvil.runtime.setting.InvalidSettingException.throwIf;
 
 import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.cli.instance.InstanceVariableNames;
+import dev.anvil.cli.instance.InstanceVariables;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.runtime.setting.UrlValidator;
@@ -47,7 +47,7 @@ public record HttpsSettings(
             Pattern.compile("([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\\.){0,20}[a-z][a-z0-9-]{0,61}[a-z0-9]");
 
     static HttpsSettings read(UpOptions options, Map<String, String> environment) {
-        Optional<URI> url = enabled("--public-url", options.publicUrl, environment, InstanceVariableNames.PUBLIC_URL)
+        Optional<URI> url = enabled("--public-url", options.publicUrl, environment, InstanceVariables.PUBLIC_URL)
                 .map(HttpsSettings::parseUrl);
         var certificate = enabled("--tls-certificate", options.tlsCertificate, environment, CERTIFICATE);
         var key = enabled("--tls-key", options.tlsKey, environment, KEY);
@@ -93,7 +93,7 @@ public record HttpsSettings(
         }
     }
 
-    private static AcmeSettings parseAcme(SettingValueWithOrigin setting, Map<String, String> environment) {
+    private static AcmeSettings parseAcme(SettingValue setting, Map<String, String> environment) {
         List<String> domains = Stream.of(
                         setting.value().toLowerCase(Locale.ROOT).split(",", -1))
                 .map(String::strip)
@@ -114,7 +114,7 @@ public record HttpsSettings(
                 HostPort.parse(CHALLENGES, value(environment, CHALLENGES, "0.0.0.0:80")));
     }
 
-    private static URI parseUrl(SettingValueWithOrigin setting) {
+    private static URI parseUrl(SettingValue setting) {
         String url = setting.value().replaceFirst("/$", "");
         if (!UrlValidator.isValid(url, "http", "https") || !url.matches("https?://[^/?#@]+")) {
             throw invalid(setting, "give the address of S3 without a path, for example https://s3.example.com");
@@ -122,19 +122,17 @@ public record HttpsSettings(
         return URI.create(url);
     }
 
-    private static Optional<SettingValueWithOrigin> enabled(
+    private static Optional<SettingValue> enabled(
             String option, @Nullable String value, Map<String, String> environment, String variable) {
-        return SettingValueWithOrigin.of(option, value, environment, variable)
+        return SettingValue.of(option, value, environment, variable)
                 .filter(setting -> !setting.value().equals(UpSettings.OFF));
     }
 
     private static String value(Map<String, String> environment, String variable, String fallback) {
-        return SettingValueWithOrigin.of(environment, variable)
-                .map(SettingValueWithOrigin::value)
-                .orElse(fallback);
+        return SettingValue.of(environment, variable).map(SettingValue::value).orElse(fallback);
     }
 
-    private static InvalidSettingException invalid(SettingValueWithOrigin setting, String fix) {
+    private static InvalidSettingException invalid(SettingValue setting, String fix) {
         return new InvalidSettingException(setting.name(), "'" + setting.value() + "'", fix);
     }
 

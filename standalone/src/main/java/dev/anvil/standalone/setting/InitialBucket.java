@@ -14,7 +14,7 @@ public record InitialBucket(String name, boolean publicRead) {
     private static final int MAX_BUCKETS = 100;
 
     /** Reads a list such as {@code photos,website:public-read}. */
-    static List<InitialBucket> parseList(Optional<SettingValueWithOrigin> setting) {
+    static List<InitialBucket> parseList(Optional<SettingValue> setting) {
         List<InitialBucket> buckets = setting.stream()
                 .flatMap(found -> Arrays.stream(found.value().split("[,\\s]+", -1))
                         .filter(text -> !text.isEmpty())
@@ -29,7 +29,7 @@ public record InitialBucket(String name, boolean publicRead) {
         return buckets;
     }
 
-    private static InitialBucket parse(SettingValueWithOrigin setting, String text) {
+    private static InitialBucket parse(SettingValue setting, String text) {
         int colon = text.indexOf(':');
         String name = colon < 0 ? text : text.substring(0, colon);
         return switch (colon < 0 ? "private" : text.substring(colon + 1)) {

@@ -12,7 +12,7 @@ public enum LogFormat {
     ECS,
     GELF;
 
-    static LogFormat of(Optional<SettingValueWithOrigin> setting) {
+    static LogFormat of(Optional<SettingValue> setting) {
         if (setting.isEmpty()) {
             return TEXT;
         }

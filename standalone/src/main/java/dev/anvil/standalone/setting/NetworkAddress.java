@@ -16,10 +16,10 @@ public record NetworkAddress(String host) {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9.-]{0,250}[A-Za-z0-9])?");
 
     public static void requireValid(String option, String address) {
-        var _ = parse(new SettingValueWithOrigin(option, address));
+        var _ = parse(new SettingValue(option, address));
     }
 
-    static NetworkAddress parse(SettingValueWithOrigin setting) {
+    static NetworkAddress parse(SettingValue setting) {
         String host = setting.value().replaceAll("[\\[\\]]", "");
         boolean isValid = literal(host)
                 .map(address -> !address.isLoopbackAddress() && !address.isAnyLocalAddress())

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.standalone.setting;
 
-import dev.anvil.cli.instance.InstanceVariableNames;
+import dev.anvil.cli.instance.InstanceVariables;
 import dev.anvil.runtime.credential.ClusterSecret;
 import java.util.List;
 import java.util.Locale;
@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 
 /** The secrets that all nodes share. */
 public enum SecretKind {
-    TOKEN_SECRET(InstanceVariableNames.JWT_SECRET, "JWT_SECRET_ALSO_ACCEPTED"),
-    ENCRYPTION_KEY(InstanceVariableNames.SECRET_ENCRYPTION_KEY, InstanceVariableNames.SECRET_DECRYPTION_KEYS),
-    CLUSTER_SECRET(InstanceVariableNames.CLUSTER_SECRET, ClusterSecret.ALSO_ACCEPTED);
+    TOKEN_SECRET(InstanceVariables.JWT_SECRET, "JWT_SECRET_ALSO_ACCEPTED"),
+    ENCRYPTION_KEY(InstanceVariables.SECRET_ENCRYPTION_KEY, InstanceVariables.SECRET_DECRYPTION_KEYS),
+    CLUSTER_SECRET(InstanceVariables.CLUSTER_SECRET, ClusterSecret.ALSO_ACCEPTED);
 
     private final String variable;
     private final String othersVariable;

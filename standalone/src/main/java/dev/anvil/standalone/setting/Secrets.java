@@ -2,7 +2,7 @@ package dev.anvil.standalone.setting;
 
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.EnvFile;
-import dev.anvil.cli.instance.InstanceVariableNames;
+import dev.anvil.cli.instance.InstanceVariables;
 import dev.anvil.runtime.credential.LiveSecret;
 import dev.anvil.runtime.credential.LiveSecrets;
 import dev.anvil.runtime.setting.InvalidSettingException;
@@ -38,13 +38,13 @@ public final class Secrets {
         this(
                 WrappedKeys.of(Map.of()),
                 Map.of(
-                        InstanceVariableNames.JWT_SECRET,
+                        InstanceVariables.JWT_SECRET,
                         jwt,
-                        InstanceVariableNames.SECRET_ENCRYPTION_KEY,
+                        InstanceVariables.SECRET_ENCRYPTION_KEY,
                         encryptionKey,
-                        InstanceVariableNames.SECRET_DECRYPTION_KEYS,
+                        InstanceVariables.SECRET_DECRYPTION_KEYS,
                         decryptionKeys,
-                        InstanceVariableNames.CLUSTER_SECRET,
+                        InstanceVariables.CLUSTER_SECRET,
                         cluster,
                         POSTGRES_PASSWORD,
                         postgresPassword));

@@ -20,7 +20,7 @@ public enum ServiceRole {
         this.label = label;
     }
 
-    static Set<ServiceRole> parse(SettingValueWithOrigin setting) {
+    static Set<ServiceRole> parse(SettingValue setting) {
         EnumSet<ServiceRole> roles = EnumSet.noneOf(ServiceRole.class);
         for (String word : setting.value().split(",", -1)) {
             roles.add(

@@ -34,12 +34,11 @@ public record SettingSources(
         Map<String, String> variables = new HashMap<>(environment);
         variables.entrySet().removeIf(UnknownSetting::isServiceLink);
         Map<String, String> defaults = new HashMap<>(options.defaults);
-        SettingValueWithOrigin.of(over(variables, file.values()), "ANVIL_DEFAULT_BIND")
-                .ifPresent(host -> {
-                    defaults.put(PersistedStartOptions.S3, new HostPort(host.value(), 9_000).toString());
-                    defaults.put(PersistedStartOptions.API, new HostPort(host.value(), 50_051).toString());
-                    defaults.put(PersistedStartOptions.CONSOLE, new HostPort(host.value(), 9_001).toString());
-                });
+        SettingValue.of(over(variables, file.values()), "ANVIL_DEFAULT_BIND").ifPresent(host -> {
+            defaults.put(RememberedOptions.S3, new HostPort(host.value(), 9_000).toString());
+            defaults.put(RememberedOptions.API, new HostPort(host.value(), 50_051).toString());
+            defaults.put(RememberedOptions.CONSOLE, new HostPort(host.value(), 9_001).toString());
+        });
         return new SettingSources(options.byVariable(), variables, file.values(), defaults);
     }
 

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  */
 public record UpSettings(
         DataFolder folder,
-        PersistedStartOptions remembered,
+        RememberedOptions remembered,
         boolean invitesFromConsole,
         Optional<NetworkAddress> network,
         HttpsSettings https,
@@ -36,7 +36,7 @@ public record UpSettings(
         Optional<HostPort> console,
         boolean consoleExplicit,
         ClusterDiscoverySettings cluster,
-        LocalAndRemoteServices roles,
+        ServiceRoles roles,
         DriveList drives,
         RegionName region,
         Optional<DatabaseUrls> databases,
@@ -63,28 +63,28 @@ public record UpSettings(
     public static UpSettings read(UpOptions options, Map<String, String> variables, SettingsFile file) {
         file.requireWellFormed();
         DataFolder folder = options.folder();
-        PersistedStartOptions remembered = new PersistedStartOptions(file.values());
+        RememberedOptions remembered = new RememberedOptions(file.values());
         SettingSources sources = SettingSources.of(options, variables, file);
         Map<String, String> environment = sources.environment();
         HttpsSettings https = HttpsSettings.read(options, environment);
-        Optional<SettingValueWithOrigin> management =
-                SettingValueWithOrigin.of("--management", options.management, environment, "MANAGEMENT_BIND_ADDR");
-        Optional<SettingValueWithOrigin> console =
-                SettingValueWithOrigin.of("--console", options.console, environment, "CONSOLE_BIND_ADDR");
-        Optional<NetworkAddress> network = SettingValueWithOrigin.of(
-                        "--network", options.network, environment, PersistedStartOptions.NETWORK)
+        Optional<SettingValue> management =
+                SettingValue.of("--management", options.management, environment, "MANAGEMENT_BIND_ADDR");
+        Optional<SettingValue> console =
+                SettingValue.of("--console", options.console, environment, "CONSOLE_BIND_ADDR");
+        Optional<NetworkAddress> network = SettingValue.of(
+                        "--network", options.network, environment, RememberedOptions.NETWORK)
                 .map(NetworkAddress::parse);
         HostPort api = address(
-                SettingValueWithOrigin.of("--api", options.api, environment, "API_LISTEN_ADDR", "GRPC_BIND_ADDR"),
+                SettingValue.of("--api", options.api, environment, "API_LISTEN_ADDR", "GRPC_BIND_ADDR"),
                 https.defaultAddress(50_051));
         HostPort s3 = address(
-                SettingValueWithOrigin.of("--s3", options.s3, environment, "HTTP_BIND_ADDR"),
+                SettingValue.of("--s3", options.s3, environment, "HTTP_BIND_ADDR"),
                 https.defaultAddress(https.acme().isPresent() ? HttpsSettings.PORT : 9_000));
         UpSettings settings = new UpSettings(
                 folder,
                 remembered.with(options),
-                SettingValueWithOrigin.of(environment, "ANVIL_INVITE_FROM_CONSOLE")
-                        .map(SettingValueWithOrigin::isTrue)
+                SettingValue.of(environment, "ANVIL_INVITE_FROM_CONSOLE")
+                        .map(SettingValue::isTrue)
                         .orElse(false),
                 network,
                 https,
@@ -97,20 +97,19 @@ public record UpSettings(
                         : Optional.of(address(console, https.defaultAddress(9_001))),
                 console.isPresent(),
                 cluster(options, environment, network),
-                LocalAndRemoteServices.read(options.roles, environment),
+                ServiceRoles.read(options.roles, environment),
                 DriveSelection.read(
                         folder,
-                        SettingValueWithOrigin.of("--drives", options.drives, environment, "ANVIL_DRIVES"),
-                        SettingValueWithOrigin.of(environment, "ANVIL_STORAGE_ADOPT_DRIVES")
-                                .filter(SettingValueWithOrigin::isTrue)
+                        SettingValue.of("--drives", options.drives, environment, "ANVIL_DRIVES"),
+                        SettingValue.of(environment, "ANVIL_STORAGE_ADOPT_DRIVES")
+                                .filter(SettingValue::isTrue)
                                 .isPresent()),
-                region(SettingValueWithOrigin.of("--region", options.region, environment, "REGION")),
+                region(SettingValue.of("--region", options.region, environment, "REGION")),
                 DatabaseUrls.of(environment),
                 EnvironmentSecrets.of(environment),
-                InitialBucket.parseList(
-                        SettingValueWithOrigin.of("--buckets", options.buckets, environment, BUCKETS_VARIABLE)),
+                InitialBucket.parseList(SettingValue.of("--buckets", options.buckets, environment, BUCKETS_VARIABLE)),
                 BackupSettings.read(options.backupTo, environment),
-                LogFormat.of(SettingValueWithOrigin.of(environment, "ANVIL_LOG_FORMAT")),
+                LogFormat.of(SettingValue.of(environment, "ANVIL_LOG_FORMAT")),
                 LogLevel.read(name -> environment.getOrDefault(name, "")),
                 sources);
         settings.requireReachableAddresses();
@@ -265,7 +264,7 @@ public record UpSettings(
         };
     }
 
-    private static HostPort address(Optional<SettingValueWithOrigin> setting, HostPort fallback) {
+    private static HostPort address(Optional<SettingValue> setting, HostPort fallback) {
         return setting.map(found -> HostPort.parse(found.name(), found.value())).orElse(fallback);
     }
 
@@ -273,11 +272,11 @@ public record UpSettings(
             UpOptions options, Map<String, String> environment, Optional<NetworkAddress> network) {
         boolean initialise = options.initCluster != null
                 ? options.initCluster
-                : SettingValueWithOrigin.of(environment, "INIT_CLUSTER")
-                        .map(SettingValueWithOrigin::isTrue)
+                : SettingValue.of(environment, "INIT_CLUSTER")
+                        .map(SettingValue::isTrue)
                         .orElse(false);
-        Optional<SettingValueWithOrigin> listen = SettingValueWithOrigin.of(
-                "--cluster", options.cluster, environment, "CLUSTER_LISTEN_ADDR", "QUIC_BIND_ADDR");
+        Optional<SettingValue> listen =
+                SettingValue.of("--cluster", options.cluster, environment, "CLUSTER_LISTEN_ADDR", "QUIC_BIND_ADDR");
         QuicMultiaddr requested = listen.map(setting -> QuicMultiaddr.parse(setting.name(), setting.value()))
                 .orElse(QuicMultiaddr.of("ip4", "127.0.0.1", 7_443));
         QuicMultiaddr actual = network.filter(_ -> requested.isLoopback())
@@ -287,21 +286,21 @@ public record UpSettings(
                 actual,
                 // Other nodes remember the port.
                 listen.isPresent() || network.isPresent(),
-                SettingValueWithOrigin.of(environment, "ANVIL_STORAGE_PORT").map(setting -> setting.number(0, 65_535)),
+                SettingValue.of(environment, "ANVIL_STORAGE_PORT").map(setting -> setting.number(0, 65_535)),
                 initialise,
-                addresses(SettingValueWithOrigin.of(environment, "BOOTSTRAP_ADDRS")),
+                addresses(SettingValue.of(environment, "BOOTSTRAP_ADDRS")),
                 // A node that other machines cannot reach would only find unrelated instances.
-                SettingValueWithOrigin.of(environment, "ENABLE_MDNS")
-                        .map(SettingValueWithOrigin::isTrue)
+                SettingValue.of(environment, "ENABLE_MDNS")
+                        .map(SettingValue::isTrue)
                         .orElse(!actual.isLoopback()),
-                addresses(SettingValueWithOrigin.of(environment, "PUBLIC_CLUSTER_ADDRS", "PUBLIC_ADDRS")),
-                SettingValueWithOrigin.of(environment, "PUBLIC_API_ADDR", "PUBLIC_GRPC_ADDR")
+                addresses(SettingValue.of(environment, "PUBLIC_CLUSTER_ADDRS", "PUBLIC_ADDRS")),
+                SettingValue.of(environment, "PUBLIC_API_ADDR", "PUBLIC_GRPC_ADDR")
                         .map(setting ->
                                 HostPort.parse(setting.name(), setting.value()).toString())
                         .orElse(""));
     }
 
-    private static List<QuicMultiaddr> addresses(Optional<SettingValueWithOrigin> setting) {
+    private static List<QuicMultiaddr> addresses(Optional<SettingValue> setting) {
         return setting.stream()
                 .flatMap(found -> Arrays.stream(found.value().split(",", -1))
                         .filter(text -> !text.isBlank())
@@ -309,13 +308,13 @@ public record UpSettings(
                 .toList();
     }
 
-    private static RegionName region(Optional<SettingValueWithOrigin> setting) {
-        String name = setting.map(SettingValueWithOrigin::value).orElse(RegionName.DEFAULT.value());
+    private static RegionName region(Optional<SettingValue> setting) {
+        String name = setting.map(SettingValue::value).orElse(RegionName.DEFAULT.value());
         try {
             return new RegionName(name);
         } catch (IllegalArgumentException _) {
             throw new InvalidSettingException(
-                    setting.map(SettingValueWithOrigin::name).orElse("REGION"),
+                    setting.map(SettingValue::name).orElse("REGION"),
                     "'" + name + "'",
                     "use 1 to 63 characters of a-z, 0-9 and '-', beginning and ending with a letter or digit");
         }

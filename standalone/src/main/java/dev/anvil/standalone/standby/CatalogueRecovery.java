@@ -1,7 +1,7 @@
 package dev.anvil.standalone.standby;
 
 import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.cli.instance.InstanceVariableNames;
+import dev.anvil.cli.instance.InstanceVariables;
 import dev.anvil.cli.instance.PostgresProcesses;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.model.DurableFile;
@@ -208,7 +208,7 @@ public final class CatalogueRecovery implements AutoCloseable {
         return InstanceFiles.decrypt(record.files(), encryptionKey)
                 .orElseThrow(
                         () -> new ClientFailure("this is not the encryption key of these drives: give the value that "
-                                + InstanceVariableNames.SECRET_ENCRYPTION_KEY
+                                + InstanceVariables.SECRET_ENCRYPTION_KEY
                                 + " had at the last start, or after the last rotation"));
     }
 

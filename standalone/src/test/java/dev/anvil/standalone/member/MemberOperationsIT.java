@@ -8,10 +8,10 @@ import static org.awaitility.Awaitility.await;
 
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.metadata.database.Schema;
-import dev.anvil.runtime.channel.InProcessServerRegistry;
+import dev.anvil.runtime.channel.InProcessServers;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClusterSecret;
-import dev.anvil.runtime.credential.ClusterSecretProof;
+import dev.anvil.runtime.credential.ServiceCredential;
 import dev.anvil.runtime.membership.NodeState;
 import dev.anvil.standalone.database.DatabaseMove;
 import dev.anvil.standalone.database.MoveWatcher;
@@ -20,7 +20,7 @@ import dev.anvil.standalone.database.PostgresSession;
 import dev.anvil.standalone.output.StartupProgress;
 import dev.anvil.standalone.postgres.EmbeddedPostgres;
 import dev.anvil.standalone.setting.DatabaseUrls;
-import dev.anvil.standalone.setting.PersistedStartOptions;
+import dev.anvil.standalone.setting.RememberedOptions;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
@@ -75,8 +75,8 @@ class MemberOperationsIT {
         survivor.close();
         assertThatThrownBy(() -> takeover(survivor)).hasMessageContaining("runs and has the catalogue");
         ServiceChannelFactory distrusted = new ServiceChannelFactory(
-                new ClusterSecretProof(ClusterSecret.of("the secret of another cluster"), InstantSource.system()),
-                new InProcessServerRegistry(),
+                new ServiceCredential(ClusterSecret.of("the secret of another cluster"), InstantSource.system()),
+                new InProcessServers(),
                 Optional.empty());
         assertThatThrownBy(() -> CatalogueTakeover.check(survivor.folder, List.of(), () -> distrusted, progress::print))
                 .hasMessageContaining("the authentication with it fails");
@@ -154,20 +154,20 @@ class MemberOperationsIT {
     void nodesOfAnEarlierVersionGetTheRoleWhileThereAreConnections() throws Exception {
         String first = join().address.toString();
         Map<String, String> earlier = Map.of("METADATA_ADDRS", first, "ANVIL_ROLES", ROLES);
-        PersistedStartOptions chosen = new PersistedStartOptions(earlier).with(PersistedStartOptions.CATALOGUE, first);
-        PersistedStartOptions converted = chosen.with("ANVIL_ROLES", ROLES + ",metadata");
+        RememberedOptions chosen = new RememberedOptions(earlier).with(RememberedOptions.CATALOGUE, first);
+        RememberedOptions converted = chosen.with("ANVIL_ROLES", ROLES + ",metadata");
         assertThat(updateRoles(1, chosen)).isEqualTo(chosen);
         for (int number = 2; number <= MetadataNodes.MAX; number++) {
-            assertThat(updateRoles(number, new PersistedStartOptions(earlier))).isEqualTo(converted);
+            assertThat(updateRoles(number, new RememberedOptions(earlier))).isEqualTo(converted);
         }
         assertThat(updateRoles(20, converted).values()).containsAllEntriesOf(earlier);
     }
 
-    private PersistedStartOptions updateRoles(int number, PersistedStartOptions before) throws Exception {
+    private RememberedOptions updateRoles(int number, RememberedOptions before) throws Exception {
         DataFolder folder = new DataFolder(root.resolve("joined" + number));
         before.write(folder);
         new JoinedNodeRoles(folder, "192.0.2." + number + ":50051", TestNode::channels, progress::print).update();
-        return PersistedStartOptions.read(folder);
+        return RememberedOptions.read(folder);
     }
 
     @Test

@@ -5,12 +5,12 @@ import dev.anvil.metadata.database.CatalogueCopiesReader;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.model.NodeId;
 import dev.anvil.model.redundancy.CatalogueServer;
-import dev.anvil.runtime.channel.InProcessServerRegistry;
+import dev.anvil.runtime.channel.InProcessServers;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClientFacingGrpcServices;
 import dev.anvil.runtime.credential.ClusterSecret;
-import dev.anvil.runtime.credential.ClusterSecretProof;
 import dev.anvil.runtime.credential.CredentialServerInterceptor;
+import dev.anvil.runtime.credential.ServiceCredential;
 import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.membership.NodeRole;
 import dev.anvil.runtime.membership.NodeState;
@@ -49,8 +49,8 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 /** A node with PostgreSQL, Raft and its port for other nodes, but without the services. */
 final class TestNode implements AutoCloseable {
     static final String PASSWORD = "password";
-    private static final ClusterSecretProof PROOF =
-            new ClusterSecretProof(ClusterSecret.of("the secret of this cluster"), InstantSource.system());
+    private static final ServiceCredential PROOF =
+            new ServiceCredential(ClusterSecret.of("the secret of this cluster"), InstantSource.system());
 
     final DataFolder folder;
     final HostPort address;
@@ -91,7 +91,7 @@ final class TestNode implements AutoCloseable {
     }
 
     static ServiceChannelFactory channels() {
-        return new ServiceChannelFactory(PROOF, new InProcessServerRegistry(), Optional.empty());
+        return new ServiceChannelFactory(PROOF, new InProcessServers(), Optional.empty());
     }
 
     /** Starts without seeds, as a node does that has never heard of the others. */

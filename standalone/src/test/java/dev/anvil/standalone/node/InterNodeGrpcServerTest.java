@@ -7,11 +7,11 @@ import dev.anvil.admin.v1.ClusterView;
 import dev.anvil.admin.v1.GetViewRequest;
 import dev.anvil.failover.v1.FailoverServiceGrpc;
 import dev.anvil.membership.v1.MembershipServiceGrpc;
-import dev.anvil.runtime.channel.InProcessServerRegistry;
+import dev.anvil.runtime.channel.InProcessServers;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClusterSecret;
-import dev.anvil.runtime.credential.ClusterSecretProof;
 import dev.anvil.runtime.credential.LiveSecret;
+import dev.anvil.runtime.credential.ServiceCredential;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.tls.ClusterTls;
 import dev.anvil.standalone.member.rpc.FailoverGrpcService;
@@ -42,7 +42,7 @@ class InterNodeGrpcServerTest {
 
     private final LiveSecret ofServer = new LiveSecret(List.of(SECRET));
     private final InterNodeGrpcServer server =
-            new InterNodeGrpcServer(new ClusterSecretProof(ClusterSecret.of(SECRET), InstantSource.system()));
+            new InterNodeGrpcServer(new ServiceCredential(ClusterSecret.of(SECRET), InstantSource.system()));
 
     private static final class View extends MembershipServiceGrpc.MembershipServiceImplBase {
         @Override
@@ -71,8 +71,8 @@ class InterNodeGrpcServerTest {
         HostPort address =
                 new HostPort("127.0.0.1", server.localAddress().orElseThrow().getPort());
         ManagedChannel channel = new ServiceChannelFactory(
-                        new ClusterSecretProof(ClusterSecret.of(SECRET), InstantSource.system()),
-                        new InProcessServerRegistry(),
+                        new ServiceCredential(ClusterSecret.of(SECRET), InstantSource.system()),
+                        new InProcessServers(),
                         tls)
                 .open(address);
         try {

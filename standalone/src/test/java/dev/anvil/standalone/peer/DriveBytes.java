@@ -2,10 +2,10 @@ package dev.anvil.standalone.peer;
 
 import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.cli.instance.ServiceAddresses;
-import dev.anvil.runtime.channel.InProcessServerRegistry;
+import dev.anvil.runtime.channel.InProcessServers;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClusterSecret;
-import dev.anvil.runtime.credential.ClusterSecretProof;
+import dev.anvil.runtime.credential.ServiceCredential;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.storage.v1.DescribeDrivesRequest;
 import dev.anvil.storage.v1.DriveStatus;
@@ -20,8 +20,8 @@ public final class DriveBytes {
 
     public static long of(EnvFile services, String clusterSecret) {
         String address = ServiceAddresses.of(services).addresses().get("storage-node");
-        ClusterSecretProof credential = new ClusterSecretProof(ClusterSecret.of(clusterSecret), InstantSource.system());
-        ManagedChannel channel = new ServiceChannelFactory(credential, new InProcessServerRegistry(), Optional.empty())
+        ServiceCredential credential = new ServiceCredential(ClusterSecret.of(clusterSecret), InstantSource.system());
+        ManagedChannel channel = new ServiceChannelFactory(credential, new InProcessServers(), Optional.empty())
                 .open(HostPort.parse("storage-node", String.valueOf(address)));
         try {
             return ShardServiceGrpc.newBlockingStub(channel)

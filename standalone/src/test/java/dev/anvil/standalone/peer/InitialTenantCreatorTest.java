@@ -31,7 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The region and the tenant exist, but the tenant has no app. */
+/** The region and the tenant exist, but the tenant has no user. */
 class InitialTenantCreatorTest {
     private static final String NAME = "initial-tenant-creator";
     private static final RegionName REGION = new RegionName("us-east-1");
@@ -41,7 +41,7 @@ class InitialTenantCreatorTest {
             .directExecutor()
             .addService(new Regions())
             .addService(new Tenants())
-            .addService(new Apps())
+            .addService(new Users())
             .build();
     private final ManagedChannel channel =
             InProcessChannelBuilder.forName(NAME).directExecutor().build();
@@ -58,7 +58,7 @@ class InitialTenantCreatorTest {
     }
 
     @Test
-    void deletedAppIsNotCreatedAgain() {
+    void deletedUserIsNotCreatedAgain() {
         administrators.add("operator");
         assertThat(new InitialTenantCreator(channel).runUnlessDeleted(REGION)).isEmpty();
         assertThat(administrators).containsExactly("operator");
@@ -93,7 +93,7 @@ class InitialTenantCreatorTest {
         }
     }
 
-    private final class Apps extends AppCatalogueGrpc.AppCatalogueImplBase {
+    private final class Users extends AppCatalogueGrpc.AppCatalogueImplBase {
         @Override
         public void getApp(GetAppRequest request, StreamObserver<App> observer) {
             observer.onError(Status.NOT_FOUND.asRuntimeException());

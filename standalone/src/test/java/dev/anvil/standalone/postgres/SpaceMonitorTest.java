@@ -20,12 +20,12 @@ class SpaceMonitorTest {
 
     private long unusedByOthers = 1_000 * MEGABYTE;
     private final List<Boolean> applied = new ArrayList<>();
-    private DiskSpaceReserveFile reserve = new DiskSpaceReserveFile(Path.of("unused"), () -> 0);
+    private SpaceReserve reserve = new SpaceReserve(Path.of("unused"), () -> 0);
     private SpaceMonitor monitor = new SpaceMonitor(reserve, false, applied::add);
 
     @BeforeEach
     void start() {
-        reserve = new DiskSpaceReserveFile(folder.resolve("reserve"), this::free);
+        reserve = new SpaceReserve(folder.resolve("reserve"), this::free);
         monitor = new SpaceMonitor(reserve, false, applied::add);
     }
 
@@ -47,7 +47,7 @@ class SpaceMonitorTest {
     @Test
     void reserveIsCreatedWithoutDelayOfAdditions() throws Exception {
         checkRepeatedly();
-        assertThat(reserved()).isEqualTo(DiskSpaceReserveFile.SIZE);
+        assertThat(reserved()).isEqualTo(SpaceReserve.SIZE);
         assertThat(applied).isEmpty();
     }
 
@@ -57,7 +57,7 @@ class SpaceMonitorTest {
         unusedByOthers = SpaceMonitor.LIMIT - MEGABYTE;
         checkRepeatedly();
         assertThat(applied).containsExactly(true);
-        assertThat(reserved()).isEqualTo(DiskSpaceReserveFile.SIZE);
+        assertThat(reserved()).isEqualTo(SpaceReserve.SIZE);
 
         unusedByOthers = SpaceMonitor.LIMIT + MEGABYTE;
         checkRepeatedly();
@@ -70,30 +70,28 @@ class SpaceMonitorTest {
     @Test
     void halfOfTheReserveIsKeptForTheNextStart() throws Exception {
         checkRepeatedly();
-        unusedByOthers = DiskSpaceReserveFile.SIZE;
+        unusedByOthers = SpaceReserve.SIZE;
         checkRepeatedly();
-        assertThat(reserved()).isEqualTo(DiskSpaceReserveFile.HALF);
-        unusedByOthers = DiskSpaceReserveFile.HALF;
+        assertThat(reserved()).isEqualTo(SpaceReserve.HALF);
+        unusedByOthers = SpaceReserve.HALF;
         checkRepeatedly();
-        assertThat(reserved()).isEqualTo(DiskSpaceReserveFile.HALF);
+        assertThat(reserved()).isEqualTo(SpaceReserve.HALF);
 
         reserve.prepareStart();
-        assertThat(free()).isEqualTo(DiskSpaceReserveFile.HALF);
+        assertThat(free()).isEqualTo(SpaceReserve.HALF);
         checkRepeatedly();
-        assertThat(free()).as("PostgreSQL runs on this space").isEqualTo(DiskSpaceReserveFile.SCARCE);
-        assertThat(reserved())
-                .as("for a further start")
-                .isEqualTo(DiskSpaceReserveFile.HALF - DiskSpaceReserveFile.SCARCE);
+        assertThat(free()).as("PostgreSQL runs on this space").isEqualTo(SpaceReserve.SCARCE);
+        assertThat(reserved()).as("for a further start").isEqualTo(SpaceReserve.HALF - SpaceReserve.SCARCE);
 
         unusedByOthers = 1_000 * MEGABYTE;
         checkRepeatedly();
-        assertThat(reserved()).isEqualTo(DiskSpaceReserveFile.SIZE);
+        assertThat(reserved()).isEqualTo(SpaceReserve.SIZE);
     }
 
     @Test
     void startWithEnoughSpaceKeepsTheReserve() throws Exception {
         checkRepeatedly();
         reserve.prepareStart();
-        assertThat(reserved()).isEqualTo(DiskSpaceReserveFile.SIZE);
+        assertThat(reserved()).isEqualTo(SpaceReserve.SIZE);
     }
 }

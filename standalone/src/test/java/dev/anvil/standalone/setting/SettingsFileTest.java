@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.standalone.join.NewNodeEnvironmentVariables;
+import dev.anvil.standalone.join.JoinVariables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,7 +80,7 @@ class SettingsFileTest {
         Files.writeString(folder.settings(), "ANVIL_NETWORK=203.0.113.1\nANVIL_ZONE=a\nANVIL_TRUSTED_PROXIES=10.0.0.5");
         UpSettings settings = UpSettings.read(new UpOptions(folder.root(), Map.of()), Map.of());
         Secrets secrets = Secrets.loadOrCreate(folder, settings.secrets(), new SecureRandom());
-        assertThat(NewNodeEnvironmentVariables.forNewNode(settings, secrets, Optional.empty()))
+        assertThat(JoinVariables.forNewNode(settings, secrets, Optional.empty()))
                 .containsEntry("ANVIL_TRUSTED_PROXIES", "10.0.0.5")
                 .doesNotContainKeys("ANVIL_ZONE", "ANVIL_NETWORK");
     }

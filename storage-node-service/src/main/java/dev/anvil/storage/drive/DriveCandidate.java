@@ -98,7 +98,7 @@ public record DriveCandidate(Path folder) {
 
     /** The files of a drive that has lost its superblock do not count; {@link SuperblockStore} protects its data. */
     public void requireEmpty() throws IOException {
-        if (Files.exists(folder.resolve(LastKnownDriveFolders.NAME))) {
+        if (Files.exists(folder.resolve(KnownFolders.NAME))) {
             return;
         }
         try (DirectoryStream<Path> files = Files.newDirectoryStream(

@@ -58,7 +58,7 @@ final class DriveOpener implements AutoCloseable {
     /** The folders that have buffers for direct writes. This includes those whose disk is mounted later. */
     private final Set<Path> writingDirectly;
 
-    private volatile LastKnownDriveFolders knownDrives = LastKnownDriveFolders.NONE;
+    private volatile KnownFolders knownDrives = KnownFolders.NONE;
 
     private final Map<Path, FileSystemDriveDirectory> directories = new ConcurrentHashMap<>();
 
@@ -103,7 +103,7 @@ final class DriveOpener implements AutoCloseable {
                 .map(Superblock::node)
                 .findFirst()
                 .orElseGet(NodeId::create);
-        knownDrives = LastKnownDriveFolders.readFrom(claims.stream()
+        knownDrives = KnownFolders.readFrom(claims.stream()
                 .filter(claim -> claim.isOf(node))
                 .map(Claim::folder)
                 .toList());
@@ -391,26 +391,26 @@ final class DriveOpener implements AutoCloseable {
                 ? claim.superblock().map(Superblock::drive).filter(id -> !ids.contains(id))
                 : Optional.empty();
         try {
-            FileSystemDriveDirectory disk = diskIn(folder);
+            FileSystemDriveDirectory directory = diskIn(folder);
             if (claim.superblock().isEmpty()) {
                 requirePlaceForNewDrive(folder, replacedIfEmpty.isPresent());
             }
-            Superblock superblock = superblockFor(claim, disk, node);
+            Superblock superblock = superblockFor(claim, directory, node);
             if (!ids.add(superblock.drive())) {
                 throw new DriveRefused("drive " + superblock.drive() + " in " + folder
                         + " is a copy of another open drive: remove one of them");
             }
             String device = Files.getFileStore(folder).name();
             Drive drive = Drive.open(
-                    disk,
+                    directory,
                     superblock,
-                    settings.engine(disk.totalBytes()),
+                    settings.engine(directory.totalBytes()),
                     settings.scrub(),
                     indexBytes(),
                     clock,
                     random);
             registerForClose(folder, drive);
-            directories.put(folder, disk);
+            directories.put(folder, directory);
             drive.status()
                     .warnings()
                     .forEach(warning -> LOG.warn("Drive warning: {} in {}: {}", superblock.drive(), folder, warning));
@@ -443,7 +443,7 @@ final class DriveOpener implements AutoCloseable {
         }
     }
 
-    private Superblock superblockFor(Claim claim, FileSystemDriveDirectory disk, NodeId node) throws IOException {
+    private Superblock superblockFor(Claim claim, FileSystemDriveDirectory directory, NodeId node) throws IOException {
         Superblock superblock = claim.superblock().orElseGet(() -> Superblock.create(node));
         boolean moved = !superblock.node().equals(node);
         if (moved && !settings.adoptDrives()) {
@@ -453,7 +453,7 @@ final class DriveOpener implements AutoCloseable {
         }
         if (moved || claim.superblock().isEmpty()) {
             Superblock updated = superblock.withNode(node);
-            new SuperblockStore(disk).write(updated);
+            new SuperblockStore(directory).write(updated);
             return updated;
         }
         return superblock;

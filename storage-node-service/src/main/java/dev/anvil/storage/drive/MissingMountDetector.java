@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 
 /**
  * Compares the file systems that the machine should have with those that are mounted. Unlike
- * {@link LastKnownDriveFolders}, this also works if no drive of the node is available.
+ * {@link KnownFolders}, this also works if no drive of the node is available.
  *
  * @param expected a file in the format of /etc/fstab
  * @param mounted a file in the format of /proc/mounts

@@ -20,13 +20,13 @@ final class CompactionThreshold {
     /** Less than this part of a segment is not worth a new file. */
     private static final int MIN_GAIN_DIVISOR = 64;
 
-    private final DriveDirectory disk;
+    private final DriveDirectory directory;
     private final long minGainBytes;
     private final long reserveBytes;
     private final double maxDeadRatio;
 
-    CompactionThreshold(DriveDirectory disk, DriveSettings settings) {
-        this.disk = disk;
+    CompactionThreshold(DriveDirectory directory, DriveSettings settings) {
+        this.directory = directory;
         this.minGainBytes = settings.segmentBytes() / MIN_GAIN_DIVISOR;
         this.reserveBytes = settings.reserveBytes();
         this.maxDeadRatio = settings.compactAtDeadRatio();
@@ -49,12 +49,12 @@ final class CompactionThreshold {
     }
 
     ToleratedDeadSpace tolerance() throws IOException {
-        long freeBytes = Math.max(0, disk.usableBytes() - reserveBytes) / disk.driveCount();
-        double free = (double) freeBytes / Math.max(1, disk.totalBytes());
+        long freeBytes = Math.max(0, directory.usableBytes() - reserveBytes) / directory.driveCount();
+        double free = (double) freeBytes / Math.max(1, directory.totalBytes());
         double min = Math.min(MIN_DEAD_RATIO, maxDeadRatio);
         return new ToleratedDeadSpace(
                 min + (maxDeadRatio - min) * Math.min(1, free / AMPLE_FREE_SHARE),
-                SharedFileSystemSpace.availableForCompaction(disk, reserveBytes),
+                SharedFileSystemSpace.availableForCompaction(directory, reserveBytes),
                 Math.max(minGainBytes, freeBytes));
     }
 }

@@ -1,6 +1,6 @@
 package dev.anvil.storage.engine;
 
-import dev.anvil.model.CatalogueIdAndEpoch;
+import dev.anvil.model.CatalogueStamp;
 import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.StorageFailure.CatalogueRolledBack;
 import dev.anvil.storage.engine.StorageFailure.DriveBusy;
@@ -44,14 +44,14 @@ public final class Drive implements AutoCloseable {
      */
     private static final Duration HOLD_TIME = Duration.ofDays(7);
 
-    private final DriveDirectory disk;
+    private final DriveDirectory directory;
     private final SuperblockStore superblocks;
     private final DriveSettings settings;
     private final ReentrantLock lock = new ReentrantLock();
     private final ShardIndex index;
     private final ShardListing listing;
     private final DriveHealth health;
-    private final PreallocatedSegmentPool spares;
+    private final SpareSegments spares;
     private final SegmentLog log;
     private final GroupCommit commits;
     private final OpenShards openShards;
@@ -61,10 +61,10 @@ public final class Drive implements AutoCloseable {
     private final Compaction compaction;
     private final Wiper wiper;
     private final List<String> warnings;
-    private final CorruptShardSet quarantine = new CorruptShardSet();
+    private final Quarantine quarantine = new Quarantine();
     private final InstantSource clock;
     private final Scrub scrub;
-    private final DriveIoExecutor threads;
+    private final DriveIoExecutor executor;
     private final StallDetector syncStall;
     private final StallDetector maintenanceStall;
 
@@ -85,7 +85,7 @@ public final class Drive implements AutoCloseable {
     private volatile long totalBytes;
 
     private Drive(
-            DriveDirectory disk,
+            DriveDirectory directory,
             Superblock superblock,
             DriveSettings settings,
             ScrubSettings scrubSettings,
@@ -93,25 +93,25 @@ public final class Drive implements AutoCloseable {
             InstantSource clock,
             RandomGenerator random)
             throws IOException {
-        this.disk = disk;
+        this.directory = directory;
         this.index = index;
         this.listing = new ShardListing(index);
-        this.superblocks = new SuperblockStore(disk);
+        this.superblocks = new SuperblockStore(directory);
         this.superblock = superblock;
         this.storedSuperblock = superblock;
         this.settings = settings;
         this.clock = clock;
-        health = new DriveHealth(superblock.drive() + " (" + disk + ")");
-        threads = new DriveIoExecutor(superblock.drive().toString(), StallDetector.LIMIT);
+        health = new DriveHealth(superblock.drive() + " (" + directory + ")");
+        executor = new DriveIoExecutor(superblock.drive().toString(), StallDetector.LIMIT);
         syncStall = new StallDetector(clock);
         maintenanceStall = new StallDetector(clock);
-        spares = new PreallocatedSegmentPool(disk, settings.segmentBytes(), settings.reserveBytes());
+        spares = new SpareSegments(directory, settings.segmentBytes(), settings.reserveBytes());
         spares.adopt();
-        log = new SegmentLog(disk, superblock.drive(), settings, random, spares);
-        ReadErrorClassifier readErrors = new ReadErrorClassifier(disk, health, clock);
-        WipeCheckpoint wiped = new WipeCheckpoint(disk);
+        log = new SegmentLog(directory, superblock.drive(), settings, random, spares);
+        ReadErrorClassifier readErrors = new ReadErrorClassifier(directory, health, clock);
+        WipeCheckpoint wiped = new WipeCheckpoint(directory);
         ShardIndexRecovery recovery =
-                new ShardIndexRecovery(disk, superblock.drive(), log, index, quarantine, readErrors, wiped);
+                new ShardIndexRecovery(directory, superblock.drive(), log, index, quarantine, readErrors, wiped);
         try {
             recovery.run();
             measureSpace();
@@ -123,12 +123,12 @@ public final class Drive implements AutoCloseable {
         warnings = recovery.warnings();
         heldUntil = clock.instant().plus(HOLD_TIME);
         commits = new GroupCommit(log, health, lock, settings.syncEveryBytes());
-        RecordAppender appender = new RecordAppender(log, commits, health, disk, settings.reserveBytes());
+        RecordAppender appender = new RecordAppender(log, commits, health, directory, settings.reserveBytes());
         openShards = new OpenShards(log, appender, commits, index, settings, clock);
         deletion = new ShardDeleter(log, appender, commits, index, openShards, quarantine);
         records = new RecordReader(index, health, readErrors, quarantine);
         reader = new ShardReader(log, index, health, records);
-        scrub = new Scrub(disk, log, index, reader, quarantine, scrubSettings, clock);
+        scrub = new Scrub(directory, log, index, reader, quarantine, scrubSettings, clock);
         compaction = new Compaction(
                 log,
                 appender,
@@ -139,22 +139,22 @@ public final class Drive implements AutoCloseable {
                 health,
                 lock,
                 records,
-                new CompactionThreshold(disk, settings),
-                disk.space(),
+                new CompactionThreshold(directory, settings),
+                directory.space(),
                 this::pauseAfter);
-        wiper = new Wiper(disk, log, spares, wiped, readErrors, lock, clock, this::pauseAfter);
+        wiper = new Wiper(directory, log, spares, wiped, readErrors, lock, clock, this::pauseAfter);
     }
 
     /** Opens a drive whose index may use any amount of memory. */
     static Drive open(
-            DriveDirectory disk,
+            DriveDirectory directory,
             Superblock superblock,
             DriveSettings settings,
             ScrubSettings scrubSettings,
             InstantSource clock,
             RandomGenerator random)
             throws IOException {
-        return open(disk, superblock, settings, scrubSettings, Long.MAX_VALUE, clock, random);
+        return open(directory, superblock, settings, scrubSettings, Long.MAX_VALUE, clock, random);
     }
 
     /**
@@ -163,7 +163,7 @@ public final class Drive implements AutoCloseable {
      * @param indexBytes the drive refuses new shards before its index needs more of the heap
      */
     public static Drive open(
-            DriveDirectory disk,
+            DriveDirectory directory,
             Superblock superblock,
             DriveSettings settings,
             ScrubSettings scrubSettings,
@@ -171,7 +171,8 @@ public final class Drive implements AutoCloseable {
             InstantSource clock,
             RandomGenerator random)
             throws IOException {
-        Drive drive = new Drive(disk, superblock, settings, scrubSettings, new ShardIndex(indexBytes), clock, random);
+        Drive drive =
+                new Drive(directory, superblock, settings, scrubSettings, new ShardIndex(indexBytes), clock, random);
         drive.syncer = drive.start("sync", drive::syncLoop);
         drive.maintainer = drive.start("maintenance", drive::maintenanceLoop);
         drive.preparer = drive.start("prepare", drive::prepareLoop);
@@ -203,24 +204,24 @@ public final class Drive implements AutoCloseable {
      * {@link #scrub()} themselves.
      */
     static Drive openWithoutThreads(
-            DriveDirectory disk,
+            DriveDirectory directory,
             Superblock superblock,
             DriveSettings settings,
             InstantSource clock,
             RandomGenerator random)
             throws IOException {
-        return openWithoutThreads(disk, superblock, settings, new ShardIndex(), clock, random);
+        return openWithoutThreads(directory, superblock, settings, new ShardIndex(), clock, random);
     }
 
     static Drive openWithoutThreads(
-            DriveDirectory disk,
+            DriveDirectory directory,
             Superblock superblock,
             DriveSettings settings,
             ShardIndex index,
             InstantSource clock,
             RandomGenerator random)
             throws IOException {
-        return new Drive(disk, superblock, settings, ScrubSettings.DEFAULTS, index, clock, random);
+        return new Drive(directory, superblock, settings, ScrubSettings.DEFAULTS, index, clock, random);
     }
 
     public Superblock superblock() {
@@ -232,7 +233,7 @@ public final class Drive implements AutoCloseable {
      *
      * @throws StorageFailure if the unit was not appended; the shard is no longer open then
      */
-    public void append(ShardId shard, ShardUnitData unit) {
+    public void append(ShardId shard, UnitData unit) {
         RecordHeader header = checkedHeader(RecordType.UNIT, shard, unit);
         writeShard(shard, () -> {
             openShards.append(shard, header, unit.data());
@@ -241,7 +242,7 @@ public final class Drive implements AutoCloseable {
     }
 
     /** Appends the last unit of a shard and seals it in one write. Completes when the shard is durable and readable. */
-    public CompletableFuture<Void> appendLast(ShardId shard, ShardUnitData unit, long length) {
+    public CompletableFuture<Void> appendLast(ShardId shard, UnitData unit, long length) {
         RecordHeader header = checkedHeader(RecordType.LAST_UNIT, shard, unit);
         return writeShard(shard, () -> openShards.appendLast(shard, length, header, unit.data()));
     }
@@ -283,13 +284,13 @@ public final class Drive implements AutoCloseable {
     }
 
     /** Reads one unit and verifies its checksum. */
-    public ShardUnitData read(ShardId shard, int stripe) {
+    public UnitData read(ShardId shard, int stripe) {
         return read(shard, stripe, ByteBuffer::allocate);
     }
 
     /** Reads one unit into a buffer from the given pool and verifies its checksum. */
-    public ShardUnitData read(ShardId shard, int stripe, ReadBufferAllocator buffers) {
-        return threads.read(() -> reader.read(shard, stripe, buffers));
+    public UnitData read(ShardId shard, int stripe, ReadBufferAllocator buffers) {
+        return executor.read(() -> reader.read(shard, stripe, buffers));
     }
 
     public boolean contains(ShardId shard) {
@@ -327,7 +328,7 @@ public final class Drive implements AutoCloseable {
      * Called before writes. The first catalogue that writes becomes the owner of the drive, and the drive stores the
      * highest epoch it has seen.
      */
-    public void claimFor(CatalogueIdAndEpoch stamp) {
+    public void claimFor(CatalogueStamp stamp) {
         requireCatalogue(stamp);
         Superblock current = superblock;
         if (current.catalogue().isEmpty() || stamp.epoch() > current.epoch()) {
@@ -339,7 +340,7 @@ public final class Drive implements AutoCloseable {
     }
 
     /** Called before reads. Fails if the drive belongs to another catalogue. */
-    public void requireCatalogue(CatalogueIdAndEpoch stamp) {
+    public void requireCatalogue(CatalogueStamp stamp) {
         Superblock current = superblock;
         if (current.catalogue().isPresent() && !current.catalogue().get().equals(stamp.catalogue())) {
             throw new DriveForeign("drive " + current.drive() + " belongs to catalogue "
@@ -353,7 +354,7 @@ public final class Drive implements AutoCloseable {
      * Called before shards are deleted because the catalogue does not reference them. Fails if the catalogue was
      * restored from a backup and is older than the drive's epoch.
      */
-    public void requireUpToDate(CatalogueIdAndEpoch stamp) {
+    public void requireUpToDate(CatalogueStamp stamp) {
         claimFor(stamp);
         long seen = superblock.epoch();
         if (stamp.epoch() < seen) {
@@ -363,7 +364,7 @@ public final class Drive implements AutoCloseable {
         }
     }
 
-    private void storeStamp(CatalogueIdAndEpoch stamp) {
+    private void storeStamp(CatalogueStamp stamp) {
         Superblock current = superblock;
         requireCatalogue(stamp);
         Superblock next = new Superblock(
@@ -439,9 +440,9 @@ public final class Drive implements AutoCloseable {
 
     private void measureSpace() {
         try {
-            usableBytes =
-                    Math.max(0, (disk.usableBytes() - settings.reserveBytes()) / disk.driveCount() + spares.bytes());
-            totalBytes = disk.totalBytes();
+            usableBytes = Math.max(
+                    0, (directory.usableBytes() - settings.reserveBytes()) / directory.driveCount() + spares.bytes());
+            totalBytes = directory.totalBytes();
         } catch (IOException e) {
             throw health.fail("determining the free space", e);
         }
@@ -461,7 +462,7 @@ public final class Drive implements AutoCloseable {
         join(preparer);
         join(scrubber);
         join(syncer);
-        threads.close();
+        executor.close();
         commits.commit();
         // Clients may still be writing. They must neither wait for a sync nor begin another segment.
         lock.lock();
@@ -476,7 +477,7 @@ public final class Drive implements AutoCloseable {
 
     /** A scrubber with its own settings, for tests. */
     Scrub newScrub(ScrubSettings testSettings) {
-        return new Scrub(disk, log, index, reader, quarantine, testSettings, clock);
+        return new Scrub(directory, log, index, reader, quarantine, testSettings, clock);
     }
 
     /** Scrubs the whole drive once without a rate limit. */
@@ -571,7 +572,7 @@ public final class Drive implements AutoCloseable {
     }
 
     /** Computes the checksums outside the lock. */
-    private RecordHeader checkedHeader(RecordType type, ShardId shard, ShardUnitData unit) {
+    private RecordHeader checkedHeader(RecordType type, ShardId shard, UnitData unit) {
         try {
             if (!unit.verified() && RecordHeader.crcOf(unit.data()) != unit.crc()) {
                 throw new UnitCorrupt(shard, unit.stripe());
@@ -675,6 +676,6 @@ public final class Drive implements AutoCloseable {
         if (stall.isPresent()) {
             throw new DriveBusy("drive " + health.drive() + " hangs: " + stall.get());
         }
-        return threads.write(required, action);
+        return executor.write(required, action);
     }
 }

@@ -24,13 +24,13 @@ final class ReadErrorClassifier {
 
     private record Location(String file, long offset) {}
 
-    private final DriveDirectory disk;
+    private final DriveDirectory directory;
     private final DriveHealth health;
     private final InstantSource clock;
     private final Map<Location, Instant> recent = new HashMap<>();
 
-    ReadErrorClassifier(DriveDirectory disk, DriveHealth health, InstantSource clock) {
-        this.disk = disk;
+    ReadErrorClassifier(DriveDirectory directory, DriveHealth health, InstantSource clock) {
+        this.directory = directory;
         this.health = health;
         this.clock = clock;
     }
@@ -51,7 +51,7 @@ final class ReadErrorClassifier {
             return;
         }
         try {
-            DriveProbe.run(disk);
+            DriveProbe.run(directory);
         } catch (IOException e) {
             e.addSuppressed(cause);
             throw health.fail(operation + " and a probe after it", e);

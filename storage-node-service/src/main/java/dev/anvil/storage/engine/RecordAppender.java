@@ -12,14 +12,15 @@ final class RecordAppender {
     private final SegmentLog log;
     private final GroupCommit commits;
     private final DriveHealth health;
-    private final DriveDirectory disk;
+    private final DriveDirectory directory;
     private final long reserveBytes;
 
-    RecordAppender(SegmentLog log, GroupCommit commits, DriveHealth health, DriveDirectory disk, long reserveBytes) {
+    RecordAppender(
+            SegmentLog log, GroupCommit commits, DriveHealth health, DriveDirectory directory, long reserveBytes) {
         this.log = log;
         this.commits = commits;
         this.health = health;
-        this.disk = disk;
+        this.directory = directory;
         this.reserveBytes = reserveBytes;
     }
 
@@ -27,7 +28,7 @@ final class RecordAppender {
     long append(RecordHeader header, ByteBuffer... payload) {
         health.requireWritable();
         try {
-            if (!disk.space().spend(header.recordSize(), disk, reserveBytes)) {
+            if (!directory.space().spend(header.recordSize(), directory, reserveBytes)) {
                 throw new StorageFailure.DriveFull("drive " + health.drive() + " has no free space above its reserve");
             }
         } catch (IOException e) {

@@ -22,10 +22,10 @@ final class RecordReader {
     private final ShardIndex index;
     private final DriveHealth health;
     private final ReadErrorClassifier readErrors;
-    private final CorruptShardSet quarantine;
+    private final Quarantine quarantine;
     private final LongAdder corruptions = new LongAdder();
 
-    RecordReader(ShardIndex index, DriveHealth health, ReadErrorClassifier readErrors, CorruptShardSet quarantine) {
+    RecordReader(ShardIndex index, DriveHealth health, ReadErrorClassifier readErrors, Quarantine quarantine) {
         this.index = index;
         this.health = health;
         this.readErrors = readErrors;

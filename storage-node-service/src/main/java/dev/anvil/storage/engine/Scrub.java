@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.LongAdder;
 
 /**
  * Reads and verifies every record of every sealed shard, so that damage is found while the other shards of the blob
- * still exist. Corrupt shards are put into {@link CorruptShardSet} by the read itself. Runs on one thread.
+ * still exist. Corrupt shards are put into {@link Quarantine} by the read itself. Runs on one thread.
  *
  * <p>The units are read in the order in which they lie in the files, so small and interleaved shards cause no seeks.
  * The index names them, and not the footers, which may be damaged themselves. Segments that are created during a scrub
@@ -38,11 +38,11 @@ final class Scrub {
 
     private static final Duration SAVE_EVERY = Duration.ofMinutes(1);
 
-    private final DriveDirectory disk;
+    private final DriveDirectory directory;
     private final SegmentLog log;
     private final ShardIndex index;
     private final ShardReader reader;
-    private final CorruptShardSet quarantine;
+    private final Quarantine quarantine;
     private final ScrubSettings settings;
     private final InstantSource clock;
     private final LongAdder verifiedBytes = new LongAdder();
@@ -58,21 +58,21 @@ final class Scrub {
     }
 
     Scrub(
-            DriveDirectory disk,
+            DriveDirectory directory,
             SegmentLog log,
             ShardIndex index,
             ShardReader reader,
-            CorruptShardSet quarantine,
+            Quarantine quarantine,
             ScrubSettings settings,
             InstantSource clock) {
-        this.disk = disk;
+        this.directory = directory;
         this.log = log;
         this.index = index;
         this.reader = reader;
         this.quarantine = quarantine;
         this.settings = settings;
         this.clock = clock;
-        this.progress = ScrubProgress.readFrom(disk);
+        this.progress = ScrubProgress.readFrom(directory);
         this.saved = clock.instant();
     }
 
@@ -168,7 +168,7 @@ final class Scrub {
     private void save() {
         saved = clock.instant();
         try {
-            progress.writeTo(disk);
+            progress.writeTo(directory);
         } catch (IOException _) {
             // The drive is full or broken. The next scrub starts a little earlier than necessary.
             return;

@@ -24,10 +24,10 @@ record ScrubProgress(long after, int lastSegment, Instant finished) {
     private static final String PREFIX = "scrub-";
     private static final int MAX_SIZE = 256;
 
-    static ScrubProgress readFrom(DriveDirectory disk) {
+    static ScrubProgress readFrom(DriveDirectory directory) {
         try {
-            for (String name : names(disk)) {
-                try (DriveFile file = disk.open(name)) {
+            for (String name : names(directory)) {
+                try (DriveFile file = directory.open(name)) {
                     ByteBuffer buffer = ByteBuffer.allocate(MAX_SIZE);
                     file.read(0, buffer);
                     return parse(StandardCharsets.UTF_8.decode(buffer.flip()).toString());
@@ -39,17 +39,17 @@ record ScrubProgress(long after, int lastSegment, Instant finished) {
         return NONE;
     }
 
-    void writeTo(DriveDirectory disk) throws IOException {
-        List<String> older = names(disk);
+    void writeTo(DriveDirectory directory) throws IOException {
+        List<String> older = names(directory);
         int version = older.isEmpty() ? 1 : Integer.parseInt(older.getFirst().substring(PREFIX.length())) + 1;
-        try (DriveFile file = disk.create(PREFIX + String.format("%08d", version))) {
+        try (DriveFile file = directory.create(PREFIX + String.format("%08d", version))) {
             file.write(0, StandardCharsets.UTF_8.encode(after + "/" + lastSegment + " " + finished + "\n"));
             file.sync();
         }
         for (String name : older) {
-            disk.delete(name);
+            directory.delete(name);
         }
-        disk.syncDirectory();
+        directory.syncDirectory();
     }
 
     private static ScrubProgress parse(String text) {
@@ -65,8 +65,8 @@ record ScrubProgress(long after, int lastSegment, Instant finished) {
                 : new ScrubProgress(Long.parseLong(position[0]), Integer.parseInt(position[1]), finished);
     }
 
-    private static List<String> names(DriveDirectory disk) throws IOException {
-        return disk.list().stream()
+    private static List<String> names(DriveDirectory directory) throws IOException {
+        return directory.list().stream()
                 .filter(name -> name.matches(PREFIX + "\\d{8}"))
                 .sorted(Comparator.reverseOrder())
                 .toList();

@@ -1,7 +1,7 @@
 package dev.anvil.storage.engine;
 
 import dev.anvil.model.DriveId;
-import dev.anvil.storage.engine.PreallocatedSegmentPool.TakenFile;
+import dev.anvil.storage.engine.SpareSegments.TakenFile;
 import dev.anvil.storage.engine.disk.DriveDirectory;
 import dev.anvil.storage.engine.disk.DriveFile;
 import dev.anvil.storage.engine.disk.ZeroFiller;
@@ -33,11 +33,11 @@ final class SegmentLog {
     private static final int SMALL_RECORD = 128 << 10;
     private static final int ZEROS_PER_SMALL_BYTE = 8;
 
-    private final DriveDirectory disk;
+    private final DriveDirectory directory;
     private final DriveId drive;
     private final DriveSettings settings;
     private final RandomGenerator random;
-    private final PreallocatedSegmentPool spares;
+    private final SpareSegments spares;
 
     /** The segments by their keys. */
     private final ConcurrentMap<Integer, Segment> segments = new ConcurrentHashMap<>();
@@ -61,12 +61,12 @@ final class SegmentLog {
     private long smallBytes;
 
     SegmentLog(
-            DriveDirectory disk,
+            DriveDirectory directory,
             DriveId drive,
             DriveSettings settings,
             RandomGenerator random,
-            PreallocatedSegmentPool spares) {
-        this.disk = disk;
+            SpareSegments spares) {
+        this.directory = directory;
         this.drive = drive;
         this.settings = settings;
         this.random = random;
@@ -221,8 +221,8 @@ final class SegmentLog {
         if (unread && !mustBeWiped && !segment.isDamaged() && spares.canKeepMore()) {
             spares.keep(segment.name(), segment.end());
         } else {
-            disk.delete(segment.name());
-            disk.syncDirectory();
+            directory.delete(segment.name());
+            directory.syncDirectory();
         }
     }
 
@@ -298,17 +298,17 @@ final class SegmentLog {
             spare = spares.renameTo(name, beginning);
         }
         activeFileWasUsed = spare != null && spare.used();
-        DriveFile file = spare != null ? spare.file() : disk.create(name);
+        DriveFile file = spare != null ? spare.file() : directory.create(name);
         try {
             if (spare == null) {
                 file.write(0, beginning);
                 file.sync();
             }
-            disk.syncDirectory();
+            directory.syncDirectory();
             return file;
         } catch (IOException e) {
             file.close();
-            disk.delete(name);
+            directory.delete(name);
             throw e;
         }
     }

@@ -20,7 +20,7 @@ final class ShardDeleter {
     private final GroupCommit commits;
     private final ShardIndex index;
     private final OpenShards openShards;
-    private final CorruptShardSet quarantine;
+    private final Quarantine quarantine;
 
     /** Deletions that are written but not durable yet. */
     private final Set<ShardId> pending = new HashSet<>();
@@ -31,7 +31,7 @@ final class ShardDeleter {
             GroupCommit commits,
             ShardIndex index,
             OpenShards openShards,
-            CorruptShardSet quarantine) {
+            Quarantine quarantine) {
         this.log = log;
         this.appender = appender;
         this.commits = commits;

@@ -34,11 +34,11 @@ import org.jspecify.annotations.Nullable;
  * content is left to the {@link Wiper}.
  */
 final class ShardIndexRecovery {
-    private final DriveDirectory disk;
+    private final DriveDirectory directory;
     private final DriveId drive;
     private final SegmentLog log;
     private final ShardIndex index;
-    private final CorruptShardSet quarantine;
+    private final Quarantine quarantine;
     private final ReadErrorClassifier readErrors;
     private final WipeCheckpoint wiped;
 
@@ -53,14 +53,14 @@ final class ShardIndexRecovery {
     private record Unfinished(Segment segment, List<SegmentEntry> entries) {}
 
     ShardIndexRecovery(
-            DriveDirectory disk,
+            DriveDirectory directory,
             DriveId drive,
             SegmentLog log,
             ShardIndex index,
-            CorruptShardSet quarantine,
+            Quarantine quarantine,
             ReadErrorClassifier readErrors,
             WipeCheckpoint wiped) {
-        this.disk = disk;
+        this.directory = directory;
         this.drive = drive;
         this.log = log;
         this.index = index;
@@ -72,7 +72,7 @@ final class ShardIndexRecovery {
     void run() throws IOException {
         // The last segments may have been dropped. With their numbers, new deletions would count as wiped.
         log.reserveNumber(wiped.segment() - 1);
-        List<Integer> numbers = disk.list().stream()
+        List<Integer> numbers = directory.list().stream()
                 .map(Segment::numberOf)
                 .filter(number -> number > 0)
                 .sorted(Comparator.reverseOrder())
@@ -127,7 +127,7 @@ final class ShardIndexRecovery {
     }
 
     private void read(int number, boolean isLast) throws IOException {
-        DriveFile file = disk.open(Segment.nameOf(number));
+        DriveFile file = directory.open(Segment.nameOf(number));
         Optional<Segment> segment;
         try {
             segment = identify(number, file, isLast);
@@ -151,8 +151,8 @@ final class ShardIndexRecovery {
         Optional<SegmentHeader> header = readHeader(bytes);
         if (isLast && file.size() <= RecordHeader.SIZE && header.isEmpty()) {
             // The process ended while it created this segment, so nothing was written to it.
-            disk.delete(name);
-            disk.syncDirectory();
+            directory.delete(name);
+            directory.syncDirectory();
             return Optional.empty();
         }
         OptionalLong salt =
@@ -237,7 +237,7 @@ final class ShardIndexRecovery {
         // Bypasses the page cache, which may contain data that a failed sync did not write. Such copies would count as
         // valid, and their originals would be deleted.
         try (BadBlockTolerantFile stored =
-                new BadBlockTolerantFile(disk.openUncached(segment.name()), segment.name(), readErrors)) {
+                new BadBlockTolerantFile(directory.openUncached(segment.name()), segment.name(), readErrors)) {
             scan = SegmentScan.of(segment, stored);
             fullyReadable = stored.isFullyReadable();
         }

@@ -32,7 +32,7 @@ final class ShardReader {
         return recordsOf(shard).units();
     }
 
-    ShardUnitData read(ShardId shard, int stripe, ReadBufferAllocator buffers) {
+    UnitData read(ShardId shard, int stripe, ReadBufferAllocator buffers) {
         for (int moves = 0; moves <= MAX_MOVES; moves++) {
             ShardRecordLocations where = recordsOf(shard);
             if (stripe < 0 || stripe >= where.units()) {
@@ -60,7 +60,7 @@ final class ShardReader {
         return index.find(shard).orElseThrow(() -> new ShardNotFound(shard));
     }
 
-    private ShardUnitData readAndRelease(
+    private UnitData readAndRelease(
             Segment segment, RecordLocation location, ShardId shard, int stripe, ReadBufferAllocator buffers) {
         try {
             try {
@@ -73,7 +73,7 @@ final class ShardReader {
         }
     }
 
-    private ShardUnitData unit(
+    private UnitData unit(
             Segment segment, RecordLocation location, ShardId shard, int stripe, ReadBufferAllocator buffers) {
         RecordReader.StoredRecord record = records.read(segment, location, shard, buffers);
         RecordHeader header = record.header();
@@ -81,6 +81,6 @@ final class ShardReader {
         if (!isUnit || header.number() != stripe || !header.shard().equals(shard)) {
             throw records.corrupt(segment, location, shard, "the record belongs to another shard or unit");
         }
-        return new ShardUnitData(stripe, header.payloadCrc(), true, record.payload());
+        return new UnitData(stripe, header.payloadCrc(), true, record.payload());
     }
 }

@@ -27,12 +27,12 @@ public final class SuperblockStore {
     private static final int COPIES = 2;
     private static final int MAX_SIZE = 4096;
 
-    private final DriveDirectory disk;
+    private final DriveDirectory directory;
     /** The name of the file that was read last, or empty. */
     private String lastRead = "";
 
-    public SuperblockStore(DriveDirectory disk) {
-        this.disk = disk;
+    public SuperblockStore(DriveDirectory directory) {
+        this.directory = directory;
     }
 
     /** Returns a store for looking at a folder whose drive is not open, or is open in a storage node. */
@@ -49,7 +49,7 @@ public final class SuperblockStore {
 
     /** Returns empty if the folder does not contain a drive. */
     public Optional<Superblock> read() throws IOException {
-        List<String> names = disk.list();
+        List<String> names = directory.list();
         Optional<Superblock> intact = highestIntact(versions(names));
         if (intact.isPresent()) {
             return intact;
@@ -57,7 +57,7 @@ public final class SuperblockStore {
         boolean hasSegments = names.stream().anyMatch(name -> Segment.numberOf(name) > 0);
         if (hasSegments) {
             throw new DriveRefused(
-                    "the folder contains segments: " + disk
+                    "the folder contains segments: " + directory
                             + ", but no intact superblock: restore the superblock file, or move the folder away to start with an empty drive");
         }
         return Optional.empty();
@@ -73,7 +73,7 @@ public final class SuperblockStore {
         if (unchanged.isPresent()) {
             return unchanged;
         }
-        List<String> names = disk.list();
+        List<String> names = directory.list();
         if (names.stream().noneMatch(name -> Segment.numberOf(name) > 0 || name.startsWith(PREFIX))) {
             return Optional.empty();
         }
@@ -86,31 +86,31 @@ public final class SuperblockStore {
 
     /** Writes two copies, because a drive without a superblock cannot be opened. */
     public void write(Superblock superblock) throws IOException {
-        List<Integer> older = versions(disk.list());
+        List<Integer> older = versions(directory.list());
         int version = older.isEmpty() ? 1 : older.getFirst() + 1;
         for (int copy = 0; copy < COPIES; copy++) {
-            try (DriveFile file = disk.create(nameOf(version + copy))) {
+            try (DriveFile file = directory.create(nameOf(version + copy))) {
                 file.write(0, superblock.encode());
                 file.sync();
             } catch (DiskFullException e) {
                 // The write will be repeated, and each attempt would leave its files behind.
                 for (int written = 0; written <= copy; written++) {
-                    disk.delete(nameOf(version + written));
+                    directory.delete(nameOf(version + written));
                 }
                 throw e;
             }
         }
-        disk.syncDirectory();
+        directory.syncDirectory();
         for (int old : older) {
-            disk.delete(nameOf(old));
+            directory.delete(nameOf(old));
         }
-        disk.syncDirectory();
+        directory.syncDirectory();
     }
 
     /** Returns whether the device answers with errors. That is not known if the files are merely gone. */
     boolean areUnreadable() {
         try {
-            List<Integer> versions = versions(disk.list());
+            List<Integer> versions = versions(directory.list());
             return !versions.isEmpty() && versions.stream().noneMatch(this::isReadable);
         } catch (NoSuchFileException _) {
             return false;
@@ -120,7 +120,7 @@ public final class SuperblockStore {
     }
 
     private boolean isReadable(int version) {
-        try (ReadableFile file = disk.openUncached(nameOf(version))) {
+        try (ReadableFile file = directory.openUncached(nameOf(version))) {
             file.read(0, ByteBuffer.allocate(MAX_SIZE));
             return true;
         } catch (IOException _) {
@@ -158,7 +158,7 @@ public final class SuperblockStore {
     }
 
     private Optional<Superblock> readFile(String name) throws IOException {
-        try (DriveFile file = disk.open(name)) {
+        try (DriveFile file = directory.open(name)) {
             ByteBuffer buffer = ByteBuffer.allocate(MAX_SIZE);
             file.read(0, buffer);
             return Superblock.decode(buffer.flip());

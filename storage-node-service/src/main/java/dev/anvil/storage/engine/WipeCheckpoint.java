@@ -10,12 +10,12 @@ import java.io.IOException;
 final class WipeCheckpoint {
     private static final String PREFIX = "wiped-";
 
-    private final DriveDirectory disk;
+    private final DriveDirectory directory;
     private int segment;
 
-    WipeCheckpoint(DriveDirectory disk) throws IOException {
-        this.disk = disk;
-        segment = disk.list().stream()
+    WipeCheckpoint(DriveDirectory directory) throws IOException {
+        this.directory = directory;
+        segment = directory.list().stream()
                 .filter(name -> name.startsWith(PREFIX) && name.matches(PREFIX + "([1-9]\\d{0,8}|1\\d{9})"))
                 .mapToInt(name -> Integer.parseInt(name.substring(PREFIX.length())))
                 .max()
@@ -30,9 +30,9 @@ final class WipeCheckpoint {
         if (next <= segment) {
             return;
         }
-        disk.create(PREFIX + next).close();
-        disk.delete(PREFIX + segment);
+        directory.create(PREFIX + next).close();
+        directory.delete(PREFIX + segment);
         segment = next;
-        disk.syncDirectory();
+        directory.syncDirectory();
     }
 }

@@ -35,9 +35,9 @@ final class Wiper {
     /** The header of the first record stays, because recovery needs its salt if the segment's header is damaged. */
     private static final long FIRST_PAYLOAD = 2L * RecordHeader.SIZE;
 
-    private final DriveDirectory disk;
+    private final DriveDirectory directory;
     private final SegmentLog log;
-    private final PreallocatedSegmentPool spares;
+    private final SpareSegments spares;
     private final WipeCheckpoint checkpoint;
     private final ReadErrorClassifier errors;
     private final ReentrantLock lock;
@@ -51,15 +51,15 @@ final class Wiper {
     private volatile Instant wipedUntil = Instant.EPOCH;
 
     Wiper(
-            DriveDirectory disk,
+            DriveDirectory directory,
             SegmentLog log,
-            PreallocatedSegmentPool spares,
+            SpareSegments spares,
             WipeCheckpoint checkpoint,
             ReadErrorClassifier errors,
             ReentrantLock lock,
             InstantSource clock,
             Compaction.RateLimiter rateLimiter) {
-        this.disk = disk;
+        this.directory = directory;
         this.log = log;
         this.spares = spares;
         this.checkpoint = checkpoint;
@@ -121,7 +121,7 @@ final class Wiper {
     /** Returns false if the drive is being closed. */
     private boolean wipe(Segment segment, List<Range> ranges) {
         // The segment's own file may have been opened for sequential writes only.
-        try (DriveFile file = disk.open(segment.name())) {
+        try (DriveFile file = directory.open(segment.name())) {
             if (!isFileOf(segment, file)) {
                 leaveToCompaction(segment, ranges);
                 return true;

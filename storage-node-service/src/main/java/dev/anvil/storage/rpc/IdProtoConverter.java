@@ -1,9 +1,9 @@
 package dev.anvil.storage.rpc;
 
-import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
+import static dev.anvil.runtime.failure.RequestArguments.read;
 
 import com.google.protobuf.ByteString;
-import dev.anvil.model.CatalogueIdAndEpoch;
+import dev.anvil.model.CatalogueStamp;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
 import dev.anvil.runtime.message.UuidBytes;
@@ -23,12 +23,12 @@ final class IdProtoConverter {
     }
 
     /** Empty if the sender is an older release. */
-    static Optional<CatalogueIdAndEpoch> stamp(dev.anvil.storage.v1.CatalogueStamp message) {
+    static Optional<CatalogueStamp> stamp(dev.anvil.storage.v1.CatalogueStamp message) {
         if (message.getCatalogueId().isEmpty()) {
             return Optional.empty();
         }
         UUID catalogue = read(message.getCatalogueId(), UuidBytes::toUuid);
-        return Optional.of(new CatalogueIdAndEpoch(catalogue, message.getEpoch()));
+        return Optional.of(new CatalogueStamp(catalogue, message.getEpoch()));
     }
 
     static DriveId drive(String text) {

@@ -1,6 +1,6 @@
 package dev.anvil.storage.rpc;
 
-import dev.anvil.storage.engine.ShardUnitData;
+import dev.anvil.storage.engine.UnitData;
 
 /** A unit to be sent, in a buffer that returns to its pool when it is sent. */
-record OutgoingShardUnit(ShardUnitData unit, ReadBufferPool.PooledBuffer pooledBuffer) {}
+record OutgoingShardUnit(UnitData unit, ReadBufferPool.PooledBuffer pooledBuffer) {}

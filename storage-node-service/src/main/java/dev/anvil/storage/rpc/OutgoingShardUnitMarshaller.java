@@ -3,7 +3,7 @@ package dev.anvil.storage.rpc;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.WireFormat;
 import dev.anvil.runtime.message.PreverifiedInProcessStream;
-import dev.anvil.storage.engine.ShardUnitData;
+import dev.anvil.storage.engine.UnitData;
 import dev.anvil.storage.v1.ShardUnit;
 import io.grpc.Detachable;
 import io.grpc.Drainable;
@@ -31,7 +31,7 @@ final class OutgoingShardUnitMarshaller implements MethodDescriptor.Marshaller<O
         return new UnitStream(head(outgoing.unit()), outgoing.unit().buffer(), outgoing.pooledBuffer());
     }
 
-    private static byte[] head(ShardUnitData unit) {
+    private static byte[] head(UnitData unit) {
         byte[] head = new byte[MAX_HEAD];
         CodedOutputStream out = CodedOutputStream.newInstance(head);
         try {

@@ -55,10 +55,10 @@ final class ShardService implements BindableService, ShardServiceGrpc.AsyncServi
 
     private final LocalDrives drives;
     private final DriveChanges changes;
-    private final WriteStreamShutdownCloser writes;
+    private final WriteStreams writes;
     private final ReadBufferPool buffers;
 
-    ShardService(LocalDrives drives, DriveChanges changes, WriteStreamShutdownCloser writes, ReadBufferPool buffers) {
+    ShardService(LocalDrives drives, DriveChanges changes, WriteStreams writes, ReadBufferPool buffers) {
         this.drives = drives;
         this.changes = changes;
         this.writes = writes;
@@ -69,8 +69,8 @@ final class ShardService implements BindableService, ShardServiceGrpc.AsyncServi
     @Override
     public ServerServiceDefinition bindService() {
         var generated = ShardServiceGrpc.getWriteShardsMethod();
-        MethodDescriptor<IncomingShardWriteFrame, WriteAnswer> writeShards = generated.toBuilder(
-                        new IncomingShardWriteFrameMarshaller(), generated.getResponseMarshaller())
+        MethodDescriptor<IncomingFrame, WriteAnswer> writeShards = generated.toBuilder(
+                        new IncomingFrameMarshaller(), generated.getResponseMarshaller())
                 .build();
         var generatedRead = ShardServiceGrpc.getReadShardMethod();
         MethodDescriptor<ReadShardRequest, OutgoingShardUnit> readShard = generatedRead.toBuilder(
@@ -101,7 +101,7 @@ final class ShardService implements BindableService, ShardServiceGrpc.AsyncServi
             }
             ServerCallStreamObserver<OutgoingShardUnit> call = (ServerCallStreamObserver<OutgoingShardUnit>) out;
             call.setOnCancelHandler(() -> {});
-            call.setOnReadyHandler(new ShardReadStreamHandler(drive, shard, first, first + count, call, buffers));
+            call.setOnReadyHandler(new ReadStream(drive, shard, first, first + count, call, buffers));
         });
     }
 

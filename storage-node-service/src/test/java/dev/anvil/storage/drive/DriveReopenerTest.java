@@ -15,7 +15,7 @@ import dev.anvil.runtime.memory.MemoryArea;
 import dev.anvil.runtime.memory.MemoryBudget;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.storage.engine.Drive;
-import dev.anvil.storage.engine.ShardUnitData;
+import dev.anvil.storage.engine.UnitData;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -102,7 +102,7 @@ class DriveReopenerTest {
         ShardId shard = ShardId.create(now);
         byte[] bytes = {1, 2, 3};
         drive(id)
-                .appendLast(shard, ShardUnitData.of(0, ByteBuffer.wrap(bytes)), bytes.length)
+                .appendLast(shard, UnitData.of(0, ByteBuffer.wrap(bytes)), bytes.length)
                 .join();
         Drive before = drive(id);
 
@@ -118,7 +118,7 @@ class DriveReopenerTest {
         assertThat(drive(id).status().failure()).isEmpty();
         assertThat(drive(id).read(shard, 0).buffer().remaining()).isEqualTo(3);
         drive(id)
-                .appendLast(ShardId.create(now), ShardUnitData.of(0, ByteBuffer.wrap(bytes)), bytes.length)
+                .appendLast(ShardId.create(now), UnitData.of(0, ByteBuffer.wrap(bytes)), bytes.length)
                 .join();
         assertThat(drives.open()).hasSize(2);
     }

@@ -173,7 +173,7 @@ class CrashSimulationTest {
             for (int stripe = 0; stripe < shard.units().size(); stripe++) {
                 drive.append(
                         shard.id(),
-                        ShardUnitData.of(stripe, ByteBuffer.wrap(shard.units().get(stripe))));
+                        UnitData.of(stripe, ByteBuffer.wrap(shard.units().get(stripe))));
             }
             if (random.nextBoolean()) {
                 drive.abort(shard.id());

@@ -77,7 +77,7 @@ class DriveSpeedIT {
             return perSecond(
                     Thread.ofVirtual(),
                     (_, _) -> drive.appendLast(
-                                    ShardId.create(Instant.now()), ShardUnitData.of(0, ByteBuffer.wrap(bytes)), SMALL)
+                                    ShardId.create(Instant.now()), UnitData.of(0, ByteBuffer.wrap(bytes)), SMALL)
                             .join());
         }
     }
@@ -87,13 +87,13 @@ class DriveSpeedIT {
      * one writes zeros first.
      */
     private void leaveDeadSegments(String name, int count) throws IOException {
-        FileSystemDriveDirectory disk = new FileSystemDriveDirectory(
+        FileSystemDriveDirectory directory = new FileSystemDriveDirectory(
                 Files.createDirectories(folder.resolve(name)),
                 DirectIo.READS_AND_WRITES,
                 1,
                 new SharedFileSystemSpace());
         for (int i = 1; i <= count; i++) {
-            try (DriveFile file = disk.create("spare-" + i)) {
+            try (DriveFile file = directory.create("spare-" + i)) {
                 ZeroFiller.write(0, DriveSettings.DEFAULTS.segmentBytes(), file::write);
                 file.sync();
             }
@@ -126,11 +126,11 @@ class DriveSpeedIT {
             for (int i = 0; i < LARGE_COUNT / 32; i++) {
                 ShardId shard = ShardId.create(Instant.now());
                 for (int stripe = 0; stripe < 31; stripe++) {
-                    drive.append(shard, ShardUnitData.of(stripe, ByteBuffer.wrap(bytes)));
+                    drive.append(shard, UnitData.of(stripe, ByteBuffer.wrap(bytes)));
                 }
                 // Simulates two concurrent uploads: the next shard is written while the previous one is synced.
                 earlier.join();
-                earlier = drive.appendLast(shard, ShardUnitData.of(31, ByteBuffer.wrap(bytes)), 32L * LARGE);
+                earlier = drive.appendLast(shard, UnitData.of(31, ByteBuffer.wrap(bytes)), 32L * LARGE);
             }
             earlier.join();
             return LARGE_COUNT * (double) LARGE / (System.nanoTime() - began) * 1e3;
@@ -160,9 +160,7 @@ class DriveSpeedIT {
             for (int i = 0; i < MANY; i++) {
                 open.acquire();
                 var _ = drive.appendLast(
-                                ShardId.create(Instant.now()),
-                                ShardUnitData.of(0, ByteBuffer.wrap(bytes)),
-                                bytes.length)
+                                ShardId.create(Instant.now()), UnitData.of(0, ByteBuffer.wrap(bytes)), bytes.length)
                         .whenComplete((_, _) -> open.release());
             }
             open.acquire(OPEN_AT_ONCE);
@@ -271,14 +269,14 @@ class DriveSpeedIT {
 
     private Drive open(String name, Superblock superblock) throws IOException {
         Path path = Files.createDirectories(folder.resolve(name));
-        FileSystemDriveDirectory disk =
+        FileSystemDriveDirectory directory =
                 new FileSystemDriveDirectory(path, DirectIo.READS_AND_WRITES, 1, new SharedFileSystemSpace());
-        SuperblockStore store = new SuperblockStore(disk);
+        SuperblockStore store = new SuperblockStore(directory);
         if (store.read().isEmpty()) {
             store.write(superblock);
         }
         return Drive.open(
-                disk,
+                directory,
                 superblock,
                 DriveSettings.DEFAULTS,
                 new ScrubSettings(0, Duration.ofDays(1)),

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.anvil.model.CatalogueIdAndEpoch;
+import dev.anvil.model.CatalogueStamp;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
 import dev.anvil.model.ShardId;
@@ -101,7 +101,7 @@ class DriveTest {
 
     @Test
     void acceptsUnitsOfMaximumAndZeroSize() throws IOException {
-        Shard largest = sealed(ShardUnitData.MAX_BYTES);
+        Shard largest = sealed(UnitData.MAX_BYTES);
         Shard empty = sealed(0);
         restart();
         assertReadable(largest);
@@ -113,7 +113,7 @@ class DriveTest {
         Shard small = sealed(10);
         Shard spread = sealed(40_000, 40_000, 40_000, 7);
         Shard open = shards.shard(10, 10);
-        drive.append(open.id(), ShardUnitData.of(0, ByteBuffer.wrap(open.units().getFirst())));
+        drive.append(open.id(), UnitData.of(0, ByteBuffer.wrap(open.units().getFirst())));
         drive.commit();
 
         restart();
@@ -123,15 +123,14 @@ class DriveTest {
         assertThat(drive.status().shards()).isEqualTo(2);
         assertThat(drive.status().liveBytes()).isEqualTo(small.length() + spread.length());
         assertThatThrownBy(() -> drive.append(
-                        open.id(),
-                        ShardUnitData.of(1, ByteBuffer.wrap(open.units().get(1)))))
+                        open.id(), UnitData.of(1, ByteBuffer.wrap(open.units().get(1)))))
                 .isInstanceOf(ShardNotOpen.class);
     }
 
     @Test
     void idleShardIsDropped() {
         ShardId id = shards.id();
-        drive.append(id, ShardUnitData.of(0, ByteBuffer.allocate(100)));
+        drive.append(id, UnitData.of(0, ByteBuffer.allocate(100)));
         now = now.plus(Duration.ofMinutes(11));
         drive.maintain();
 
@@ -142,8 +141,8 @@ class DriveTest {
     @Test
     void unitOutOfOrderIsRefused() {
         ShardId id = shards.id();
-        drive.append(id, ShardUnitData.of(0, ByteBuffer.allocate(1)));
-        assertThatThrownBy(() -> drive.append(id, ShardUnitData.of(2, ByteBuffer.allocate(1))))
+        drive.append(id, UnitData.of(0, ByteBuffer.allocate(1)));
+        assertThatThrownBy(() -> drive.append(id, UnitData.of(2, ByteBuffer.allocate(1))))
                 .isInstanceOf(ShardRefused.class)
                 .hasMessageContaining("unit 2 was received instead of unit 1");
         assertThatThrownBy(() -> drive.seal(id, 1, 1)).isInstanceOf(ShardNotOpen.class);
@@ -152,11 +151,11 @@ class DriveTest {
     @Test
     void mismatchedSealIsRefused() {
         ShardId units = shards.id();
-        drive.append(units, ShardUnitData.of(0, ByteBuffer.allocate(5)));
+        drive.append(units, UnitData.of(0, ByteBuffer.allocate(5)));
         assertThatThrownBy(() -> drive.seal(units, 2, 5)).isInstanceOf(ShardRefused.class);
 
         ShardId length = shards.id();
-        assertThatThrownBy(() -> drive.appendLast(length, ShardUnitData.of(0, ByteBuffer.allocate(5)), 6))
+        assertThatThrownBy(() -> drive.appendLast(length, UnitData.of(0, ByteBuffer.allocate(5)), 6))
                 .isInstanceOf(ShardRefused.class)
                 .hasMessageContaining("has 5 bytes, but the seal expects 6");
         assertThat(drive.status().openShards()).isZero();
@@ -165,14 +164,14 @@ class DriveTest {
     @Test
     void corruptUnitIsRefused() {
         ShardId id = shards.id();
-        assertThatThrownBy(() -> drive.append(id, new ShardUnitData(0, 12345, false, ByteBuffer.allocate(5))))
+        assertThatThrownBy(() -> drive.append(id, new UnitData(0, 12345, false, ByteBuffer.allocate(5))))
                 .isInstanceOf(UnitCorrupt.class);
     }
 
     @Test
     void sealedShardRefusesUnits() {
         Shard shard = sealed(10);
-        assertThatThrownBy(() -> drive.append(shard.id(), ShardUnitData.of(0, ByteBuffer.allocate(1))))
+        assertThatThrownBy(() -> drive.append(shard.id(), UnitData.of(0, ByteBuffer.allocate(1))))
                 .isInstanceOf(ShardRefused.class)
                 .hasMessageContaining("already sealed");
         drive.abort(shard.id());
@@ -182,9 +181,9 @@ class DriveTest {
     @Test
     void numberOfOpenShardsIsLimited() {
         for (int i = 0; i < SETTINGS.maxOpenShards(); i++) {
-            drive.append(shards.id(), ShardUnitData.of(0, ByteBuffer.allocate(1)));
+            drive.append(shards.id(), UnitData.of(0, ByteBuffer.allocate(1)));
         }
-        assertThatThrownBy(() -> drive.append(shards.id(), ShardUnitData.of(0, ByteBuffer.allocate(1))))
+        assertThatThrownBy(() -> drive.append(shards.id(), UnitData.of(0, ByteBuffer.allocate(1))))
                 .isInstanceOf(DriveBusy.class);
     }
 
@@ -245,14 +244,14 @@ class DriveTest {
     @Test
     void fullDriveRemembersTheEpochAndStoresItLater() throws IOException {
         UUID catalogue = new UUID(1, 2);
-        drive.claimFor(new CatalogueIdAndEpoch(catalogue, 4));
+        drive.claimFor(new CatalogueStamp(catalogue, 4));
         List<String> files = disk.list();
         disk.capacity(0);
 
-        drive.requireUpToDate(new CatalogueIdAndEpoch(catalogue, 6));
+        drive.requireUpToDate(new CatalogueStamp(catalogue, 6));
         drive.maintain();
 
-        assertThatThrownBy(() -> drive.requireUpToDate(new CatalogueIdAndEpoch(catalogue, 5)))
+        assertThatThrownBy(() -> drive.requireUpToDate(new CatalogueStamp(catalogue, 5)))
                 .isInstanceOf(StorageFailure.CatalogueRolledBack.class);
         assertThat(disk.list()).isEqualTo(files);
         disk.capacity(1 << 20);
@@ -422,11 +421,11 @@ class DriveTest {
     @Test
     void superblockMayChangeDuringMaintenance() throws Exception {
         UUID catalogue = UUID.randomUUID();
-        drive.claimFor(new CatalogueIdAndEpoch(catalogue, 1));
+        drive.claimFor(new CatalogueStamp(catalogue, 1));
         AtomicReference<Thread> claim = new AtomicReference<>();
         disk.afterListing(() -> {
             disk.afterListing(() -> {});
-            Thread claiming = Thread.ofPlatform().start(() -> drive.claimFor(new CatalogueIdAndEpoch(catalogue, 2)));
+            Thread claiming = Thread.ofPlatform().start(() -> drive.claimFor(new CatalogueStamp(catalogue, 2)));
             claim.set(claiming);
             joinFor(claiming, Duration.ofMillis(200));
         });
@@ -569,11 +568,11 @@ class DriveTest {
     @Test
     void driveBelongsToOneCatalogue() throws IOException {
         UUID catalogue = UUID.randomUUID();
-        drive.requireCatalogue(new CatalogueIdAndEpoch(UUID.randomUUID(), 1));
-        drive.claimFor(new CatalogueIdAndEpoch(catalogue, 7));
-        drive.claimFor(new CatalogueIdAndEpoch(catalogue, 3));
+        drive.requireCatalogue(new CatalogueStamp(UUID.randomUUID(), 1));
+        drive.claimFor(new CatalogueStamp(catalogue, 7));
+        drive.claimFor(new CatalogueStamp(catalogue, 3));
         assertThat(new SuperblockStore(disk).read().orElseThrow().epoch()).isEqualTo(7);
-        CatalogueIdAndEpoch other = new CatalogueIdAndEpoch(UUID.randomUUID(), 9);
+        CatalogueStamp other = new CatalogueStamp(UUID.randomUUID(), 9);
         assertThatThrownBy(() -> drive.claimFor(other)).isInstanceOf(DriveForeign.class);
         assertThatThrownBy(() -> drive.requireCatalogue(other)).isInstanceOf(DriveForeign.class);
     }
@@ -581,11 +580,11 @@ class DriveTest {
     @Test
     void refusesDeletionsOfARestoredCatalogue() {
         UUID catalogue = UUID.randomUUID();
-        drive.requireUpToDate(new CatalogueIdAndEpoch(catalogue, 7));
-        assertThatThrownBy(() -> drive.requireUpToDate(new CatalogueIdAndEpoch(catalogue, 6)))
+        drive.requireUpToDate(new CatalogueStamp(catalogue, 7));
+        assertThatThrownBy(() -> drive.requireUpToDate(new CatalogueStamp(catalogue, 6)))
                 .isInstanceOf(CatalogueRolledBack.class)
                 .hasMessageContaining("epoch 7");
-        drive.requireUpToDate(new CatalogueIdAndEpoch(catalogue, 8));
+        drive.requireUpToDate(new CatalogueStamp(catalogue, 8));
     }
 
     @Test

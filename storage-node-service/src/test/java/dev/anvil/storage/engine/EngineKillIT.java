@@ -41,14 +41,14 @@ class EngineKillIT {
 
     @Test
     void acknowledgedShardsSurviveAKill() throws Exception {
-        FileSystemDriveDirectory disk =
+        FileSystemDriveDirectory directory =
                 new FileSystemDriveDirectory(folder, DirectIo.READS_AND_WRITES, 1, new SharedFileSystemSpace());
         Superblock superblock = Superblock.create(NodeId.create());
-        new SuperblockStore(disk).write(superblock);
+        new SuperblockStore(directory).write(superblock);
         for (int kill = 0; kill < KILLS; kill++) {
             runAndKill(Seed.value() + kill);
             try (Drive drive = Drive.open(
-                    disk,
+                    directory,
                     superblock,
                     EngineProcess.SETTINGS,
                     ScrubSettings.DEFAULTS,

@@ -30,12 +30,12 @@ final class EngineProcess {
     private EngineProcess() {}
 
     public static void main(String[] args) throws Exception {
-        FileSystemDriveDirectory disk = new FileSystemDriveDirectory(
+        FileSystemDriveDirectory directory = new FileSystemDriveDirectory(
                 Path.of(args[0]), DirectIo.READS_AND_WRITES, 1, new SharedFileSystemSpace());
-        Superblock superblock = new SuperblockStore(disk).read().orElseThrow();
+        Superblock superblock = new SuperblockStore(directory).read().orElseThrow();
         SplittableRandom random = new SplittableRandom(Long.parseLong(args[1]));
-        Drive drive =
-                Drive.open(disk, superblock, SETTINGS, ScrubSettings.DEFAULTS, InstantSource.system(), random.split());
+        Drive drive = Drive.open(
+                directory, superblock, SETTINGS, ScrubSettings.DEFAULTS, InstantSource.system(), random.split());
         PrintStream out = new PrintStream(System.out, true, StandardCharsets.US_ASCII);
         for (int i = 0; i < WRITERS; i++) {
             SplittableRandom ofWriter = random.split();
@@ -50,9 +50,9 @@ final class EngineProcess {
             int units = random.nextInt(5) == 0 ? random.nextInt(2, 5) : 1;
             int length = random.nextInt(1, random.nextInt(8) == 0 ? 400_000 : 60_000);
             for (int stripe = 0; stripe < units - 1; stripe++) {
-                drive.append(id, ShardUnitData.of(stripe, content(id, stripe, length)));
+                drive.append(id, UnitData.of(stripe, content(id, stripe, length)));
             }
-            drive.appendLast(id, ShardUnitData.of(units - 1, content(id, units - 1, length)), (long) units * length)
+            drive.appendLast(id, UnitData.of(units - 1, content(id, units - 1, length)), (long) units * length)
                     .join();
             out.println("+ " + id);
             mine.add(id);

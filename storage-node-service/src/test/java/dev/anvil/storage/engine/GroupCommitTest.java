@@ -23,11 +23,7 @@ class GroupCommitTest {
         FakeDisk disk = new FakeDisk(random);
         DriveSettings settings = DriveSettings.DEFAULTS;
         return new SegmentLog(
-                disk,
-                DriveId.create(),
-                settings,
-                random,
-                new PreallocatedSegmentPool(disk, settings.segmentBytes(), 0));
+                disk, DriveId.create(), settings, random, new SpareSegments(disk, settings.segmentBytes(), 0));
     }
 
     private CompletableFuture<Void> whenDurable(Runnable publish) {

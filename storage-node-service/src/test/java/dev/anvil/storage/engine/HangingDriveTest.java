@@ -55,7 +55,7 @@ class HangingDriveTest {
     @Test
     void abortDoesNotWaitForAWriteThatHangs() throws InterruptedException {
         ShardId open = ShardId.create(on.now);
-        on.drive.append(open, ShardUnitData.of(0, ByteBuffer.allocate(100)));
+        on.drive.append(open, UnitData.of(0, ByteBuffer.allocate(100)));
         on.disk.afterWrite(this::hang);
         Thread writer = Thread.ofPlatform().start(() -> on.sealed(100));
         hanging.join();

@@ -47,11 +47,11 @@ class RealDiskIT {
     void mount() throws IOException, InterruptedException {
         assumeTrue(run("mount", "-t", "tmpfs", "-o", "size=16m", "anvil-test", folder.toString()), "cannot mount");
         Superblock superblock = Superblock.create(NodeId.create());
-        FileSystemDriveDirectory disk =
+        FileSystemDriveDirectory directory =
                 new FileSystemDriveDirectory(folder, DirectIo.READS_AND_WRITES, 1, new SharedFileSystemSpace());
-        new SuperblockStore(disk).write(superblock);
+        new SuperblockStore(directory).write(superblock);
         drive = Drive.open(
-                disk,
+                directory,
                 superblock,
                 SETTINGS,
                 new ScrubSettings(0, Duration.ofDays(1)),
@@ -102,14 +102,19 @@ class RealDiskIT {
         Superblock superblock = drive.superblock();
         drive.close();
         assumeTrue(run("mount", "-o", "remount,ro", folder.toString()), "cannot remount");
-        FileSystemDriveDirectory disk =
+        FileSystemDriveDirectory directory =
                 new FileSystemDriveDirectory(folder, DirectIo.READS_AND_WRITES, 1, new SharedFileSystemSpace());
-        assertThatThrownBy(() -> new SuperblockStore(disk).read())
+        assertThatThrownBy(() -> new SuperblockStore(directory).read())
                 .as("a read-only folder is not opened as a drive")
                 .isInstanceOf(IOException.class);
         assertThat(run("mount", "-o", "remount,rw", folder.toString())).isTrue();
         drive = Drive.open(
-                disk, superblock, SETTINGS, ScrubSettings.DEFAULTS, InstantSource.system(), new SplittableRandom(9));
+                directory,
+                superblock,
+                SETTINGS,
+                ScrubSettings.DEFAULTS,
+                InstantSource.system(),
+                new SplittableRandom(9));
         assertReadable(kept);
     }
 

@@ -54,7 +54,7 @@ final class Shards {
     static CompletableFuture<Void> write(Drive drive, Shard shard, boolean sealApart) {
         int last = shard.units.size() - 1;
         for (int stripe = 0; stripe <= last; stripe++) {
-            ShardUnitData unit = ShardUnitData.of(stripe, ByteBuffer.wrap(shard.units.get(stripe)));
+            UnitData unit = UnitData.of(stripe, ByteBuffer.wrap(shard.units.get(stripe)));
             if (stripe == last && !sealApart) {
                 return drive.appendLast(shard.id, unit, shard.length());
             }

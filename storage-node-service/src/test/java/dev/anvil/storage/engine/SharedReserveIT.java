@@ -52,11 +52,11 @@ class SharedReserveIT {
         for (int i = 0; i < DRIVES; i++) {
             Path own = folder.resolve("drive-" + i);
             FileSystemDriveDirectory.createFolder(own);
-            FileSystemDriveDirectory disk = new FileSystemDriveDirectory(own, DirectIo.NONE, DRIVES, space);
+            FileSystemDriveDirectory directory = new FileSystemDriveDirectory(own, DirectIo.NONE, DRIVES, space);
             Superblock superblock = Superblock.create(NodeId.create());
-            new SuperblockStore(disk).write(superblock);
+            new SuperblockStore(directory).write(superblock);
             drives.add(Drive.open(
-                    disk,
+                    directory,
                     superblock,
                     SETTINGS,
                     new ScrubSettings(0, Duration.ofDays(1)),

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.runtime.memory.MemoryArea;
 import dev.anvil.runtime.memory.MemoryBudget;
-import dev.anvil.storage.engine.ShardUnitData;
+import dev.anvil.storage.engine.UnitData;
 import dev.anvil.storage.rpc.OutgoingShardUnitMarshaller.UnitStream;
 import dev.anvil.storage.v1.ShardUnit;
 import io.grpc.HasByteBuffer;
@@ -27,7 +27,7 @@ class OutgoingShardUnitMarshallerTest {
     private OutgoingShardUnit unit(int stripe, byte[] bytes) {
         ReadBufferPool.PooledBuffer pooledBuffer = buffers.newBuffer();
         ByteBuffer buffer = pooledBuffer.take(bytes.length).put(bytes).flip();
-        return new OutgoingShardUnit(ShardUnitData.of(stripe, buffer), pooledBuffer);
+        return new OutgoingShardUnit(UnitData.of(stripe, buffer), pooledBuffer);
     }
 
     private static byte[] bytes(int length) {
@@ -55,7 +55,7 @@ class OutgoingShardUnitMarshallerTest {
         ShardUnit message = ShardUnit.parseFrom(read);
         assertThat(message.getStripe()).isEqualTo(7);
         assertThat(message.getCrc32C())
-                .isEqualTo(ShardUnitData.of(0, ByteBuffer.wrap(bytes)).crc());
+                .isEqualTo(UnitData.of(0, ByteBuffer.wrap(bytes)).crc());
         assertThat(message.getData().toByteArray()).isEqualTo(bytes);
     }
 

@@ -54,15 +54,15 @@ class ConventionsTest {
             Map.entry(
                     "DriveOpener",
                     "the indexes of the drives grow with the stored shards, and have a limit of their own"),
-            Map.entry("AppRateLimiter", "two numbers for each app"),
+            Map.entry("UserRateLimiter", "two numbers for each app"),
             Map.entry("QuotaGuard", "two numbers for each bucket"),
             Map.entry("PasswordAttemptLimit", "a number for each hash of a name"),
             Map.entry("TokenSignatureVerifier", "50 documents of at most 64 KiB"),
             Map.entry("Replicator", "targets that administrators define"),
-            Map.entry("ReplicationTargetS3Clients", "targets that administrators define"),
+            Map.entry("TargetClients", "targets that administrators define"),
             Map.entry("DigestThread", "included in the memory of a request"),
             Map.entry("BodyBufferPool", "its configuration opens the account idle-body-buffers"),
-            Map.entry("OutputToInputStreamPipe", "included in the memory of a request"),
+            Map.entry("ContentPipe", "included in the memory of a request"),
             Map.entry("GrpcUploadInputStream", "included in the memory of a request"),
             Map.entry("GrpcShardDamageReporter", "ids of shards"),
             Map.entry("DriveIoExecutor", "work for calls of other services"));

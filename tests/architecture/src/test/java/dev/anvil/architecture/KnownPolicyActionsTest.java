@@ -3,7 +3,7 @@ package dev.anvil.architecture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.gateway.protocol.s3.S3Operation;
-import dev.anvil.gateway.security.auth.RequiredHistoryPermission;
+import dev.anvil.gateway.security.auth.HistoryPermission;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
@@ -29,7 +29,7 @@ class KnownPolicyActionsTest {
                 .collect(Collectors.toSet());
         // Additional permissions of other operations.
         known.addAll(Set.of("s3:BypassGovernanceRetention", "s3:ReplicateObject", "s3:ReplicateDelete"));
-        RequiredHistoryPermission.ACTIONS.forEach(permission -> known.add(permission.policyAction()));
+        HistoryPermission.ACTIONS.forEach(permission -> known.add(permission.policyAction()));
         try (InputStream file = S3Operation.class.getResourceAsStream("/console/policy-actions.txt")) {
             List<String> listed = new String(Objects.requireNonNull(file).readAllBytes(), StandardCharsets.UTF_8)
                     .lines()

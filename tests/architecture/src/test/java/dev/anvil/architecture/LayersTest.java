@@ -27,7 +27,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LayersTest {
     private static final DescribedPredicate<JavaClass> PUBLIC_CONTRACTS =
             JavaClass.Predicates.resideInAnyPackage("dev.anvil.api.v1", "dev.anvil.admin.v1");
-    private static final String[] WITH_GRPC = {"..rpc..", "..peer..", "dev.anvil.gateway.protocol.grpc.."};
+    private static final String[] WITH_GRPC = {
+        "..rpc..", "..peer..", "dev.anvil.gateway.protocol.grpc..", "dev.anvil.gateway.protocol.history.."
+    };
     private static final String[] FRAMEWORKS = {
         "org.springframework..",
         "jakarta..",

@@ -143,7 +143,7 @@ class AllInOneIT extends EndToEndChecks {
             assertThat(meters.series("anvil_storage_drive_usable_bytes"))
                     .hasSize(6)
                     .allMatch(drive -> drive.contains("service=\"storage-node\""));
-            assertThat(meters.sum("anvil_membership_members", "state=\"up\"")).isPositive();
+            assertThat(meters.sum("anvil_membership_services", "state=\"up\"")).isPositive();
             assertThat(meters.series("anvil_tasks_running")).hasSize(1);
             assertThat(meters.series("anvil_s3_requests_served"))
                     .singleElement()

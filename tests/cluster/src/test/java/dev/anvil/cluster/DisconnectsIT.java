@@ -43,7 +43,7 @@ class DisconnectsIT {
 
     /** Every running upload has one instance of each of these classes. */
     private static final List<String> OF_UPLOADS = List.of(
-            "dev.anvil.blob.InProgressBlobWrite",
+            "dev.anvil.blob.BlobWrite",
             "dev.anvil.blob.SlotWrite",
             "dev.anvil.blob.peer.GrpcShardWriter",
             "dev.anvil.gateway.protocol.grpc.GrpcUploadStreamObserver",

@@ -158,11 +158,11 @@ final class ErrorChecks {
         }
     }
 
-    /** Returns the credentials of an app that has all permissions in another tenant. */
+    /** Returns the credentials of a user that has all permissions in another tenant. */
     private Suite.Keys keysOfAnotherTenant() {
         String tenant = "tenant-" + Long.toUnsignedString(System.nanoTime(), 36);
         suite.anvil("admin", "tenants", "create", "--name", tenant).succeeded();
-        String app = suite.anvil("admin", "apps", "create", "--tenant", tenant, "--name", "visitor", "--json")
+        String user = suite.anvil("admin", "apps", "create", "--tenant", tenant, "--name", "visitor", "--json")
                 .succeeded()
                 .output();
         suite.anvil(
@@ -179,10 +179,10 @@ final class ErrorChecks {
                         "*")
                 .succeeded();
         Map<String, String> fields = new java.util.HashMap<>();
-        for (Matcher matcher = JSON_FIELD.matcher(app); matcher.find(); ) {
+        for (Matcher matcher = JSON_FIELD.matcher(user); matcher.find(); ) {
             fields.put(matcher.group(1), matcher.group(2));
         }
-        return new Suite.Keys(required(fields, "clientId", app), required(fields, "clientSecret", app));
+        return new Suite.Keys(required(fields, "clientId", user), required(fields, "clientSecret", user));
     }
 
     private static String required(Map<String, String> fields, String name, String output) {

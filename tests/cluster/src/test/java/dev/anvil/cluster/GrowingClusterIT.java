@@ -142,9 +142,9 @@ class GrowingClusterIT {
         Waiting.until(
                 "the status contains a warning",
                 Duration.ofSeconds(20),
-                () -> second.anvil("status").succeeded().output().contains("No other member can reach"));
-        assertThat(read(second.data().resolve("anvil.log"))).contains("No other member can reach", "PUBLIC_ADDRS");
-        assertThat(first.anvil("status").succeeded().output()).doesNotContain("No other member");
+                () -> second.anvil("status").succeeded().output().contains("No other peer can reach"));
+        assertThat(read(second.data().resolve("anvil.log"))).contains("No other peer can reach", "PUBLIC_ADDRS");
+        assertThat(first.anvil("status").succeeded().output()).doesNotContain("No other peer");
     }
 
     @Test
@@ -219,7 +219,7 @@ class GrowingClusterIT {
                         .anyMatch(node -> node.roles().equals(List.of("storage", "membership"))
                                 && node.drives().size() == 4));
         try (Meters meters = new Meters(added)) {
-            assertThat(meters.sum("anvil_cluster_members", "state=\"up\"")).isEqualTo(3);
+            assertThat(meters.sum("anvil_cluster_peers", "state=\"up\"")).isEqualTo(3);
             assertThat(meters.sum("anvil_storage_drive_failed", "service=\"storage-node\""))
                     .isZero();
         }

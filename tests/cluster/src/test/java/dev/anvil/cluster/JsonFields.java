@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 final class JsonFields {
     private JsonFields() {}
 
-    /** Returns the credentials of an app that was just created. */
+    /** Returns the credentials of a user that was just created. */
     static Suite.Keys keys(String json) {
         return new Suite.Keys(field(json, "clientId"), field(json, "clientSecret"));
     }

@@ -177,11 +177,11 @@ class KilledServicesIT {
         objects.allAreListed(s3, "in round " + round);
     }
 
-    /** Waits until all services are registered with the remaining members. */
+    /** Waits until all services are registered with the remaining peers. */
     private static void awaitAllRegistered(ServiceProcess restarted) {
-        List<String> members = suite.all(ServiceKind.MEMBERSHIP).stream()
-                .filter(member -> member != restarted)
-                .map(member -> "\"member\":\"" + member.ports().grpcAddress() + "\"")
+        List<String> peers = suite.all(ServiceKind.MEMBERSHIP).stream()
+                .filter(peer -> peer != restarted)
+                .map(peer -> "\"member\":\"" + peer.ports().grpcAddress() + "\"")
                 .toList();
         Waiting.until(
                 "all services are registered",
@@ -190,7 +190,7 @@ class KilledServicesIT {
                         .flatMap(kind -> suite.all(kind).stream())
                         .filter(service -> service != restarted)
                         .map(ServiceProcess::health)
-                        .allMatch(health -> members.stream().anyMatch(health::contains)));
+                        .allMatch(health -> peers.stream().anyMatch(health::contains)));
     }
 
     private static String nodeId(ServiceProcess service) {

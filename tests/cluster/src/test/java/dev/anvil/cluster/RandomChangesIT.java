@@ -44,7 +44,7 @@ class RandomChangesIT {
     private static final int CLIENTS_PER_SITE = 3;
 
     /** On average before each fault, and at most during it. So a slow start does not add to the work of a round. */
-    private static final int CHANGES_PER_STEP = 100;
+    private static final int MUTATIONS_PER_STEP = 100;
 
     private static final Duration IDLE_PAUSE = Duration.ofMillis(50);
 
@@ -164,7 +164,7 @@ class RandomChangesIT {
                         load -> {
                             StallingRelay stalled = oneOf(List.of(toFirst, toSecond));
                             stalled.stallAfter(random.nextInt(100_000));
-                            load.awaitRounds(CHANGES_PER_STEP);
+                            load.awaitRounds(MUTATIONS_PER_STEP);
                             stalled.cut();
                             stalled.stallAfter(Long.MAX_VALUE);
                         },
@@ -199,19 +199,19 @@ class RandomChangesIT {
                     load -> {
                         RegionalDatabase database = new RegionalDatabase(site.suite);
                         database.setClockAhead("2 hours");
-                        load.awaitRounds(CHANGES_PER_STEP);
+                        load.awaitRounds(MUTATIONS_PER_STEP);
                         database.setClockAhead("0");
                     },
                     load -> {
                         site.setDiskFull(true);
-                        load.awaitRounds(CHANGES_PER_STEP);
+                        load.awaitRounds(MUTATIONS_PER_STEP);
                         site.setDiskFull(false);
                     },
                     load -> {
                         RegionalDatabase database = new RegionalDatabase(site.suite);
                         long began = System.nanoTime();
                         database.backUp();
-                        load.awaitRounds(CHANGES_PER_STEP);
+                        load.awaitRounds(MUTATIONS_PER_STEP);
                         database.restore();
                         history.forget(began, System.nanoTime());
                     });
@@ -221,13 +221,13 @@ class RandomChangesIT {
     }
 
     private static void requireNotImplemented(Site site) throws IOException {
-        for (S3Operation operation : Change.NOT_SUPPORTED) {
+        for (S3Operation operation : Mutation.NOT_SUPPORTED) {
             String key = operation.level() == ResourceLevel.OBJECT ? "key" : "";
             String query = operation.subResource().orElseThrow();
             assertThat(site.requests
                             .send(operation.method().name(), OTHER_BUCKET, key, query, new byte[0])
                             .status())
-                    .as("status of %s: supported operations need an entry in Change", operation)
+                    .as("status of %s: supported operations need an entry in Mutation", operation)
                     .isEqualTo(501);
         }
     }
@@ -271,12 +271,12 @@ class RandomChangesIT {
             }
         })) {
             for (Fault fault : shuffled) {
-                load.awaitRounds(CHANGES_PER_STEP / 2 + random.nextInt(CHANGES_PER_STEP));
-                allowed.set(CHANGES_PER_STEP);
+                load.awaitRounds(MUTATIONS_PER_STEP / 2 + random.nextInt(MUTATIONS_PER_STEP));
+                allowed.set(MUTATIONS_PER_STEP);
                 fault.happen(load);
                 allowed.set(Integer.MAX_VALUE);
             }
-            load.awaitRounds(CHANGES_PER_STEP);
+            load.awaitRounds(MUTATIONS_PER_STEP);
             assertThat(load.failures()).isEmpty();
         } catch (IOException e) {
             throw new IllegalStateException(e);

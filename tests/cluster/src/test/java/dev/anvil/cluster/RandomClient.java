@@ -54,7 +54,7 @@ final class RandomClient {
     private static final Pattern UPLOAD = Pattern.compile("<UploadId>(.*?)</UploadId>");
     private static final Pattern DELETED = Pattern.compile("<Deleted>");
     private static final Pattern LOCKED_VERSION = Pattern.compile("<Code>AccessDenied</Code>");
-    private static final List<Change> CHANGES = Arrays.stream(Change.values())
+    private static final List<Mutation> MUTATIONS = Arrays.stream(Mutation.values())
             .flatMap(change -> Collections.nCopies(change.weight(), change).stream())
             .toList();
 
@@ -76,7 +76,7 @@ final class RandomClient {
     void changeSomething() {
         bucket = oneOf(buckets);
         try {
-            oneOf(CHANGES).request(this);
+            oneOf(MUTATIONS).request(this);
         } catch (IOException _) {
             // The outcome of the attempt remains unknown, and the site may be down for some seconds.
             LockSupport.parkNanos(PAUSE.toNanos());

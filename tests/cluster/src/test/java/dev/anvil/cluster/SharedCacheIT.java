@@ -27,10 +27,10 @@ class SharedCacheIT {
     static Path folder;
 
     @Test
-    void revokedAppIsRefusedAtOnceAndRedisIsOptional() throws Exception {
+    void revokedUserIsRefusedAtOnceAndRedisIsOptional() throws Exception {
         int port = FreePorts.one();
         RedisProcess redis = RedisProcess.start(port);
-        // Longer than the time in which a revoked app must be refused. A gateway that is notified of a change does not
+        // Longer than the time in which a revoked user must be refused. A gateway that is notified of a change does not
         // use Redis for it.
         Map<String, String> settings =
                 Map.of("ANVIL_SHARED_CACHE_URL", "redis://127.0.0.1:" + port, "ANVIL_SHARED_CACHE_FRESH", "3s");
@@ -69,18 +69,18 @@ class SharedCacheIT {
         });
     }
 
-    /** Checks that an app is refused within two seconds after it was disabled. */
+    /** Checks that a user is refused within two seconds after it was disabled. */
     private static void revoked(Instance suite, String name) {
         String made = suite.anvil(
                         "admin", "apps", "create", "--tenant", "default", "--name", name, "--policy", "*|*", "--json")
                 .succeeded()
                 .output();
-        try (S3Client app = suite.client(suite.s3Endpoint(), JsonFields.keys(made), suite.region())) {
-            assertThat(isServed(app)).isTrue();
+        try (S3Client user = suite.client(suite.s3Endpoint(), JsonFields.keys(made), suite.region())) {
+            assertThat(isServed(user)).isTrue();
             suite.anvil("admin", "apps", "update", name, "--tenant", "default", "--disable")
                     .succeeded();
             long disabled = System.nanoTime();
-            while (isServed(app)) {
+            while (isServed(user)) {
                 TooSlow.assertAtMost(
                         "The revocation", Duration.ofNanos(System.nanoTime() - disabled), Duration.ofSeconds(2));
             }

@@ -21,7 +21,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
-/** Reads every property of the versions and buckets of a site that {@link Change} can change. */
+/** Reads every property of the versions and buckets of a site that {@link Mutation} can change. */
 final class StateReader {
     private static final byte[] NOTHING = {};
     private static final Pattern ENTRY =
@@ -122,7 +122,7 @@ final class StateReader {
     Map<String, String> settings(String bucket) {
         Map<String, String> values = new HashMap<>();
         Target target = Target.bucket(bucket);
-        Change.ofSettings().forEach(change -> {
+        Mutation.ofSettings().forEach(change -> {
             Response response = get(target, change.setting());
             values.put(change.setting(), response.status() == 200 ? change.valueIn(response.text()) : ABSENT);
         });

@@ -73,7 +73,7 @@ class TwoRegionsIT {
                 assertSecondRegionForwardsRequests(first, inSecond);
                 assertForwardedBodiesMayExceedTheMemory(inSecond);
                 assertCopiesBetweenRegionsAreRefused(inFirst, inSecond);
-                assertDisabledAppIsRefusedInBothRegions(first, second);
+                assertDisabledUserIsRefusedInBothRegions(first, second);
                 assertCachedBucketsAreServedWithoutTheGlobalDatabase(first, inFirst, inSecond);
             }
             // A region works while the other one is down.
@@ -178,8 +178,8 @@ class TwoRegionsIT {
         });
     }
 
-    /** An administrator of one region revokes the app, and the gateway of the other one must refuse it. */
-    private static void assertDisabledAppIsRefusedInBothRegions(Instance first, Instance second)
+    /** An administrator of one region revokes the user, and the gateway of the other one must refuse it. */
+    private static void assertDisabledUserIsRefusedInBothRegions(Instance first, Instance second)
             throws InterruptedException {
         String made = first.anvil(
                         "admin",

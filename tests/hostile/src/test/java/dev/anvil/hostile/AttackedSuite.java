@@ -8,7 +8,7 @@ import dev.anvil.admin.v1.TenantReplicationTarget;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.Replications;
 import dev.anvil.client.ShortPolicies;
-import dev.anvil.model.AppPolicy;
+import dev.anvil.model.ShortPolicy;
 import dev.anvil.testkit.FreePorts;
 import dev.anvil.testkit.Instance;
 import java.io.IOException;
@@ -31,7 +31,7 @@ import software.amazon.awssdk.services.s3.model.QueueConfiguration;
 /**
  * A running suite with a bucket for the well-behaved client and a public bucket.
  *
- * @param wellBehaved the credentials of the well-behaved client, which is another app than the attackers use
+ * @param wellBehaved the credentials of the well-behaved client, which is another user than the attackers use
  */
 record AttackedSuite(Instance process, Target target, SigV4 wellBehaved, SlowServer slowServer) {
     private static final int LARGE = 24 << 20;
@@ -65,7 +65,7 @@ record AttackedSuite(Instance process, Target target, SigV4 wellBehaved, SlowSer
         try (S3Client s3 = client(credentials)) {
             prepare(s3);
         }
-        return new AttackedSuite(process, target, otherApp(target), slowServer);
+        return new AttackedSuite(process, target, otherUser(target), slowServer);
     }
 
     /** Returns settings with which the suite asks this server to verify people, and sends events to it. */
@@ -89,15 +89,15 @@ record AttackedSuite(Instance process, Target target, SigV4 wellBehaved, SlowSer
                 "uid={},dc=example");
     }
 
-    private static SigV4 otherApp(Target target) {
+    private static SigV4 otherUser(Target target) {
         SigV4 admin = target.credentials();
         try (GatewayConnection server = target.connect()) {
-            AppWithSecret app = server.administration()
+            AppWithSecret user = server.administration()
                     .createApp(CreateAppRequest.newBuilder()
                             .setTenant("default")
                             .setName("well-behaved")
                             .setAdminRole(AdminRole.ADMIN_ROLE_NONE)
-                            .addPolicies(ShortPolicies.message(AppPolicy.parse("*|*")))
+                            .addPolicies(ShortPolicies.message(ShortPolicy.parse("*|*")))
                             .build());
             var _ = server.administration()
                     .putReplication(PutReplicationRequest.newBuilder()
@@ -117,7 +117,7 @@ record AttackedSuite(Instance process, Target target, SigV4 wellBehaved, SlowSer
                             .setTarget(Replications.target(
                                     ChangingReplications.DESTINATION, replica, admin.region(), "access", "secret-key"))
                             .build());
-            return new SigV4(admin.endpoint(), app.getApp().getClientId(), app.getClientSecret(), admin.region());
+            return new SigV4(admin.endpoint(), user.getApp().getClientId(), user.getClientSecret(), admin.region());
         }
     }
 

@@ -20,7 +20,7 @@ record DrainPreviews(Target target) implements Attack {
                     .drives()
                     .getFirst()
                     .driveId();
-            IntStream.range(0, Many.REQUESTS_OF_ONE_APP)
+            IntStream.range(0, Many.REQUESTS_OF_ONE_USER)
                     .mapToObj(_ -> CompletableFuture.runAsync(() -> preview(server, drive), Thread::startVirtualThread))
                     .toList()
                     .forEach(CompletableFuture::join);

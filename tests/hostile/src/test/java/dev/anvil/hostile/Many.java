@@ -4,8 +4,8 @@ package dev.anvil.hostile;
 final class Many {
     static final int REQUESTS = 120;
 
-    /** Half of the places for requests, so that one app does not compete with itself. */
-    static final int REQUESTS_OF_ONE_APP = 40;
+    /** Half of the places for requests, so that one user does not compete with itself. */
+    static final int REQUESTS_OF_ONE_USER = 40;
 
     static final int CONNECTIONS = 400;
 

@@ -16,7 +16,7 @@ import dev.anvil.cli.connection.ConnectionOptions;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.MessageTimes;
 import dev.anvil.client.ShortPolicies;
-import dev.anvil.model.AppPolicy;
+import dev.anvil.model.ShortPolicy;
 import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
@@ -64,16 +64,17 @@ class QuotaEvasionIT {
                         "--max-history",
                         "2d")
                 .succeeded();
-        AppWithSecret app = server.administration()
+        AppWithSecret user = server.administration()
                 .createApp(CreateAppRequest.newBuilder()
                         .setTenant(name)
                         .setName("app")
                         .setAdminRole(AdminRole.ADMIN_ROLE_NONE)
-                        .addPolicies(ShortPolicies.message(AppPolicy.parse("*|*")))
+                        .addPolicies(ShortPolicies.message(ShortPolicy.parse("*|*")))
                         .build());
-        history = server.withCredentials(app.getApp().getClientId(), app.getClientSecret(), "")
+        history = server.withCredentials(user.getApp().getClientId(), user.getClientSecret(), "")
                 .history();
-        s3 = up.client(up.s3Endpoint(), new Suite.Keys(app.getApp().getClientId(), app.getClientSecret()), up.region());
+        s3 = up.client(
+                up.s3Endpoint(), new Suite.Keys(user.getApp().getClientId(), user.getClientSecret()), up.region());
         s3.createBucket(create -> create.bucket(name));
     }
 

@@ -115,7 +115,7 @@ enum Scenario {
             "buffers of uploads",
             (target, _) -> new HeldConnections(
                     List.of(target.s3()),
-                    Many.REQUESTS_OF_ONE_APP,
+                    Many.REQUESTS_OF_ONE_USER,
                     _ -> target.credentials().head("PUT", "/public/slow", "", Map.of("content-length", "1000000")),
                     "a"),
             "s3 PutObject",
@@ -125,7 +125,7 @@ enum Scenario {
             "buffers of copies",
             (target, _) -> new HeldConnections(
                     List.of(target.s3()),
-                    Many.REQUESTS_OF_ONE_APP,
+                    Many.REQUESTS_OF_ONE_USER,
                     random -> target.credentials()
                             .head(
                                     "PUT",

@@ -5,7 +5,7 @@ import java.net.URI;
 import java.util.List;
 
 /**
- * The ports of a running suite, including the internal ones, and the credentials of an app with all permissions in its
+ * The ports of a running suite, including the internal ones, and the credentials of a user with all permissions in its
  * tenant.
  *
  * @param database the global catalogue with its password, to prepare what would take a client minutes
@@ -38,7 +38,7 @@ record Target(
         return new GatewayConnection(api.getHost(), api.getPort(), false, credentials.keyId(), credentials.secret());
     }
 
-    /** Returns an access token of the app for the gRPC API. */
+    /** Returns an access token of the user for the gRPC API. */
     String token() {
         try (GatewayConnection server = connect()) {
             return server.token(List.of()).getAccessToken();

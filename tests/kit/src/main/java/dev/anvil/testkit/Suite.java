@@ -74,7 +74,7 @@ public interface Suite extends AutoCloseable {
         return URI.create(address.contains("://") ? address : "http://" + address);
     }
 
-    /** The credentials of an app. */
+    /** The credentials of a user. */
     record Keys(String id, String secret) {
         public StaticCredentialsProvider provider() {
             return StaticCredentialsProvider.create(AwsBasicCredentials.create(id, secret));

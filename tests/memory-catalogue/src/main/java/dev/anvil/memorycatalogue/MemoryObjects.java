@@ -12,15 +12,15 @@ import dev.anvil.catalogue.ObjectLockChange;
 import dev.anvil.catalogue.ObjectPart;
 import dev.anvil.catalogue.ObjectPartPage;
 import dev.anvil.catalogue.ObjectVersion;
+import dev.anvil.catalogue.Original;
 import dev.anvil.catalogue.PartLayout;
-import dev.anvil.catalogue.ReplicaSourceVersion;
 import dev.anvil.catalogue.ResolvedVersion;
 import dev.anvil.catalogue.UncommittedContent;
 import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.attribute.AttributeChangeTimes;
 import dev.anvil.catalogue.attribute.Encryption;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
-import dev.anvil.catalogue.attribute.ObjectLockAndEncryption;
+import dev.anvil.catalogue.attribute.Protection;
 import dev.anvil.catalogue.attribute.Retention;
 import dev.anvil.catalogue.attribute.StoredChecksum;
 import dev.anvil.catalogue.attribute.Tag;
@@ -109,7 +109,7 @@ public final class MemoryObjects implements ObjectCatalogue {
     public synchronized void addAll(BucketId from, BucketId to, @Nullable Retention retention) {
         for (StoredVersion one : in(from)) {
             ObjectAttributes locked = one.attributes()
-                    .with(new ObjectLockAndEncryption(
+                    .with(new Protection(
                             retention, null, one.attributes().protection().encryption()));
             add(to, draft(one.key(), VersionId.create(now()), one.content(), locked), null);
         }
@@ -131,10 +131,7 @@ public final class MemoryObjects implements ObjectCatalogue {
     }
 
     synchronized CommittedVersion commit(
-            BucketId bucket,
-            StoredVersion draft,
-            WritePreconditions conditions,
-            @Nullable ReplicaSourceVersion original) {
+            BucketId bucket, StoredVersion draft, WritePreconditions conditions, @Nullable Original original) {
         boolean versioned = versioning(bucket).wasEnabled();
         return commits.computeIfAbsent(draft.id(), _ -> {
             require(conditions, find(bucket, draft.key(), null), null);
@@ -147,7 +144,7 @@ public final class MemoryObjects implements ObjectCatalogue {
         return new StoredVersion(key, commit, now(), content, attributes);
     }
 
-    private StoredVersion add(BucketId bucket, StoredVersion draft, @Nullable ReplicaSourceVersion original) {
+    private StoredVersion add(BucketId bucket, StoredVersion draft, @Nullable Original original) {
         if (original != null) {
             return addReplica(bucket, draft, original);
         }
@@ -164,7 +161,7 @@ public final class MemoryObjects implements ObjectCatalogue {
     }
 
     /** Follows {@code check_replica}, except that it remembers the deletions of all buckets with versioning. */
-    private StoredVersion addReplica(BucketId bucket, StoredVersion draft, ReplicaSourceVersion original) {
+    private StoredVersion addReplica(BucketId bucket, StoredVersion draft, Original original) {
         Versioning versioning = versioning(bucket);
         boolean withoutId = original.id().isNull();
         if (versioning != Versioning.ENABLED && (versioning.wasEnabled() || !withoutId || draft.isMarker())) {
@@ -218,7 +215,7 @@ public final class MemoryObjects implements ObjectCatalogue {
 
     /** Follows {@code restore_content}. */
     private boolean mayRepair(StoredVersion stored, StoredVersion replica) {
-        ObjectLockAndEncryption protection = stored.attributes().protection();
+        Protection protection = stored.attributes().protection();
         Retention retention = protection.retention();
         boolean held = Boolean.TRUE.equals(protection.legalHold())
                 || (retention != null && retention.until().isAfter(now()));
@@ -365,7 +362,7 @@ public final class MemoryObjects implements ObjectCatalogue {
                     Optional.of(source),
                     copy.sourcePreconditions().ifModifiedSince());
             ObjectAttributes attributes = Objects.requireNonNullElse(
-                    copy.attributes(), source.attributes().with(ObjectLockAndEncryption.NONE));
+                    copy.attributes(), source.attributes().with(Protection.NONE));
             Encryption requested = attributes.protection().encryption();
             attributes = attributes
                     .with(attributes.protection().with(requested == null ? encryption(source) : requested))

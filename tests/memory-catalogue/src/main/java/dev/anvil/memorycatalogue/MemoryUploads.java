@@ -2,11 +2,11 @@ package dev.anvil.memorycatalogue;
 
 import dev.anvil.catalogue.CommittedVersion;
 import dev.anvil.catalogue.ObjectPart;
+import dev.anvil.catalogue.Original;
 import dev.anvil.catalogue.PartLayout;
-import dev.anvil.catalogue.ReplicaSourceVersion;
 import dev.anvil.catalogue.UncommittedContent;
 import dev.anvil.catalogue.attribute.AttributeChangeTimes;
-import dev.anvil.catalogue.attribute.ObjectLockAndEncryption;
+import dev.anvil.catalogue.attribute.Protection;
 import dev.anvil.catalogue.attribute.StoredChecksum;
 import dev.anvil.catalogue.listing.Upload;
 import dev.anvil.catalogue.listing.UploadEntry;
@@ -135,7 +135,7 @@ public final class MemoryUploads implements UploadCatalogue {
                         upload.key(),
                         upload.initiated(),
                         upload.initiatedBy(),
-                        upload.attributes().with(ObjectLockAndEncryption.NONE).with(AttributeChangeTimes.NONE),
+                        upload.attributes().with(Protection.NONE).with(AttributeChangeTimes.NONE),
                         upload.checksumAlgorithm(),
                         upload.fullObjectChecksum()));
     }
@@ -169,9 +169,9 @@ public final class MemoryUploads implements UploadCatalogue {
             throw RefusalReason.WRONG_SIZE.failure();
         }
         NewUpload requested = running.requested;
-        ReplicaSourceVersion original = requested.original();
+        Original original = requested.original();
         if (original != null && completion.originalModified() != null) {
-            original = new ReplicaSourceVersion(
+            original = new Original(
                     original.id(), completion.originalModified(), original.restores(), original.lostBlob());
         }
         StoredVersion.Content content = new StoredVersion.Content(size, sums.etag(), checksums, layouts, parts);

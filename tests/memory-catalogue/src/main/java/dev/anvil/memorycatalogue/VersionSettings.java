@@ -3,7 +3,7 @@ package dev.anvil.memorycatalogue;
 import dev.anvil.catalogue.ObjectLockChange;
 import dev.anvil.catalogue.attribute.AttributeChangeTimes;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
-import dev.anvil.catalogue.attribute.ObjectLockAndEncryption;
+import dev.anvil.catalogue.attribute.Protection;
 import dev.anvil.catalogue.attribute.Retention;
 import dev.anvil.catalogue.attribute.RetentionMode;
 import dev.anvil.catalogue.attribute.Tag;
@@ -97,16 +97,16 @@ record VersionSettings(ObjectAttributes stored, Instant now) {
 
     private static ObjectAttributes withRetention(
             ObjectAttributes old, @Nullable Retention retention, @Nullable Instant changed) {
-        ObjectLockAndEncryption lock = old.protection();
-        return old.with(new ObjectLockAndEncryption(retention, lock.legalHold(), lock.encryption()))
+        Protection lock = old.protection();
+        return old.with(new Protection(retention, lock.legalHold(), lock.encryption()))
                 .with(new AttributeChangeTimes(
                         old.times().tags(), changed, old.times().legalHold()));
     }
 
     private static ObjectAttributes withLegalHold(
             ObjectAttributes old, @Nullable Boolean legalHold, @Nullable Instant changed) {
-        ObjectLockAndEncryption lock = old.protection();
-        return old.with(new ObjectLockAndEncryption(lock.retention(), legalHold, lock.encryption()))
+        Protection lock = old.protection();
+        return old.with(new Protection(lock.retention(), legalHold, lock.encryption()))
                 .with(new AttributeChangeTimes(old.times().tags(), old.times().retention(), changed));
     }
 }

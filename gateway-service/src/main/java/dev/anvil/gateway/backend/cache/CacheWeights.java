@@ -5,7 +5,7 @@ import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.backend.catalogue.Credential;
 import dev.anvil.gateway.backend.catalogue.PrincipalPolicies;
 import dev.anvil.gateway.backend.catalogue.Role;
-import dev.anvil.model.AppPolicy;
+import dev.anvil.model.ShortPolicy;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -32,9 +32,9 @@ final class CacheWeights {
 
     static int of(Credential credential) {
         long characters = characters(credential.policy())
-                + characters(credential.user().policies())
-                + characters(credential.user().tags());
-        for (AppPolicy grant : credential.grants()) {
+                + characters(credential.iamUser().policies())
+                + characters(credential.iamUser().tags());
+        for (ShortPolicy grant : credential.grants()) {
             characters += CHARACTERS_PER_ITEM
                     + grant.action().length()
                     + grant.resource().length();

@@ -18,7 +18,7 @@ import org.springframework.stereotype.Component;
 
 /** A cache of buckets by name. */
 @Component
-final class CachedBuckets implements BucketLookup, CatalogueChangeListener, MeterBinder {
+final class CachedBuckets implements BucketLookup, InvalidationListener, MeterBinder {
     /** Large settings exist in several copies while they are read, which the account of the cache does not include. */
     private static final int MAX_LOADS = 6;
 

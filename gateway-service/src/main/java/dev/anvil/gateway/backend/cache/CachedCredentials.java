@@ -14,7 +14,7 @@ import org.springframework.stereotype.Component;
 
 /** A cache of credentials by access key id. */
 @Component
-final class CachedCredentials implements CredentialLookup, CatalogueChangeListener, MeterBinder {
+final class CachedCredentials implements CredentialLookup, InvalidationListener, MeterBinder {
     private final RefreshingCache<String, Credential> cache;
     private final InstantSource clock;
 

@@ -13,7 +13,7 @@ import org.springframework.stereotype.Component;
 
 /** A cache of roles by id. */
 @Component
-final class CachedRoles implements RoleLookup, CatalogueChangeListener, MeterBinder {
+final class CachedRoles implements RoleLookup, InvalidationListener, MeterBinder {
     private final RefreshingCache<String, Role> cache;
 
     CachedRoles(CacheSettings settings, MemoryBudget memory, Ticker ticker, RoleSource source) {

@@ -4,7 +4,7 @@
  * available, entries are used for some minutes, so that the region keeps working.
  *
  * <p>Other packages read the caches through {@code CredentialLookup}, {@code RoleLookup} and {@code
- * BucketLookup}, and report their own changes to {@code CatalogueChangeListeners}.
+ * BucketLookup}, and report their own changes to {@code InvalidationListeners}.
  */
 @NullMarked
 package dev.anvil.gateway.backend.cache;

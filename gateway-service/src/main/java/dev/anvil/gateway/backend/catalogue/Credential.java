@@ -1,8 +1,8 @@
 package dev.anvil.gateway.backend.catalogue;
 
 import dev.anvil.model.AdminRole;
-import dev.anvil.model.AppId;
-import dev.anvil.model.AppPolicy;
+import dev.anvil.model.ShortPolicy;
+import dev.anvil.model.UserId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -10,25 +10,25 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An app with the data to verify its signatures and to authorize it. Must not be logged, because it contains the
+ * A user with the data to verify its signatures and to authorize it. Must not be logged, because it contains the
  * secret.
  *
- * @param grants the short forms of those of its policies that were given in this form; they decide only what the app
+ * @param grants the short forms of those of its policies that were given in this form; they decide only what the user
  * may pass on with {@code policy:grant}
  * @param policy a JSON policy that limits this access key, in addition to the permissions of its user; null for none
  */
 public record Credential(
-        AppId app,
-        String appName,
+        UserId user,
+        String userName,
         String clientId,
         String clientSecret,
         Tenant tenant,
-        List<AppPolicy> grants,
+        List<ShortPolicy> grants,
         AdminRole adminRole,
         boolean enabled,
         @Nullable Instant expires,
         List<RetiringSecret> retiring,
-        IamUser user,
+        IamUser iamUser,
         @Nullable String policy) {
     /** An older secret and the time until which it is accepted. */
     public record RetiringSecret(String clientSecret, Instant retires) {
@@ -43,7 +43,7 @@ public record Credential(
         retiring = List.copyOf(retiring);
     }
 
-    /** Returns the credential without secrets that have expired, or empty if the app has expired. */
+    /** Returns the credential without secrets that have expired, or empty if the user has expired. */
     public Optional<Credential> asOf(Instant now) {
         if (!enabled || (expires != null && !now.isBefore(expires))) {
             return Optional.empty();
@@ -58,8 +58,8 @@ public record Credential(
                 valid.size() == retiring.size()
                         ? this
                         : new Credential(
-                                app,
-                                appName,
+                                user,
+                                userName,
                                 clientId,
                                 clientSecret,
                                 tenant,
@@ -68,7 +68,7 @@ public record Credential(
                                 true,
                                 expires,
                                 valid,
-                                user,
+                                iamUser,
                                 policy));
     }
 

@@ -4,7 +4,7 @@ import dev.anvil.catalogue.attribute.Tag;
 import java.util.List;
 
 /**
- * The IAM user that represents an app.
+ * What IAM knows about a user.
  *
  * @param userId "AIDA" and 17 characters
  * @param root whether this is the root user of its account, which policies do not limit

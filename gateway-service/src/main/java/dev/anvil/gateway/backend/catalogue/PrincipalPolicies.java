@@ -1,6 +1,6 @@
 package dev.anvil.gateway.backend.catalogue;
 
-import dev.anvil.model.AppPolicy;
+import dev.anvil.model.ShortPolicy;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +26,7 @@ public record PrincipalPolicies(
     }
 
     /** Translates policies in the short form. Those with an unknown action allow nothing. */
-    public static PrincipalPolicies of(List<AppPolicy> shortForms) {
+    public static PrincipalPolicies of(List<ShortPolicy> shortForms) {
         return new PrincipalPolicies(
                 shortForms.stream()
                         .filter(policy -> !policy.iamActions().isEmpty())

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A tenant, the owner of buckets and apps. S3 displays the canonical id and the display name as the owner.
+ * A tenant, the owner of buckets and users. S3 displays the canonical id and the display name as the owner.
  *
  * @param accountId the id in ARNs, 12 digits
  */

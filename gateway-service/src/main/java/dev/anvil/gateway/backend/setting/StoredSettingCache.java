@@ -64,23 +64,23 @@ public final class StoredSettingCache {
     }
 
     /** Returns a view of the settings of a type. They are parsed again only after a change of one of them. */
-    public <T> Supplier<List<T>> of(StoredSettingSchema<T> type) {
-        return new Parsed<>(type);
+    public <T> Supplier<List<T>> of(StoredSettingSchema<T> schema) {
+        return new Parsed<>(schema);
     }
 
     private final class Parsed<T> implements Supplier<List<T>> {
-        private final StoredSettingSchema<T> type;
+        private final StoredSettingSchema<T> schema;
         private List<StoredSetting> stored = List.of();
         private List<T> parsed = List.of();
 
-        Parsed(StoredSettingSchema<T> type) {
-            this.type = type;
+        Parsed(StoredSettingSchema<T> schema) {
+            this.schema = schema;
         }
 
         @Override
         public List<T> get() {
             return parse(current().stream()
-                    .filter(setting -> setting.type().equals(type.name()))
+                    .filter(setting -> setting.type().equals(schema.name()))
                     .toList());
         }
 
@@ -89,7 +89,7 @@ public final class StoredSettingCache {
                 List<T> valid = new ArrayList<>();
                 for (StoredSetting setting : current) {
                     try {
-                        valid.add(type.parse(setting));
+                        valid.add(schema.parse(setting));
                     } catch (IllegalArgumentException e) {
                         // A later release may have stored it, with a field that restricts its use.
                         LOG.warn("A stored setting is ignored: {}: {}", setting, e.getMessage());

@@ -3,7 +3,7 @@ package dev.anvil.gateway.backend.sharedcache;
 import com.github.benmanes.caffeine.cache.Ticker;
 import dev.anvil.gateway.backend.cache.CacheStatistics;
 import dev.anvil.gateway.backend.cache.CacheStatistics.Result;
-import dev.anvil.gateway.backend.cache.CatalogueChangeListener;
+import dev.anvil.gateway.backend.cache.InvalidationListener;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.TenantId;
 import io.lettuce.core.RedisException;
@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * an entry that arrives after its lifetime is not stored. Entries are therefore never older than their lifetime, and
  * after a change it is sufficient to ignore the cache for that long.
  */
-final class RedisCache implements SharedCache, CatalogueChangeListener, MeterBinder {
+final class RedisCache implements SharedCache, InvalidationListener, MeterBinder {
     private static final Logger LOG = LoggerFactory.getLogger(RedisCache.class);
     private static final String READ = """
             local now = redis.call('TIME')
@@ -36,17 +36,17 @@ final class RedisCache implements SharedCache, CatalogueChangeListener, MeterBin
             if left > 0 then redis.call('SET', KEYS[1], ARGV[1], 'PX', left) end
             return left""";
 
-    private final RedisCacheConnection link;
+    private final RedisCacheConnection cacheConnection;
     private final SharedCacheCipher cipher;
     private final byte[] lifetimeMillis;
-    private final RecentCacheInvalidations changes;
+    private final RecentInvalidations invalidations;
     private final CacheStatistics statistics = new CacheStatistics(Result.HIT, Result.MISS, Result.UNAVAILABLE);
 
-    RedisCache(RedisCacheConnection link, SharedCacheCipher cipher, Duration entryLifetime, Ticker ticker) {
-        this.link = link;
+    RedisCache(RedisCacheConnection cacheConnection, SharedCacheCipher cipher, Duration entryLifetime, Ticker ticker) {
+        this.cacheConnection = cacheConnection;
         this.cipher = cipher;
         this.lifetimeMillis = ascii(entryLifetime.toMillis());
-        this.changes = new RecentCacheInvalidations(entryLifetime, ticker);
+        this.invalidations = new RecentInvalidations(entryLifetime, ticker);
     }
 
     /**
@@ -59,7 +59,7 @@ final class RedisCache implements SharedCache, CatalogueChangeListener, MeterBin
 
     @Override
     public byte[] find(Kind kind, String key, Supplier<byte[]> source) {
-        if (changes.contains(kind, key)) {
+        if (invalidations.contains(kind, key)) {
             statistics.count(Result.MISS);
             return source.get();
         }
@@ -71,13 +71,13 @@ final class RedisCache implements SharedCache, CatalogueChangeListener, MeterBin
         }
         Optional<byte[]> cached = cipher.decrypt(name, entry.encrypted());
         // Checked again, because a change may have been announced in the meantime.
-        if (cached.isPresent() && !changes.contains(kind, key)) {
+        if (cached.isPresent() && !invalidations.contains(kind, key)) {
             statistics.count(Result.HIT);
             return cached.get();
         }
         statistics.count(Result.MISS);
         byte[] loaded = source.get();
-        if (!changes.contains(kind, key)) {
+        if (!invalidations.contains(kind, key)) {
             write(name, cipher.encrypt(name, loaded), entry.readMillis());
         }
         return loaded;
@@ -85,7 +85,7 @@ final class RedisCache implements SharedCache, CatalogueChangeListener, MeterBin
 
     /** Returns null if Redis is not available. */
     private @Nullable CachedEntry read(byte[] name) {
-        StatefulRedisConnection<byte[], byte[]> connection = link.connection();
+        StatefulRedisConnection<byte[], byte[]> connection = cacheConnection.connection();
         if (connection == null) {
             return null;
         }
@@ -93,14 +93,14 @@ final class RedisCache implements SharedCache, CatalogueChangeListener, MeterBin
             List<?> response = connection.sync().eval(READ, ScriptOutputType.MULTI, new byte[][] {name});
             return new CachedEntry((byte[]) response.get(0), (Long) response.get(1));
         } catch (RedisException e) {
-            link.failed(e);
+            cacheConnection.failed(e);
             return null;
         }
     }
 
     /** Does not wait for the result. */
     private void write(byte[] name, byte[] encrypted, long readMillis) {
-        StatefulRedisConnection<byte[], byte[]> connection = link.connection();
+        StatefulRedisConnection<byte[], byte[]> connection = cacheConnection.connection();
         if (connection == null) {
             return;
         }
@@ -120,7 +120,7 @@ final class RedisCache implements SharedCache, CatalogueChangeListener, MeterBin
                         }
                     });
         } catch (RedisException e) {
-            link.failed(e);
+            cacheConnection.failed(e);
         }
     }
 
@@ -130,27 +130,27 @@ final class RedisCache implements SharedCache, CatalogueChangeListener, MeterBin
 
     @Override
     public void bucketChanged(BucketName bucket) {
-        changes.add(Kind.BUCKET, bucket.value());
+        invalidations.add(Kind.BUCKET, bucket.value());
     }
 
     @Override
     public void credentialChanged(String clientId) {
-        changes.add(Kind.CREDENTIAL, clientId);
+        invalidations.add(Kind.CREDENTIAL, clientId);
     }
 
     @Override
     public void identitiesChanged(TenantId tenant) {
-        changes.add(tenant);
+        invalidations.add(tenant);
     }
 
     @Override
     public boolean mayBeOutdated(TenantId tenant) {
-        return changes.contains(tenant);
+        return invalidations.contains(tenant);
     }
 
     @Override
     public void everythingChanged() {
-        changes.addAll();
+        invalidations.addAll();
     }
 
     @Override

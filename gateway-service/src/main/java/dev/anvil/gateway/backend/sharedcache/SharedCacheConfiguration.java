@@ -25,10 +25,10 @@ class SharedCacheConfiguration {
         @Bean
         @Order(Ordered.HIGHEST_PRECEDENCE)
         RedisCache redisCache(
-                RedisCacheConnection link, SharedCacheSettings settings, ObjectProvider<LiveSecrets> secrets) {
+                RedisCacheConnection connection, SharedCacheSettings settings, ObjectProvider<LiveSecrets> secrets) {
             SharedCacheCipher cipher = settings.cipher();
             secrets.ifAvailable(live -> live.watchEncryptionKeys(keys -> cipher.use(keys.getFirst())));
-            return new RedisCache(link, cipher, settings.fresh(), Ticker.systemTicker());
+            return new RedisCache(connection, cipher, settings.fresh(), Ticker.systemTicker());
         }
     }
 }

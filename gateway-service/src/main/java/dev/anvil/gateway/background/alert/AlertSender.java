@@ -8,7 +8,7 @@ import dev.anvil.model.RegionName;
 import dev.anvil.model.finding.Finding;
 import dev.anvil.model.finding.FindingSource;
 import dev.anvil.runtime.background.BackgroundTask;
-import dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator;
+import dev.anvil.runtime.failure.RequestArguments;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.io.IOException;
 import java.time.Duration;
@@ -92,8 +92,7 @@ public final class AlertSender implements FindingSource {
                 ? receivers().stream()
                         .filter(receiver -> name.isEmpty() || receiver.name().equals(name))
                         .toList()
-                : List.of(IllegalArgumentExceptionTranslator.read(
-                        new StoredSetting("alert/" + name, fields), AlertReceiver.TYPE::parse));
+                : List.of(RequestArguments.read(new StoredSetting("alert/" + name, fields), AlertReceiver.TYPE::parse));
         if (chosen.isEmpty()) {
             throw ServiceFailure.invalid("there is no receiver" + (name.isEmpty() ? "" : " '" + name + "'")
                     + ": add one with `anvil alerts add`");

@@ -30,8 +30,8 @@ class EventConfiguration {
 
     @Bean
     BackgroundTask events(
-            EventQueue queue, WebhookClient http, WebhookRegistry webhooks, RegionName region, MeterRegistry meters) {
-        EventSender sender = new EventSender(queue, new EventRecordWriter(region), webhooks, http, meters);
+            EventQueue queue, WebhookClient client, WebhookRegistry webhooks, RegionName region, MeterRegistry meters) {
+        EventSender sender = new EventSender(queue, new EventRecordWriter(region), webhooks, client, meters);
         return new BackgroundTask("events", sender);
     }
 }

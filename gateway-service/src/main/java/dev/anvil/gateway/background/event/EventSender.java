@@ -41,11 +41,11 @@ final class EventSender implements BackgroundTask.Work {
     private final EventQueue queue;
     private final EventRecordWriter records;
     private final WebhookRegistry webhooks;
-    private final LeasedQueueConsumer<ObjectEvent> work;
-    private final WebhookClient http;
+    private final LeasedQueueConsumer<ObjectEvent> consumer;
+    private final WebhookClient client;
     private final MeterRegistry meters;
-    /** Webhooks that do not respond must not occupy all slots. */
-    private final Semaphore slotsOfFailing = new Semaphore(CONCURRENCY / 4);
+    /** Webhooks that do not respond must not occupy all places. */
+    private final Semaphore placesOfFailing = new Semaphore(CONCURRENCY / 4);
     /** The webhooks whose last request failed. */
     private final Set<String> failing = ConcurrentHashMap.newKeySet();
 
@@ -53,25 +53,25 @@ final class EventSender implements BackgroundTask.Work {
             EventQueue queue,
             EventRecordWriter records,
             WebhookRegistry webhooks,
-            WebhookClient http,
+            WebhookClient client,
             MeterRegistry meters) {
         this.queue = queue;
         this.records = records;
         this.webhooks = webhooks;
-        this.http = http;
+        this.client = client;
         this.meters = meters;
-        this.work =
+        this.consumer =
                 new LeasedQueueConsumer<>("events", CONCURRENCY, limit -> queue.lease(limit, LEASE, WAIT), this::send);
     }
 
     @Override
     public Duration run() throws InterruptedException {
-        return webhooks.isEmpty() ? PAUSE_WITHOUT_WEBHOOKS : work.run();
+        return webhooks.isEmpty() ? PAUSE_WITHOUT_WEBHOOKS : consumer.run();
     }
 
     @Override
     public String progress() {
-        return work.progress();
+        return consumer.progress();
     }
 
     private void send(ObjectEvent event) {
@@ -103,7 +103,7 @@ final class EventSender implements BackgroundTask.Work {
             return event.attempts() > ATTEMPTS_WITHOUT_WEBHOOK;
         }
         boolean failed = failing.contains(name);
-        if (failed && !slotsOfFailing.tryAcquire()) {
+        if (failed && !placesOfFailing.tryAcquire()) {
             return false;
         }
         try {
@@ -112,7 +112,7 @@ final class EventSender implements BackgroundTask.Work {
             return problem.isEmpty();
         } finally {
             if (failed) {
-                slotsOfFailing.release();
+                placesOfFailing.release();
             }
         }
     }
@@ -132,7 +132,7 @@ final class EventSender implements BackgroundTask.Work {
     /** Returns why the webhook has not accepted the request, or an empty string. */
     private String post(Webhook webhook, String body) {
         try {
-            int status = http.post(webhook, body);
+            int status = client.post(webhook, body);
             return status / CLASS_OF_STATUS == SUCCESS ? "" : "status " + status;
         } catch (IOException e) {
             return String.valueOf(e.getMessage());

@@ -4,7 +4,7 @@ import dev.anvil.catalogue.ObjectCatalogue;
 import dev.anvil.copier.VersionCopier;
 import dev.anvil.gateway.backend.outbound.LocalAddressFilter;
 import dev.anvil.gateway.operation.content.ContentReader;
-import dev.anvil.gateway.operation.encryption.ObjectDataKeyFactory;
+import dev.anvil.gateway.operation.encryption.DataKeyFactory;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.tls.TrustedAuthorities;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -17,24 +17,26 @@ import org.springframework.context.annotation.Configuration;
 @EnableConfigurationProperties(ReplicationSettings.class)
 class ReplicationConfiguration {
     @Bean(destroyMethod = "close")
-    ReplicationTargetS3Clients targetClients(ReplicationSettings settings, LocalAddressFilter addresses) {
-        return new ReplicationTargetS3Clients(new TrustedAuthorities("ANVIL_REPLICATION_CA", settings.ca()), addresses);
+    TargetClients targetClients(ReplicationSettings settings, LocalAddressFilter addresses) {
+        return new TargetClients(new TrustedAuthorities("ANVIL_REPLICATION_CA", settings.ca()), addresses);
     }
 
     @Bean
     Replicator replicator(
             ReplicationQueue queue,
-            ReplicationTargetS3Clients clients,
+            TargetClients clients,
             ObjectCatalogue objects,
             ContentReader reader,
-            ObjectDataKeyFactory keys,
+            DataKeyFactory dataKeys,
             ReplicationSettings settings,
             InstantSource clock,
             MeterRegistry meters) {
         VersionCopier copier = new VersionCopier(
                 objects,
                 (version, range) -> reader.open(
-                        version, keys.keyOf(version.attributes().protection().encryption()), range),
+                        version,
+                        dataKeys.keyOf(version.attributes().protection().encryption()),
+                        range),
                 clock);
         return new Replicator(queue, clients, copier, settings.concurrency(), meters);
     }

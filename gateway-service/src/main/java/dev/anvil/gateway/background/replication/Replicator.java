@@ -37,7 +37,7 @@ final class Replicator {
     private static final int MAX_BUCKETS = 1_000;
 
     private final ReplicationQueue queue;
-    private final ReplicationTargetS3Clients clients;
+    private final TargetClients clients;
     private final VersionCopier copier;
     private final int concurrency;
     private final MeterRegistry meters;
@@ -59,7 +59,7 @@ final class Replicator {
 
     Replicator(
             ReplicationQueue queue,
-            ReplicationTargetS3Clients clients,
+            TargetClients clients,
             VersionCopier copier,
             int concurrency,
             MeterRegistry meters) {
@@ -76,16 +76,16 @@ final class Replicator {
 
     /** The work of the background task. */
     LeasedQueueConsumer<UnreplicatedVersion> work() {
-        ReplicationSlots slots = new ReplicationSlots(queue, concurrency);
+        ReplicationPlaces places = new ReplicationPlaces(queue, concurrency);
         return new LeasedQueueConsumer<>(
                 "replication",
-                concurrency * ReplicationSlots.MAX_BUSY_STORES,
-                limit -> slots.lease(limit, LEASE),
+                concurrency * ReplicationPlaces.MAX_BUSY_STORES,
+                limit -> places.lease(limit, LEASE),
                 version -> {
                     try {
                         copyKey(version);
                     } finally {
-                        slots.release(version);
+                        places.release(version);
                     }
                 });
     }

@@ -24,9 +24,9 @@ public final class TargetBucketPreparer {
     private static final int NOT_FOUND = 404;
     private static final Duration HEALTH_TIMEOUT = Duration.ofSeconds(10);
 
-    private final ReplicationTargetS3Clients clients;
+    private final TargetClients clients;
 
-    TargetBucketPreparer(ReplicationTargetS3Clients clients) {
+    TargetBucketPreparer(TargetClients clients) {
         this.clients = clients;
     }
 

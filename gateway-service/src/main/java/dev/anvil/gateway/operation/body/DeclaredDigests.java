@@ -15,40 +15,40 @@ import org.jspecify.annotations.Nullable;
  */
 record DeclaredDigests(
         OptionalLong length,
-        PayloadSigningMode verification,
+        PayloadSigningMode signingMode,
         byte @Nullable [] md5,
         @Nullable DeclaredChecksum checksum) {
     private static final int MD5_BYTES = 16;
 
-    static DeclaredDigests parse(RequestHeaders headers, PayloadSigningMode verification) {
+    static DeclaredDigests parse(RequestHeaders headers, PayloadSigningMode signingMode) {
         return new DeclaredDigests(
-                length(headers, verification),
-                verification,
+                length(headers, signingMode),
+                signingMode,
                 headers.first("content-md5").map(DeclaredDigests::md5).orElse(null),
                 DeclaredChecksum.parse(headers).orElse(null));
     }
 
     /** For requests whose checksum headers do not refer to their body. */
-    static DeclaredDigests withoutChecksum(RequestHeaders headers, PayloadSigningMode verification) {
+    static DeclaredDigests withoutChecksum(RequestHeaders headers, PayloadSigningMode signingMode) {
         return new DeclaredDigests(
-                length(headers, verification),
-                verification,
+                length(headers, signingMode),
+                signingMode,
                 headers.first("content-md5").map(DeclaredDigests::md5).orElse(null),
                 null);
     }
 
     boolean isChunked() {
-        return isChunked(verification);
+        return isChunked(signingMode);
     }
 
-    private static boolean isChunked(PayloadSigningMode verification) {
-        return verification instanceof PayloadSigningMode.SignedChunks
-                || verification instanceof PayloadSigningMode.UnsignedChunks;
+    private static boolean isChunked(PayloadSigningMode signingMode) {
+        return signingMode instanceof PayloadSigningMode.SignedChunks
+                || signingMode instanceof PayloadSigningMode.UnsignedChunks;
     }
 
-    private static OptionalLong length(RequestHeaders headers, PayloadSigningMode verification) {
+    private static OptionalLong length(RequestHeaders headers, PayloadSigningMode signingMode) {
         Optional<String> length =
-                headers.first(isChunked(verification) ? "x-amz-decoded-content-length" : "content-length");
+                headers.first(isChunked(signingMode) ? "x-amz-decoded-content-length" : "content-length");
         try {
             return length.map(Long::parseLong)
                     .filter(value -> value >= 0)

@@ -12,7 +12,7 @@ final class DigestThread {
     /** The number of blocks is limited already; this limits the chunk boundaries between them. */
     private static final int MAX_QUEUED = 64;
 
-    sealed interface Event permits SharedDigestInputBuffer, ChunkEnd, End {}
+    sealed interface Event permits DigestBlock, ChunkEnd, End {}
 
     record ChunkEnd(String signature) implements Event {}
 
@@ -47,7 +47,7 @@ final class DigestThread {
         rethrow();
         try {
             switch (event) {
-                case SharedDigestInputBuffer _ -> pending.incrementAndGet();
+                case DigestBlock _ -> pending.incrementAndGet();
                 case ChunkEnd _ -> {}
                 case End _ -> ending = true;
             }
@@ -95,7 +95,7 @@ final class DigestThread {
      */
     private boolean handle(Event event) {
         switch (event) {
-            case SharedDigestInputBuffer block -> {
+            case DigestBlock block -> {
                 try {
                     runUnlessFailed(() -> {
                         digest.allowBatching();

@@ -36,7 +36,7 @@ final class DigestVerifyingStream extends BodyStream {
         this.pipeline = pipeline;
         this.chunked = declared.isChunked()
                 ? new AwsChunkedStream(
-                        raw, declared.verification() instanceof PayloadSigningMode.SignedChunks, pipeline::endChunk)
+                        raw, declared.signingMode() instanceof PayloadSigningMode.SignedChunks, pipeline::endChunk)
                 : null;
         this.source = chunked == null ? raw : chunked;
     }
@@ -101,7 +101,7 @@ final class DigestVerifyingStream extends BodyStream {
     }
 
     private void verifyTrailerSignature(AwsChunkedStream stream) {
-        if (declared.verification() instanceof PayloadSigningMode.SignedChunks signed && signed.trailing()) {
+        if (declared.signingMode() instanceof PayloadSigningMode.SignedChunks signed && signed.trailing()) {
             String signature = stream.trailers().get(TRAILER_SIGNATURE);
             if (signature == null) {
                 throw new S3ErrorException(S3ErrorCode.MALFORMED_TRAILER);
@@ -111,7 +111,7 @@ final class DigestVerifyingStream extends BodyStream {
     }
 
     private void verifyWholeHash() {
-        if (declared.verification() instanceof PayloadSigningMode.WholeHash hash
+        if (declared.signingMode() instanceof PayloadSigningMode.WholeHash hash
                 && !MessageDigest.isEqual(hash.bytes(), digests.sha256())) {
             throw new S3ErrorException(S3ErrorCode.X_AMZ_CONTENT_SHA256_MISMATCH)
                     .with("ClientComputedContentSHA256", HexFormat.of().formatHex(hash.bytes()))

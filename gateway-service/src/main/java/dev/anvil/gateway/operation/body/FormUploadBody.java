@@ -28,7 +28,7 @@ public final class FormUploadBody implements RequestBody, AutoCloseable {
         this.maxLength = maxLength;
         DeclaredDigests fromFields = DeclaredDigests.parse(fields, new PayloadSigningMode.Unsigned());
         this.declared = new DeclaredDigests(
-                OptionalLong.empty(), fromFields.verification(), fromFields.md5(), fromFields.checksum());
+                OptionalLong.empty(), fromFields.signingMode(), fromFields.md5(), fromFields.checksum());
         this.pool = pool;
     }
 

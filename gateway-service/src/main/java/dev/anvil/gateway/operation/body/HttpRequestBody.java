@@ -29,17 +29,16 @@ public final class HttpRequestBody implements RequestBody, AutoCloseable {
 
     private final Source source;
     private final RequestHeaders headers;
-    private final PayloadSigningMode verification;
+    private final PayloadSigningMode signingMode;
     private final BodyBufferPool pool;
     private @Nullable DeclaredDigests declared;
     private @Nullable DigestVerifyingStream opened;
     private @Nullable FailureTrackingInputStream forwarded;
 
-    public HttpRequestBody(
-            Source source, RequestHeaders headers, PayloadSigningMode verification, BodyBufferPool pool) {
+    public HttpRequestBody(Source source, RequestHeaders headers, PayloadSigningMode signingMode, BodyBufferPool pool) {
         this.source = source;
         this.headers = headers;
-        this.verification = verification;
+        this.signingMode = signingMode;
         this.pool = pool;
     }
 
@@ -82,17 +81,17 @@ public final class HttpRequestBody implements RequestBody, AutoCloseable {
 
     @Override
     public <T> T readDocumentWithoutChecksum(int limit, Function<InputStream, T> parser) {
-        return readDocument(DeclaredDigests.withoutChecksum(headers, verification), limit, parser);
+        return readDocument(DeclaredDigests.withoutChecksum(headers, signingMode), limit, parser);
     }
 
     private <T> T readDocument(DeclaredDigests declared, int limit, Function<InputStream, T> parser) {
         if (declared.length().orElse(0) > limit) {
-            throw SizeLimitedDocumentStream.tooLong(limit);
+            throw DocumentStream.tooLong(limit);
         }
         if (declared.length().isEmpty() && !headers.contains("transfer-encoding")) {
             return parser.apply(InputStream.nullInputStream());
         }
-        try (SizeLimitedDocumentStream document = new SizeLimitedDocumentStream(open(declared, Set.of()), limit)) {
+        try (DocumentStream document = new DocumentStream(open(declared, Set.of()), limit)) {
             T parsed;
             try {
                 parsed = parser.apply(document);
@@ -134,7 +133,7 @@ public final class HttpRequestBody implements RequestBody, AutoCloseable {
     }
 
     private DeclaredDigests declaredDigests() {
-        DeclaredDigests parsed = declared == null ? DeclaredDigests.parse(headers, verification) : declared;
+        DeclaredDigests parsed = declared == null ? DeclaredDigests.parse(headers, signingMode) : declared;
         declared = parsed;
         return parsed;
     }

@@ -22,7 +22,7 @@ final class ParallelDigests implements DigestPipeline {
     private final BodyBufferPool pool;
     private final List<DigestThread> threads;
     private final Semaphore freeBlocks = new Semaphore(BLOCKS);
-    private @Nullable SharedDigestInputBuffer currentBlock;
+    private @Nullable DigestBlock currentBlock;
 
     ParallelDigests(BodyBufferPool pool, List<Digest> digests) {
         this.pool = pool;
@@ -38,7 +38,7 @@ final class ParallelDigests implements DigestPipeline {
         int position = offset;
         int remaining = length;
         while (remaining > 0) {
-            SharedDigestInputBuffer block = currentBlock == null ? newBlock() : currentBlock;
+            DigestBlock block = currentBlock == null ? newBlock() : currentBlock;
             int copied = block.fill(bytes, position, remaining);
             position += copied;
             remaining -= copied;
@@ -72,13 +72,13 @@ final class ParallelDigests implements DigestPipeline {
         }
     }
 
-    private SharedDigestInputBuffer newBlock() throws IOException {
+    private DigestBlock newBlock() throws IOException {
         try {
             freeBlocks.acquire();
         } catch (InterruptedException _) {
             throw interrupted();
         }
-        SharedDigestInputBuffer block = new SharedDigestInputBuffer(pool.acquire(), threads.size(), bytes -> {
+        DigestBlock block = new DigestBlock(pool.acquire(), threads.size(), bytes -> {
             pool.release(bytes);
             freeBlocks.release();
         });
@@ -87,7 +87,7 @@ final class ParallelDigests implements DigestPipeline {
     }
 
     private void submitBlock() throws IOException {
-        SharedDigestInputBuffer block = currentBlock;
+        DigestBlock block = currentBlock;
         if (block != null) {
             currentBlock = null;
             submit(block);

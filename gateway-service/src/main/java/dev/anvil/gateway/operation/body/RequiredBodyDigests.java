@@ -24,10 +24,10 @@ final class RequiredBodyDigests {
         if (declaredChecksum != null) {
             add(declaredChecksum.algorithm());
         }
-        if (declared.verification() instanceof PayloadSigningMode.WholeHash) {
+        if (declared.signingMode() instanceof PayloadSigningMode.WholeHash) {
             add(Checksum.Algorithm.SHA256);
         }
-        this.chunks = declared.verification() instanceof PayloadSigningMode.SignedChunks signed
+        this.chunks = declared.signingMode() instanceof PayloadSigningMode.SignedChunks signed
                 ? new ChunkSignatureDigest(signed.verifier())
                 : null;
     }

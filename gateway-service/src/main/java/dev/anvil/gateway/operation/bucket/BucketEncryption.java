@@ -3,7 +3,7 @@ package dev.anvil.gateway.operation.bucket;
 import dev.anvil.catalogue.attribute.EncryptionContext;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.bucket.BucketSetting;
-import dev.anvil.gateway.backend.cache.ParsedBucketSettingsCache;
+import dev.anvil.gateway.backend.cache.ParsedSettings;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.xml.XmlElement;
@@ -22,9 +22,8 @@ import java.util.stream.Stream;
  */
 public record BucketEncryption(
         Optional<RequestedEncryption> byDefault, boolean bucketKey, Optional<BlockedType> blockedType) {
-    private static final ParsedBucketSettingsCache<Optional<BucketEncryption>> SETTINGS =
-            new ParsedBucketSettingsCache<>(bucket -> bucket.setting(BucketSetting.ENCRYPTION)
-                    .map(document -> parse(document.getBytes(StandardCharsets.UTF_8))));
+    private static final ParsedSettings<Optional<BucketEncryption>> SETTINGS = new ParsedSettings<>(bucket ->
+            bucket.setting(BucketSetting.ENCRYPTION).map(document -> parse(document.getBytes(StandardCharsets.UTF_8))));
 
     /** The values of {@code BlockedEncryptionTypes}. */
     public enum BlockedType {

@@ -4,7 +4,7 @@ import dev.anvil.catalogue.attribute.Retention;
 import dev.anvil.catalogue.attribute.RetentionMode;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.bucket.BucketSetting;
-import dev.anvil.gateway.backend.cache.ParsedBucketSettingsCache;
+import dev.anvil.gateway.backend.cache.ParsedSettings;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.xml.XmlElement;
@@ -23,8 +23,8 @@ public record BucketObjectLock(@Nullable DefaultRetention rule) {
     private static final int MAX_DAYS = 36_500;
     private static final int MAX_YEARS = 100;
 
-    private static final ParsedBucketSettingsCache<Optional<BucketObjectLock>> PARSED =
-            new ParsedBucketSettingsCache<>(bucket -> bucket.setting(BucketSetting.OBJECT_LOCK)
+    private static final ParsedSettings<Optional<BucketObjectLock>> PARSED =
+            new ParsedSettings<>(bucket -> bucket.setting(BucketSetting.OBJECT_LOCK)
                     .map(document -> parse(document.getBytes(StandardCharsets.UTF_8))));
 
     /** The configuration without a default retention. */

@@ -3,8 +3,8 @@ package dev.anvil.gateway.operation.bucket;
 import dev.anvil.catalogue.attribute.Encryption;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.operation.encryption.DataKey;
-import dev.anvil.gateway.operation.encryption.NewObjectDataKey;
-import dev.anvil.gateway.operation.encryption.ObjectDataKeyFactory;
+import dev.anvil.gateway.operation.encryption.DataKeyFactory;
+import dev.anvil.gateway.operation.encryption.NewDataKey;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 
@@ -17,18 +17,18 @@ public final class CustomerKey implements RequestedEncryption {
     }
 
     @Override
-    public NewObjectDataKey createDataKey(ObjectDataKeyFactory dataKeys, Bucket bucket) {
+    public NewDataKey createDataKey(DataKeyFactory dataKeys, Bucket bucket) {
         check(dataKeys, bucket);
         return dataKeys.create(bytes);
     }
 
     @Override
-    public void check(ObjectDataKeyFactory dataKeys, Bucket bucket) {
+    public void check(DataKeyFactory dataKeys, Bucket bucket) {
         BucketEncryption.requireCustomerKeysAllowed(bucket);
     }
 
     /** Returns the data key of stored content, or throws if it was encrypted with another key. */
-    public DataKey dataKey(ObjectDataKeyFactory dataKeys, Encryption.CustomerKeyCheck stored) {
+    public DataKey dataKey(DataKeyFactory dataKeys, Encryption.CustomerKeyCheck stored) {
         if (!dataKeys.matches(stored, bytes)) {
             throw new S3ErrorException(
                     S3ErrorCode.INVALID_REQUEST,

@@ -3,8 +3,8 @@ package dev.anvil.gateway.operation.bucket;
 import dev.anvil.catalogue.attribute.EncryptionContext;
 import dev.anvil.catalogue.attribute.KmsKeyReference;
 import dev.anvil.catalogue.bucket.Bucket;
-import dev.anvil.gateway.operation.encryption.NewObjectDataKey;
-import dev.anvil.gateway.operation.encryption.ObjectDataKeyFactory;
+import dev.anvil.gateway.operation.encryption.DataKeyFactory;
+import dev.anvil.gateway.operation.encryption.NewDataKey;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import java.util.Optional;
@@ -24,21 +24,21 @@ public sealed interface RequestedEncryption permits RequestedEncryption.SseS3, R
     }
 
     /** Creates a data key. Named keys belong to the bucket's owner, not to the writer. */
-    NewObjectDataKey createDataKey(ObjectDataKeyFactory dataKeys, Bucket bucket);
+    NewDataKey createDataKey(DataKeyFactory dataKeys, Bucket bucket);
 
     /** Throws if the key does not exist, or the bucket does not accept it. */
-    void check(ObjectDataKeyFactory dataKeys, Bucket bucket);
+    void check(DataKeyFactory dataKeys, Bucket bucket);
 
     /** Encryption with the key of the installation. */
     record SseS3() implements RequestedEncryption {
         @Override
-        public NewObjectDataKey createDataKey(ObjectDataKeyFactory dataKeys, Bucket bucket) {
+        public NewDataKey createDataKey(DataKeyFactory dataKeys, Bucket bucket) {
             return dataKeys.create();
         }
 
         /** Checks nothing, because the request names no key. Uploads fail if the installation has none. */
         @Override
-        public void check(ObjectDataKeyFactory dataKeys, Bucket bucket) {}
+        public void check(DataKeyFactory dataKeys, Bucket bucket) {}
     }
 
     /**
@@ -48,16 +48,16 @@ public sealed interface RequestedEncryption permits RequestedEncryption.SseS3, R
      */
     record SseKms(Optional<String> name, EncryptionContext context, boolean bucketKey) implements RequestedEncryption {
         @Override
-        public NewObjectDataKey createDataKey(ObjectDataKeyFactory dataKeys, Bucket bucket) {
+        public NewDataKey createDataKey(DataKeyFactory dataKeys, Bucket bucket) {
             return dataKeys.create(key(dataKeys, bucket), context, bucketKey);
         }
 
         @Override
-        public void check(ObjectDataKeyFactory dataKeys, Bucket bucket) {
+        public void check(DataKeyFactory dataKeys, Bucket bucket) {
             key(dataKeys, bucket);
         }
 
-        private KmsKeyReference key(ObjectDataKeyFactory dataKeys, Bucket bucket) {
+        private KmsKeyReference key(DataKeyFactory dataKeys, Bucket bucket) {
             String keyName = name.or(dataKeys::defaultKeyName)
                     .orElseThrow(() -> new S3ErrorException(
                             S3ErrorCode.INVALID_ARGUMENT,

@@ -1,6 +1,6 @@
 package dev.anvil.gateway.operation.content;
 
-import dev.anvil.blob.BlobIoFactory;
+import dev.anvil.blob.BlobIo;
 import dev.anvil.blob.BlobIoStatistics;
 import dev.anvil.blob.BlobIoStatistics.Event;
 import dev.anvil.blob.ShardFailure;
@@ -15,7 +15,7 @@ import org.springframework.stereotype.Component;
 final class BlobMeters implements MeterBinder {
     private final BlobIoStatistics statistics;
 
-    BlobMeters(BlobIoFactory blobs) {
+    BlobMeters(BlobIo blobs) {
         this.statistics = blobs.statistics();
     }
 

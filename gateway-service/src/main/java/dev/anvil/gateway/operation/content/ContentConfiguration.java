@@ -1,16 +1,16 @@
 package dev.anvil.gateway.operation.content;
 
-import dev.anvil.blob.BlobIoFactory;
+import dev.anvil.blob.BlobIo;
 import dev.anvil.blob.BlobIoSettings;
 import dev.anvil.blob.BlobReader;
 import dev.anvil.blob.BlobWriter;
 import dev.anvil.blob.BufferPool;
 import dev.anvil.blob.CodingKernelSettingParser;
 import dev.anvil.blob.peer.GrpcDrivesClient;
-import dev.anvil.erasure.ErasureCoderFactory;
+import dev.anvil.erasure.ErasureCoding;
 import dev.anvil.gateway.backend.cluster.MembershipDriveAddresses;
 import dev.anvil.gateway.backend.cluster.PlacementViewSource;
-import dev.anvil.model.CatalogueIdAndEpoch;
+import dev.anvil.model.CatalogueStamp;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.membership.MembershipLink;
 import dev.anvil.runtime.memory.MemoryArea;
@@ -48,7 +48,7 @@ class ContentConfiguration {
             MembershipLink membership,
             PlacementViewSource placement,
             BufferPool buffers,
-            Supplier<Optional<CatalogueIdAndEpoch>> catalogueStamp) {
+            Supplier<Optional<CatalogueStamp>> catalogueStamp) {
         return new GrpcDrivesClient(
                 channels,
                 new MembershipDriveAddresses(membership::current, placement),
@@ -58,8 +58,8 @@ class ContentConfiguration {
     }
 
     @Bean
-    ErasureCoderFactory erasureCoding(ContentSettings settings, MeterRegistry meters) {
-        ErasureCoderFactory coding = CodingKernelSettingParser.coding(settings.coder());
+    ErasureCoding erasureCoding(ContentSettings settings, MeterRegistry meters) {
+        ErasureCoding coding = CodingKernelSettingParser.coding(settings.coder());
         Gauge.builder("anvil.coder", () -> 1)
                 .description("Always 1; the label is the erasure coder in use")
                 .tag("coder", coding.name())
@@ -69,17 +69,17 @@ class ContentConfiguration {
     }
 
     @Bean
-    BlobIoFactory blobIo(GrpcDrivesClient drives, ErasureCoderFactory coding, BufferPool buffers, InstantSource clock) {
-        return new BlobIoFactory(drives, coding, BlobIoSettings.DEFAULT, buffers, clock);
+    BlobIo blobIo(GrpcDrivesClient drives, ErasureCoding coding, BufferPool buffers, InstantSource clock) {
+        return new BlobIo(drives, coding, BlobIoSettings.DEFAULT, buffers, clock);
     }
 
     @Bean
-    BlobWriter blobWriter(BlobIoFactory blobs) {
+    BlobWriter blobWriter(BlobIo blobs) {
         return blobs.writer();
     }
 
     @Bean
-    BlobReader blobReader(BlobIoFactory blobs) {
+    BlobReader blobReader(BlobIo blobs) {
         return blobs.reader();
     }
 }

@@ -12,7 +12,7 @@ import dev.anvil.catalogue.blob.BlobStatus;
 import dev.anvil.gateway.backend.cluster.PlacementViewSource;
 import dev.anvil.gateway.operation.encryption.DataKey;
 import dev.anvil.gateway.operation.encryption.DecryptingSink;
-import dev.anvil.gateway.operation.encryption.EncryptedRangeCalculator;
+import dev.anvil.gateway.operation.encryption.EncryptedRanges;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.ByteRange;
@@ -47,19 +47,19 @@ public final class ContentReader {
     private final BlobReader reader;
     private final ObjectCatalogue objects;
     private final DamageListener damageListener;
-    private final LongReadBlobPinRenewer longReadPins;
+    private final PinRenewer pinRenewer;
     private final PlacementViewSource views;
 
     public ContentReader(
             BlobReader reader,
             ObjectCatalogue objects,
             DamageListener damageListener,
-            LongReadBlobPinRenewer longReadPins,
+            PinRenewer pinRenewer,
             PlacementViewSource views) {
         this.reader = reader;
         this.objects = objects;
         this.damageListener = damageListener;
-        this.longReadPins = longReadPins;
+        this.pinRenewer = pinRenewer;
         this.views = views;
     }
 
@@ -119,7 +119,7 @@ public final class ContentReader {
     public void read(ObjectVersion version, @Nullable DataKey key, ByteRange range, OutputStream out)
             throws IOException {
         Progress progress = new Progress(range, out);
-        try (LongReadBlobPinRenewer.RunningRead _ = longReadPins.begin(version)) {
+        try (PinRenewer.RunningRead _ = pinRenewer.begin(version)) {
             for (PartLayout part : version.parts()) {
                 read(part, key, progress);
             }
@@ -140,7 +140,7 @@ public final class ContentReader {
 
     /** Returns the range of the version as a stream, which is read ahead. Closing the stream ends the read. */
     public InputStream open(ObjectVersion version, @Nullable DataKey key, ByteRange range) {
-        return OutputToInputStreamPipe.start(out -> read(version, key, range, out));
+        return ContentPipe.start(out -> read(version, key, range, out));
     }
 
     private List<PartLayout> layouts(ObjectBlobOffsets later, int from) {
@@ -198,7 +198,7 @@ public final class ContentReader {
     private void readRest(PartLayout part, BlobLayout blob, @Nullable DataKey key, Progress progress)
             throws IOException {
         long from = Math.max(progress.next, part.offset());
-        long to = Math.min(progress.end, part.offset() + EncryptedRangeCalculator.contentLength(blob, key != null));
+        long to = Math.min(progress.end, part.offset() + EncryptedRanges.contentLength(blob, key != null));
         if (from >= to) {
             return;
         }

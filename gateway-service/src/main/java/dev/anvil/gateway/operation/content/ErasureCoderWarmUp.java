@@ -1,6 +1,6 @@
 package dev.anvil.gateway.operation.content;
 
-import dev.anvil.erasure.ErasureCoderFactory;
+import dev.anvil.erasure.ErasureCoding;
 import dev.anvil.model.RedundancyScheme;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -24,7 +24,7 @@ final class ErasureCoderWarmUp implements ApplicationRunner {
 
     private final CompletableFuture<Void> done;
 
-    ErasureCoderWarmUp(ErasureCoderFactory coding) {
+    ErasureCoderWarmUp(ErasureCoding coding) {
         done = CompletableFuture.runAsync(
                 () -> SCHEMES.forEach(scheme -> coding.warmUp(scheme.data(), scheme.parity())),
                 work -> Thread.ofPlatform().daemon().name("coder-warm-up").start(work));

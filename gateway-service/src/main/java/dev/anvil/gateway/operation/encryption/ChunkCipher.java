@@ -13,7 +13,7 @@ import javax.crypto.spec.SecretKeySpec;
  */
 final class ChunkCipher {
     private static final int NONCE_BYTES = 12;
-    private static final int TAG_BITS = EncryptedRangeCalculator.TAG_BYTES * Byte.SIZE;
+    private static final int TAG_BITS = EncryptedRanges.TAG_BYTES * Byte.SIZE;
 
     private final SecretKeySpec key;
     private final Cipher cipher;

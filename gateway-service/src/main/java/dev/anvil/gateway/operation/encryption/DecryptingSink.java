@@ -18,8 +18,8 @@ public final class DecryptingSink {
     private final long lastChunk;
     private final long encryptedLength;
     private final Receiver receiver;
-    private final byte[] encrypted = new byte[EncryptedRangeCalculator.ENCRYPTED_BYTES];
-    private final byte[] plain = new byte[EncryptedRangeCalculator.ENCRYPTED_BYTES];
+    private final byte[] encrypted = new byte[EncryptedRanges.ENCRYPTED_BYTES];
+    private final byte[] plain = new byte[EncryptedRanges.ENCRYPTED_BYTES];
 
     private long chunk;
     private int buffered;
@@ -27,11 +27,11 @@ public final class DecryptingSink {
     DecryptingSink(ChunkCipher cipher, long encryptedLength, ByteRange range, Receiver receiver) {
         this.cipher = cipher;
         this.range = range;
-        this.encryptedRange = EncryptedRangeCalculator.encryptedRange(range, encryptedLength);
+        this.encryptedRange = EncryptedRanges.encryptedRange(range, encryptedLength);
         this.encryptedLength = encryptedLength;
-        this.lastChunk = EncryptedRangeCalculator.chunkCount(EncryptedRangeCalculator.plainLength(encryptedLength)) - 1;
+        this.lastChunk = EncryptedRanges.chunkCount(EncryptedRanges.plainLength(encryptedLength)) - 1;
         this.receiver = receiver;
-        this.chunk = EncryptedRangeCalculator.firstChunk(range);
+        this.chunk = EncryptedRanges.firstChunk(range);
     }
 
     /** Returns the range of the encrypted data that the caller must write to this sink. */
@@ -41,8 +41,8 @@ public final class DecryptingSink {
 
     public void write(ByteBuffer bytes) throws IOException {
         while (bytes.hasRemaining()) {
-            long remaining = encryptedLength - chunk * EncryptedRangeCalculator.ENCRYPTED_BYTES;
-            int chunkLength = (int) Math.min(EncryptedRangeCalculator.ENCRYPTED_BYTES, remaining);
+            long remaining = encryptedLength - chunk * EncryptedRanges.ENCRYPTED_BYTES;
+            int chunkLength = (int) Math.min(EncryptedRanges.ENCRYPTED_BYTES, remaining);
             int count = Math.min(bytes.remaining(), chunkLength - buffered);
             bytes.get(encrypted, buffered, count);
             buffered += count;
@@ -54,7 +54,7 @@ public final class DecryptingSink {
 
     private void decrypt() throws IOException {
         int length = cipher.decrypt(chunk, chunk == lastChunk, encrypted, buffered, plain);
-        long start = chunk * EncryptedRangeCalculator.PLAIN_BYTES;
+        long start = chunk * EncryptedRanges.PLAIN_BYTES;
         int from = (int) Math.max(0, range.offset() - start);
         int to = (int) Math.min(length, range.end() - start);
         chunk++;

@@ -9,10 +9,10 @@ import java.util.Objects;
 final class EncryptingStream extends BulkInputStream {
     private final ChunkCipher cipher;
     private final InputStream plain;
-    private final byte[] encrypted = new byte[EncryptedRangeCalculator.ENCRYPTED_BYTES];
+    private final byte[] encrypted = new byte[EncryptedRanges.ENCRYPTED_BYTES];
 
-    private byte[] current = new byte[EncryptedRangeCalculator.PLAIN_BYTES];
-    private byte[] ahead = new byte[EncryptedRangeCalculator.PLAIN_BYTES];
+    private byte[] current = new byte[EncryptedRanges.PLAIN_BYTES];
+    private byte[] ahead = new byte[EncryptedRanges.PLAIN_BYTES];
     private int currentLength = -1;
     private int from;
     private int to;

@@ -13,15 +13,14 @@ import org.springframework.core.env.Environment;
 @EnableConfigurationProperties(EncryptionSettings.class)
 class EncryptionConfiguration {
     @Bean
-    InstallationEncryptionKeys installationKeys(EncryptionSettings settings, ObjectProvider<LiveSecrets> secrets) {
-        InstallationEncryptionKeys keys = settings.installationKeys();
+    InstallationKeys installationKeys(EncryptionSettings settings, ObjectProvider<LiveSecrets> secrets) {
+        InstallationKeys keys = settings.installationKeys();
         secrets.ifAvailable(live -> live.watchEncryptionKeys(keys::set));
         return keys;
     }
 
     @Bean
-    VaultKeyProvider keyProvider(
-            EncryptionSettings settings, InstallationEncryptionKeys keys, Environment environment) {
+    VaultKeyProvider keyProvider(EncryptionSettings settings, InstallationKeys keys, Environment environment) {
         return new VaultKeyProvider(
                 new LocalKeyProvider(keys, settings.allowedKeyNames()),
                 VaultSettings.read(name -> environment.getProperty(name, "")));
@@ -33,8 +32,7 @@ class EncryptionConfiguration {
     }
 
     @Bean
-    ObjectDataKeyFactory dataKeys(
-            EncryptionSettings settings, InstallationEncryptionKeys keys, KeyProvider keyProvider) {
-        return new ObjectDataKeyFactory(keys, keyProvider, settings.nameByDefault());
+    DataKeyFactory dataKeys(EncryptionSettings settings, InstallationKeys keys, KeyProvider keyProvider) {
+        return new DataKeyFactory(keys, keyProvider, settings.nameByDefault());
     }
 }

@@ -51,13 +51,13 @@ record EncryptionSettings(
         return names;
     }
 
-    InstallationEncryptionKeys installationKeys() {
+    InstallationKeys installationKeys() {
         List<byte[]> keys = new ArrayList<>();
         if (!installationKey.isBlank()) {
             keys.add(key("ANVIL_SECRET_ENCRYPTION_KEY", installationKey.strip()));
         }
         split(formerKeys).forEach(former -> keys.add(key("ANVIL_SECRET_DECRYPTION_KEYS", former)));
-        return new InstallationEncryptionKeys(keys);
+        return new InstallationKeys(keys);
     }
 
     private static List<String> split(String list) {

@@ -14,12 +14,12 @@ import java.util.Set;
  * can be unwrapped.
  */
 final class LocalKeyProvider implements KeyProvider {
-    private final InstallationEncryptionKeys installationKeys;
+    private final InstallationKeys installationKeys;
     private final Set<String> allowedNames;
     private final SecureRandom random = new SecureRandom();
 
     /** @param allowedNames the permitted names; if empty, any name is permitted */
-    LocalKeyProvider(InstallationEncryptionKeys installationKeys, Set<String> allowedNames) {
+    LocalKeyProvider(InstallationKeys installationKeys, Set<String> allowedNames) {
         this.installationKeys = installationKeys;
         this.allowedNames = Set.copyOf(allowedNames);
     }

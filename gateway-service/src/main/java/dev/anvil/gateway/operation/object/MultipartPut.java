@@ -18,8 +18,8 @@ import dev.anvil.gateway.operation.bucket.BucketEncryption;
 import dev.anvil.gateway.operation.bucket.CustomerKey;
 import dev.anvil.gateway.operation.bucket.RequestedEncryption;
 import dev.anvil.gateway.operation.bucket.StaleBucketRetry;
-import dev.anvil.gateway.operation.encryption.NewObjectDataKey;
-import dev.anvil.gateway.operation.encryption.ObjectDataKeyFactory;
+import dev.anvil.gateway.operation.encryption.DataKeyFactory;
+import dev.anvil.gateway.operation.encryption.NewDataKey;
 import dev.anvil.model.Checksum.Algorithm;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.VersionId;
@@ -70,14 +70,14 @@ public final class MultipartPut {
     private final ObjectPut puts;
     private final UploadCatalogue uploads;
     private final StaleBucketRetry bucketRetry;
-    private final ObjectDataKeyFactory dataKeys;
+    private final DataKeyFactory dataKeys;
     private final InstantSource clock;
 
     MultipartPut(
             ObjectPut puts,
             UploadCatalogue uploads,
             StaleBucketRetry bucketRetry,
-            ObjectDataKeyFactory dataKeys,
+            DataKeyFactory dataKeys,
             InstantSource clock) {
         this.puts = puts;
         this.uploads = uploads;
@@ -145,7 +145,7 @@ public final class MultipartPut {
      * Returns the data key of the upload, or throws if the request contradicts its encryption. With SSE-C the client
      * must send the key again, and some clients repeat the other types too.
      */
-    public @Nullable NewObjectDataKey dataKey(Bucket bucket, Upload upload, @Nullable RequestedEncryption requested) {
+    public @Nullable NewDataKey dataKey(Bucket bucket, Upload upload, @Nullable RequestedEncryption requested) {
         Encryption encryption = upload.attributes().protection().encryption();
         if (encryption instanceof Encryption.CustomerKeyCheck stored) {
             // The upload may be older than the setting.
@@ -154,7 +154,7 @@ public final class MultipartPut {
                 throw invalid("The multipart upload initiate requested encryption. Subsequent part requests must"
                         + " include the appropriate encryption parameters.");
             }
-            return new NewObjectDataKey(key.dataKey(dataKeys, stored), stored);
+            return new NewDataKey(key.dataKey(dataKeys, stored), stored);
         }
         if (requested instanceof CustomerKey) {
             throw invalid("The multipart upload initiate did not request encryption with a customer key.");

@@ -2,7 +2,7 @@ package dev.anvil.gateway.operation.object;
 
 import dev.anvil.gateway.operation.body.BodyBufferPool;
 import dev.anvil.gateway.operation.body.BodyStream;
-import dev.anvil.gateway.operation.body.DigestingBodyStreamFactory;
+import dev.anvil.gateway.operation.body.BodyStreamFactory;
 import dev.anvil.gateway.operation.body.RequestBody;
 import dev.anvil.model.Checksum.Algorithm;
 import java.io.InputStream;
@@ -32,15 +32,13 @@ public record NewContent(OptionalLong length, Set<Algorithm> checksums, Function
 
     /** Computes the digests in parallel, with buffers of the pool. */
     public static NewContent of(InputStream bytes, OptionalLong length, BodyBufferPool buffers) {
-        return new NewContent(length, Set.of(), digests -> DigestingBodyStreamFactory.open(bytes, digests, buffers));
+        return new NewContent(length, Set.of(), digests -> BodyStreamFactory.open(bytes, digests, buffers));
     }
 
     /** Computes the digests on the calling thread. */
     public static NewContent of(InputStream bytes, long length) {
         return new NewContent(
-                OptionalLong.of(length),
-                Set.of(),
-                digests -> DigestingBodyStreamFactory.openOnCallingThread(bytes, digests));
+                OptionalLong.of(length), Set.of(), digests -> BodyStreamFactory.openOnCallingThread(bytes, digests));
     }
 
     NewContent withChecksums(Set<Algorithm> other) {

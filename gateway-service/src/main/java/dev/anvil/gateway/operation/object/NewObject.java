@@ -1,6 +1,6 @@
 package dev.anvil.gateway.operation.object;
 
-import dev.anvil.catalogue.ReplicaSourceVersion;
+import dev.anvil.catalogue.Original;
 import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.bucket.Bucket;
@@ -25,7 +25,7 @@ public record NewObject(
      * @param settingsOnly whether the replica is sent only because its tags or its object lock have changed
      * @param hasTags whether the request states the tags, even if there are none
      */
-    public record Replica(ReplicaSourceVersion original, boolean settingsOnly, boolean hasTags) {}
+    public record Replica(Original original, boolean settingsOnly, boolean hasTags) {}
 
     public NewObject(Bucket bucket, ObjectKey key, ObjectAttributes attributes) {
         this(bucket, key, attributes, null, WritePreconditions.NONE, null);

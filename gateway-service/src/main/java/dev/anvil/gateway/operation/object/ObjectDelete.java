@@ -5,7 +5,7 @@ import dev.anvil.catalogue.DeletionRequest;
 import dev.anvil.catalogue.DeletionResult;
 import dev.anvil.catalogue.DeletionSucceeded;
 import dev.anvil.catalogue.ObjectCatalogue;
-import dev.anvil.catalogue.ReplicaSourceVersion;
+import dev.anvil.catalogue.Original;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.operation.bucket.StaleBucketRetry;
 import dev.anvil.gateway.security.auth.RequiredPermission;
@@ -34,7 +34,7 @@ public final class ObjectDelete {
     }
 
     public DeletionSucceeded delete(Requester requester, Bucket bucket, DeletionRequest deletion) {
-        ReplicaSourceVersion original = deletion.original();
+        Original original = deletion.original();
         if (original != null) {
             Replicas.requireVersioning(bucket);
             if (original.id().isNull()) {

@@ -10,7 +10,7 @@ import dev.anvil.gateway.operation.bucket.CustomerKey;
 import dev.anvil.gateway.operation.bucket.StaleBucketRetry;
 import dev.anvil.gateway.operation.content.ContentReader;
 import dev.anvil.gateway.operation.encryption.DataKey;
-import dev.anvil.gateway.operation.encryption.ObjectDataKeyFactory;
+import dev.anvil.gateway.operation.encryption.DataKeyFactory;
 import dev.anvil.gateway.security.auth.RequiredPermission;
 import dev.anvil.model.ByteRange;
 import dev.anvil.model.ByteSelection;
@@ -37,14 +37,10 @@ public final class ObjectGet {
 
     private final ObjectCatalogue objects;
     private final StaleBucketRetry bucketRetry;
-    private final ObjectDataKeyFactory dataKeys;
+    private final DataKeyFactory dataKeys;
     private final ContentReader reader;
 
-    ObjectGet(
-            ObjectCatalogue objects,
-            StaleBucketRetry bucketRetry,
-            ObjectDataKeyFactory dataKeys,
-            ContentReader reader) {
+    ObjectGet(ObjectCatalogue objects, StaleBucketRetry bucketRetry, DataKeyFactory dataKeys, ContentReader reader) {
         this.objects = objects;
         this.bucketRetry = bucketRetry;
         this.dataKeys = dataKeys;

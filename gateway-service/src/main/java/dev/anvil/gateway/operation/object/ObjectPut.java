@@ -6,12 +6,12 @@ import dev.anvil.catalogue.CommittedVersion;
 import dev.anvil.catalogue.ObjectCatalogue;
 import dev.anvil.catalogue.ObjectCommit;
 import dev.anvil.catalogue.ObjectVersion;
-import dev.anvil.catalogue.ReplicaSourceVersion;
+import dev.anvil.catalogue.Original;
 import dev.anvil.catalogue.UncommittedContent;
 import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.attribute.Encryption;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
-import dev.anvil.catalogue.attribute.ObjectLockAndEncryption;
+import dev.anvil.catalogue.attribute.Protection;
 import dev.anvil.catalogue.attribute.StoredChecksum;
 import dev.anvil.catalogue.attribute.StoredHttpHeader;
 import dev.anvil.catalogue.bucket.Bucket;
@@ -25,12 +25,11 @@ import dev.anvil.gateway.operation.bucket.BucketEncryption;
 import dev.anvil.gateway.operation.bucket.BucketObjectLock;
 import dev.anvil.gateway.operation.bucket.RequestedEncryption;
 import dev.anvil.gateway.operation.bucket.StaleBucketRetry;
-import dev.anvil.gateway.operation.encryption.EncryptedRangeCalculator;
-import dev.anvil.gateway.operation.encryption.NewObjectDataKey;
-import dev.anvil.gateway.operation.encryption.ObjectDataKeyFactory;
+import dev.anvil.gateway.operation.encryption.DataKeyFactory;
+import dev.anvil.gateway.operation.encryption.EncryptedRanges;
+import dev.anvil.gateway.operation.encryption.NewDataKey;
 import dev.anvil.gateway.security.admission.QuotaGuard;
 import dev.anvil.gateway.security.auth.Caller;
-import dev.anvil.model.AppId;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.BucketId;
@@ -38,6 +37,7 @@ import dev.anvil.model.Checksum.Algorithm;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.RedundancyScheme;
+import dev.anvil.model.UserId;
 import dev.anvil.model.VersionId;
 import dev.anvil.model.io.LimitedInputStream;
 import dev.anvil.placement.PlacementView;
@@ -76,9 +76,9 @@ public final class ObjectPut {
     public record Admitted(
             NewObject object,
             ObjectAttributes attributes,
-            @Nullable NewObjectDataKey dataKey,
-            @Nullable AppId writer,
-            @Nullable ReplicaSourceVersion original) {
+            @Nullable NewDataKey dataKey,
+            @Nullable UserId writer,
+            @Nullable Original original) {
         Admitted with(ObjectAttributes other) {
             return new Admitted(object, other, dataKey, writer, original);
         }
@@ -97,7 +97,7 @@ public final class ObjectPut {
     private final CatalogueAvailability catalogue;
     private final StaleBucketRetry bucketRetry;
     private final QuotaGuard quotas;
-    private final ObjectDataKeyFactory dataKeys;
+    private final DataKeyFactory dataKeys;
     private final Replicas replicas;
     private final PlacementViewSource views;
     private final BlobWriter blobs;
@@ -109,7 +109,7 @@ public final class ObjectPut {
             CatalogueAvailability catalogue,
             StaleBucketRetry bucketRetry,
             QuotaGuard quotas,
-            ObjectDataKeyFactory dataKeys,
+            DataKeyFactory dataKeys,
             Replicas replicas,
             PlacementViewSource views,
             BlobWriter blobs,
@@ -134,7 +134,7 @@ public final class ObjectPut {
     public Admitted admit(Requester requester, NewObject object, OptionalLong length) {
         requester.require(ObjectPermissions.WRITE, object.bucket(), object.key());
         requireSpace(object.bucket(), 1, length);
-        NewObjectDataKey dataKey = createDataKey(object);
+        NewDataKey dataKey = createDataKey(object);
         ObjectAttributes attributes =
                 object.attributes().with(lockOf(object).with(dataKey == null ? null : dataKey.encryption()));
         Admitted admitted = new Admitted(object, attributes, dataKey, requester.id(), null);
@@ -149,7 +149,7 @@ public final class ObjectPut {
         }
     }
 
-    private @Nullable NewObjectDataKey createDataKey(NewObject object) {
+    private @Nullable NewDataKey createDataKey(NewObject object) {
         RequestedEncryption encryption = object.encryption() == null
                 ? BucketEncryption.defaultOf(object.bucket()).orElse(null)
                 : object.encryption();
@@ -157,9 +157,9 @@ public final class ObjectPut {
     }
 
     /** Returns the lock that the request specifies, or else the default retention of the bucket. */
-    ObjectLockAndEncryption lockOf(NewObject object) {
+    Protection lockOf(NewObject object) {
         Bucket bucket = object.bucket();
-        ObjectLockAndEncryption requested = object.attributes().protection();
+        Protection requested = object.attributes().protection();
         if (requested.retention() != null || requested.legalHold() != null) {
             BucketObjectLock.require(bucket);
         }
@@ -168,7 +168,7 @@ public final class ObjectPut {
         }
         return object.statesRetention()
                 ? requested
-                : new ObjectLockAndEncryption(
+                : new Protection(
                         BucketObjectLock.defaultRetention(bucket, clock.instant()), requested.legalHold(), null);
     }
 
@@ -246,7 +246,7 @@ public final class ObjectPut {
 
     /** Writes the content to the drives and verifies its digests. */
     UncommittedContent write(
-            Bucket bucket, ObjectAttributes attributes, @Nullable NewObjectDataKey dataKey, NewContent content)
+            Bucket bucket, ObjectAttributes attributes, @Nullable NewDataKey dataKey, NewContent content)
             throws IOException {
         // Without a SHA-256, the catalogue lets no replica repair locked content. Content with a key of the client is
         // never repaired, and its digest would help to guess it.
@@ -275,7 +275,7 @@ public final class ObjectPut {
     }
 
     /** Returns when the shards are durable. Empty content has no blob. */
-    private @Nullable BlobLayout writeBlob(BodyStream body, @Nullable NewObjectDataKey dataKey) throws IOException {
+    private @Nullable BlobLayout writeBlob(BodyStream body, @Nullable NewDataKey dataKey) throws IOException {
         PushbackInputStream bytes = new PushbackInputStream(new LimitedInputStream(
                 body,
                 MAX_BYTES,
@@ -306,7 +306,7 @@ public final class ObjectPut {
     private BodyDigests verify(BodyStream body, BlobLayout blob, boolean encrypted) {
         try {
             BodyDigests digests = body.digests();
-            long expected = encrypted ? EncryptedRangeCalculator.encryptedLength(digests.length()) : digests.length();
+            long expected = encrypted ? EncryptedRanges.encryptedLength(digests.length()) : digests.length();
             if (expected != blob.length()) {
                 throw new IllegalStateException(
                         "content of " + digests.length() + " bytes was stored as " + blob.length() + " bytes");
@@ -371,7 +371,7 @@ public final class ObjectPut {
 
         /** The object is not locked before it is published, so that the batch can be discarded. */
         public Stored add(Admitted admitted, NewContent content) throws IOException {
-            ObjectLockAndEncryption unlocked = ObjectLockAndEncryption.NONE.with(admitted.encryption());
+            Protection unlocked = Protection.NONE.with(admitted.encryption());
             return store(admitted.with(admitted.attributes().with(unlocked)), content, staging);
         }
 

@@ -2,17 +2,17 @@ package dev.anvil.gateway.operation.object;
 
 import dev.anvil.catalogue.ObjectCatalogue;
 import dev.anvil.catalogue.ObjectVersion;
-import dev.anvil.catalogue.ReplicaSourceVersion;
+import dev.anvil.catalogue.Original;
 import dev.anvil.catalogue.ResolvedVersion;
 import dev.anvil.catalogue.attribute.AttributeChangeTimes;
 import dev.anvil.catalogue.attribute.Encryption;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
-import dev.anvil.catalogue.attribute.ObjectLockAndEncryption;
+import dev.anvil.catalogue.attribute.Protection;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.gateway.operation.bucket.StaleBucketRetry;
 import dev.anvil.gateway.operation.content.ContentReader;
-import dev.anvil.gateway.operation.encryption.ObjectDataKeyFactory;
+import dev.anvil.gateway.operation.encryption.DataKeyFactory;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.ByteSelection;
 import dev.anvil.model.ObjectKey;
@@ -34,13 +34,9 @@ final class Replicas {
     private final ObjectCatalogue objects;
     private final StaleBucketRetry bucketRetry;
     private final ContentReader reader;
-    private final ObjectDataKeyFactory dataKeys;
+    private final DataKeyFactory dataKeys;
 
-    Replicas(
-            ObjectCatalogue objects,
-            StaleBucketRetry bucketRetry,
-            ContentReader reader,
-            ObjectDataKeyFactory dataKeys) {
+    Replicas(ObjectCatalogue objects, StaleBucketRetry bucketRetry, ContentReader reader, DataKeyFactory dataKeys) {
         this.objects = objects;
         this.bucketRetry = bucketRetry;
         this.reader = reader;
@@ -54,7 +50,7 @@ final class Replicas {
      */
     ObjectPut.Admitted admit(Requester requester, ObjectPut.Admitted admitted, NewObject.Replica replica) {
         NewObject object = admitted.object();
-        ReplicaSourceVersion original = replica.original();
+        Original original = replica.original();
         ResolvedVersion stored = find(object, original);
         if (stored == null && replica.settingsOnly()) {
             throw RefusalReason.PRECONDITION_FAILED.failure("the version was deleted here");
@@ -77,8 +73,7 @@ final class Replicas {
     }
 
     /** The blobs that replace lost ones are encrypted with the data key of the stored version. */
-    private ObjectPut.Admitted asRepair(
-            ObjectPut.Admitted admitted, ReplicaSourceVersion original, ObjectVersion stored) {
+    private ObjectPut.Admitted asRepair(ObjectPut.Admitted admitted, Original original, ObjectVersion stored) {
         Encryption encryption = stored.attributes().protection().encryption();
         BlobId lost = stored.blobs().findFirst().orElse(null);
         return new ObjectPut.Admitted(
@@ -86,7 +81,7 @@ final class Replicas {
                 admitted.attributes().with(admitted.attributes().protection().with(encryption)),
                 dataKeys.reuse(encryption),
                 admitted.writer(),
-                new ReplicaSourceVersion(original.id(), original.modified(), false, lost));
+                new Original(original.id(), original.modified(), false, lost));
     }
 
     /** Merges the tags and the object lock of the request with those of the stored replica, which it returns. */
@@ -102,7 +97,7 @@ final class Replicas {
         return version;
     }
 
-    private @Nullable ResolvedVersion find(NewObject object, ReplicaSourceVersion original) {
+    private @Nullable ResolvedVersion find(NewObject object, Original original) {
         // A bucket that never had versioning accepts replicas without a version id, and keeps the newest one.
         if (object.bucket().versioning() != Versioning.OFF || !original.id().isNull()) {
             requireVersioning(object.bucket());
@@ -137,7 +132,7 @@ final class Replicas {
     }
 
     /** All versions from before versioning have the same id. The newest of them is kept. */
-    private static boolean isReplacedBy(ReplicaSourceVersion original, ResolvedVersion stored) {
+    private static boolean isReplacedBy(Original original, ResolvedVersion stored) {
         Instant modified = original.modified();
         return original.id().equals(VersionId.NULL)
                 && modified != null
@@ -145,7 +140,7 @@ final class Replicas {
     }
 
     /** An older object from before versioning does not change the settings of the newer one. */
-    private static boolean isOriginal(ReplicaSourceVersion original, ObjectVersion stored) {
+    private static boolean isOriginal(Original original, ObjectVersion stored) {
         Instant modified = original.modified();
         return !original.id().equals(VersionId.NULL)
                 || modified == null
@@ -160,7 +155,7 @@ final class Replicas {
         ObjectAttributes legalHold = sent.protection().legalHold() != null ? sent : stored.attributes();
         ObjectAttributes settings = ObjectAttributes.NONE
                 .withTags(tags.tags())
-                .with(new ObjectLockAndEncryption(
+                .with(new Protection(
                         retention.protection().retention(),
                         legalHold.protection().legalHold(),
                         null))

@@ -3,8 +3,8 @@ package dev.anvil.gateway.operation.object;
 import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.security.auth.RequiredPermission;
-import dev.anvil.model.AppId;
 import dev.anvil.model.ObjectKey;
+import dev.anvil.model.UserId;
 import dev.anvil.s3.error.S3ErrorException;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public interface Requester {
     /** Returns the user who is recorded as the writer, or null if there is none. */
     @Nullable
-    AppId id();
+    UserId id();
 
     /** Throws if the permission is denied. A decision that depends on the object may wait for {@link #confirm}. */
     void require(RequiredPermission permission, Bucket bucket, ObjectKey key);

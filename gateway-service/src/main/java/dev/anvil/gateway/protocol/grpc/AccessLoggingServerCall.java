@@ -5,7 +5,7 @@ import dev.anvil.gateway.security.accesslog.ConsoleRequestFilter;
 import dev.anvil.gateway.security.accesslog.GatewayAccessLogEntry;
 import dev.anvil.gateway.security.accesslog.RecentRequest;
 import dev.anvil.gateway.security.accesslog.RecentRequestRecorder;
-import dev.anvil.gateway.security.accesslog.TransferredBytesMetrics;
+import dev.anvil.gateway.security.accesslog.TrafficMeters;
 import dev.anvil.gateway.security.auth.Denial;
 import dev.anvil.runtime.failure.GrpcStatusConverter;
 import dev.anvil.runtime.request.RequestIdContext;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class AccessLoggingServerCall<ReqT, RespT> extends SimpleForwardingServerCall<ReqT, RespT> {
     private static final Attributes.Key<AccessLoggingServerCall<?, ?>> KEY = Attributes.Key.create("anvil-logged-call");
 
-    private final TransferredBytesMetrics traffic;
+    private final TrafficMeters traffic;
     private final RecentRequestRecorder recent;
     private final @Nullable String userAgent;
     private final Attributes attributes;
@@ -41,7 +41,7 @@ final class AccessLoggingServerCall<ReqT, RespT> extends SimpleForwardingServerC
     AccessLoggingServerCall(
             ServerCall<ReqT, RespT> call,
             @Nullable String userAgent,
-            TransferredBytesMetrics traffic,
+            TrafficMeters traffic,
             RecentRequestRecorder recent) {
         super(call);
         this.userAgent = userAgent;
@@ -100,7 +100,7 @@ final class AccessLoggingServerCall<ReqT, RespT> extends SimpleForwardingServerC
                 peerAddress(attributes),
                 authenticated == null
                         ? GatewayAccessLogEntry.UNKNOWN
-                        : GatewayAccessLogEntry.callerName(authenticated.app()),
+                        : GatewayAccessLogEntry.callerName(authenticated.user()),
                 "gRPC",
                 GrpcAccessLogFields.path(request),
                 operation,
@@ -118,11 +118,11 @@ final class AccessLoggingServerCall<ReqT, RespT> extends SimpleForwardingServerC
         if (request != null
                 && authenticated != null
                 && !entry.path().equals(GatewayAccessLogEntry.UNKNOWN)
-                && recent.accepts(entry.status(), authenticated.app(), entry.client())
+                && recent.accepts(entry.status(), authenticated.user(), entry.client())
                 && !ConsoleRequestFilter.omits(userAgent, operation, entry.status())) {
             recent.add(new RecentRequest(
                     entry,
-                    authenticated.app(),
+                    authenticated.user(),
                     "",
                     null,
                     GrpcAccessLogFields.field(request, "bucket_name"),

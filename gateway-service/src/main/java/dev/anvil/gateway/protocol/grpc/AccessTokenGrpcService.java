@@ -1,6 +1,6 @@
 package dev.anvil.gateway.protocol.grpc;
 
-import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
+import static dev.anvil.runtime.failure.RequestArguments.read;
 
 import dev.anvil.api.v1.AuthServiceGrpc.AuthServiceImplBase;
 import dev.anvil.api.v1.GetAccessTokenRequest;
@@ -12,7 +12,7 @@ import dev.anvil.api.v1.ListAllowedActionsResponse;
 import dev.anvil.gateway.backend.cache.CredentialLookup;
 import dev.anvil.gateway.backend.catalogue.Credential;
 import dev.anvil.gateway.security.auth.AccessKeyResolver;
-import dev.anvil.model.AppPolicy;
+import dev.anvil.model.ShortPolicy;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.signature.AccessKey;
@@ -30,11 +30,11 @@ final class AccessTokenGrpcService extends AuthServiceImplBase {
     private static final int MAX_SCOPE_CHARACTERS = 1_250;
     private static final int MAX_ACTIONS = 200;
 
-    private final JwtAccessTokenCodec tokens;
+    private final AccessTokenCodec tokens;
     private final CredentialLookup credentials;
     private final AccessKeyResolver keys;
 
-    AccessTokenGrpcService(JwtAccessTokenCodec tokens, CredentialLookup credentials, AccessKeyResolver keys) {
+    AccessTokenGrpcService(AccessTokenCodec tokens, CredentialLookup credentials, AccessKeyResolver keys) {
         this.tokens = tokens;
         this.credentials = credentials;
         this.keys = keys;
@@ -56,8 +56,8 @@ final class AccessTokenGrpcService extends AuthServiceImplBase {
         GrpcResponses.respond(
                 observer,
                 () -> GetIdentityResponse.newBuilder()
-                        .setName(ApiCaller.current().app().name())
-                        .setTenant(ApiCaller.current().app().tenant().name().toString())
+                        .setName(ApiCaller.current().user().name())
+                        .setTenant(ApiCaller.current().user().tenant().name().toString())
                         .build());
     }
 
@@ -78,7 +78,7 @@ final class AccessTokenGrpcService extends AuthServiceImplBase {
             throw ServiceFailure.invalid(
                     "a token has at most " + MAX_SCOPES + " scopes of at most " + MAX_SCOPE_CHARACTERS + " characters");
         }
-        scopes.forEach(scope -> read(scope, AppPolicy::parse));
+        scopes.forEach(scope -> read(scope, ShortPolicy::parse));
         String session = request.getSessionToken();
         Optional<AccessKey<String>> key = find(request.getClientId(), session)
                 .filter(found ->
@@ -99,17 +99,17 @@ final class AccessTokenGrpcService extends AuthServiceImplBase {
                         session.isEmpty() ? request.getClientSecret() : "",
                         scopes,
                         session))
-                .setExpiresIn(JwtAccessTokenCodec.LIFETIME.toSeconds())
+                .setExpiresIn(AccessTokenCodec.LIFETIME.toSeconds())
                 .build();
     }
 
-    /** Returns the access key with the id of its app. */
+    /** Returns the access key with the id of its user. */
     private Optional<AccessKey<String>> find(String clientId, String session) {
         if (session.isEmpty()) {
             return credentials
                     .find(clientId)
                     .filter(Credential::enabled)
-                    .map(found -> new AccessKey<>(found.secrets(), found.app().toString()));
+                    .map(found -> new AccessKey<>(found.secrets(), found.user().toString()));
         }
         try {
             return Optional.of(new AccessKey<>(keys.find(clientId, session).secrets(), ""));

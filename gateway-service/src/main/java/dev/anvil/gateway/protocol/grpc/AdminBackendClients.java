@@ -78,7 +78,7 @@ final class AdminBackendClients implements AutoCloseable {
         return tenants().getTenant(GetTenantRequest.newBuilder().setName(name).build());
     }
 
-    AppCatalogueBlockingStub apps() {
+    AppCatalogueBlockingStub users() {
         return withAuditActor(AppCatalogueGrpc.newBlockingStub(metadata));
     }
 

@@ -126,7 +126,7 @@ import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.catalogue.peer.BucketProtoConverter;
 import dev.anvil.catalogue.peer.ReplicationProtoConverter;
 import dev.anvil.catalogue.queue.ReplicationTarget;
-import dev.anvil.gateway.backend.cache.CatalogueChangeListeners;
+import dev.anvil.gateway.backend.cache.InvalidationListeners;
 import dev.anvil.gateway.backend.outbound.LocalAddressFilter;
 import dev.anvil.gateway.operation.bucket.BucketObjectLock;
 import dev.anvil.gateway.peer.TenantProtoConverter;
@@ -143,7 +143,7 @@ import dev.anvil.model.BucketName;
 import dev.anvil.model.crypto.LossConfirmation;
 import dev.anvil.model.redundancy.RedundancyReport;
 import dev.anvil.policy.PublicReadPolicyEditor;
-import dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator;
+import dev.anvil.runtime.failure.RequestArguments;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.status.RedundancyProtoConverter;
 import io.grpc.stub.StreamObserver;
@@ -163,7 +163,7 @@ final class AdminGrpcService extends AdminServiceGrpc.AdminServiceImplBase {
 
     private final AdminBackendClients backends;
     private final LockedDataGuard lockedData;
-    private final CatalogueChangeListeners changes;
+    private final InvalidationListeners listeners;
     private final PolicyExplainer policyExplainer;
     private final IamExecutor iam;
     private final IdentityProviderAdministration identityProviders;
@@ -175,15 +175,15 @@ final class AdminGrpcService extends AdminServiceGrpc.AdminServiceImplBase {
     private final BiFunction<ReplicationTarget, Boolean, ReplicationTarget> targetPreparer;
     private final DriveAdministration drives;
     private final DamagedBlobFinder damagedBlobFinder;
-    private final OrphanedShardFinder orphanedShardFinder;
-    private final NodeDrainAndRemovalHandler nodes;
+    private final GarbageFinder garbageFinder;
+    private final DrainAdministration drains;
     private final Optional<NodeInviter> inviter;
     private final Supplier<RedundancyReport> redundancy;
 
     /** See {@link AdministratorIamExecutor#execute}. */
     interface IamExecutor {
         String execute(
-                Caller.App administrator,
+                Caller.User administrator,
                 dev.anvil.gateway.backend.catalogue.Tenant account,
                 String action,
                 Map<String, String> parameters);
@@ -193,7 +193,7 @@ final class AdminGrpcService extends AdminServiceGrpc.AdminServiceImplBase {
             AdminBackendClients backends,
             LockedDataGuard lockedData,
             StorageNodeClients storageNodes,
-            CatalogueChangeListeners changes,
+            InvalidationListeners listeners,
             PolicyExplainer policyExplainer,
             IamExecutor iam,
             IdentityProviderAdministration identityProviders,
@@ -207,7 +207,7 @@ final class AdminGrpcService extends AdminServiceGrpc.AdminServiceImplBase {
             BiFunction<ReplicationTarget, Boolean, ReplicationTarget> targetPreparer) {
         this.drives = new DriveAdministration(backends, storageNodes, lockedData, redundancy);
         this.damagedBlobFinder = new DamagedBlobFinder(storageNodes);
-        this.orphanedShardFinder = new OrphanedShardFinder(storageNodes);
+        this.garbageFinder = new GarbageFinder(storageNodes);
         this.policyExplainer = policyExplainer;
         this.iam = iam;
         this.identityProviders = identityProviders;
@@ -219,10 +219,10 @@ final class AdminGrpcService extends AdminServiceGrpc.AdminServiceImplBase {
         this.inviter = inviter;
         this.redundancy = redundancy;
         this.targetPreparer = targetPreparer;
-        this.nodes = new NodeDrainAndRemovalHandler(backends, lockedData, redundancy);
+        this.drains = new DrainAdministration(backends, lockedData, redundancy);
         this.lockedData = lockedData;
         this.backends = backends;
-        this.changes = changes;
+        this.listeners = listeners;
     }
 
     @Override
@@ -231,8 +231,8 @@ final class AdminGrpcService extends AdminServiceGrpc.AdminServiceImplBase {
             return GetCallerResponse.newBuilder()
                     .setCanInviteNodes(
                             inviter.isPresent() && ApiCaller.current().adminRole() == AdminRole.SUPER_ADMIN)
-                    .setTenant(ApiCaller.current().app().tenant().name())
-                    .setArn(ApiCaller.current().app().arn())
+                    .setTenant(ApiCaller.current().user().tenant().name())
+                    .setArn(ApiCaller.current().user().arn())
                     .setAdminRole(
                             switch (ApiCaller.current().adminRole()) {
                                 case NONE -> dev.anvil.admin.v1.AdminRole.ADMIN_ROLE_NONE;
@@ -326,51 +326,51 @@ final class AdminGrpcService extends AdminServiceGrpc.AdminServiceImplBase {
 
     @Override
     public void listApps(ListAppsRequest request, StreamObserver<ListAppsResponse> observer) {
-        view(observer, () -> backends.apps().listApps(request));
+        view(observer, () -> backends.users().listApps(request));
     }
 
     @Override
     public void listAdministrators(ListAdministratorsRequest request, StreamObserver<ListAppsResponse> observer) {
-        view(observer, () -> backends.apps().listAdministrators(request));
+        view(observer, () -> backends.users().listAdministrators(request));
     }
 
     @Override
     public void getApp(GetAppRequest request, StreamObserver<App> observer) {
-        view(observer, () -> backends.apps().getApp(request));
+        view(observer, () -> backends.users().getApp(request));
     }
 
     @Override
     public void createApp(CreateAppRequest request, StreamObserver<AppWithSecret> observer) {
-        change(observer, () -> backends.apps().createApp(request));
+        change(observer, () -> backends.users().createApp(request));
     }
 
     @Override
     public void updateApp(UpdateAppRequest request, StreamObserver<App> observer) {
-        change(observer, () -> invalidate(backends.apps().updateApp(request)));
+        change(observer, () -> invalidate(backends.users().updateApp(request)));
     }
 
     @Override
     public void deleteApp(DeleteAppRequest request, StreamObserver<DeleteAppResponse> observer) {
-        // The client id of the deleted app is not known here.
-        change(observer, () -> invalidateEverything(backends.apps().deleteApp(request)));
+        // The client id of the deleted user is not known here.
+        change(observer, () -> invalidateEverything(backends.users().deleteApp(request)));
     }
 
     @Override
     public void resetSecret(ResetSecretRequest request, StreamObserver<AppWithSecret> observer) {
-        change(observer, () -> invalidate(backends.apps().resetSecret(request)));
+        change(observer, () -> invalidate(backends.users().resetSecret(request)));
     }
 
     @Override
     public void rotateSecret(RotateSecretRequest request, StreamObserver<AppWithSecret> observer) {
-        change(observer, () -> invalidate(backends.apps().rotateSecret(request)));
+        change(observer, () -> invalidate(backends.users().rotateSecret(request)));
     }
 
-    /** Apps without an administrative role can also grant policies that they have themselves. */
+    /** Users without an administrative role can also grant policies that they have themselves. */
     @Override
     public void grantPolicy(PolicyRequest request, StreamObserver<App> observer) {
         GrpcResponses.respond(observer, () -> {
             PolicyChangeCheck.require(ApiCaller.current(), request);
-            return invalidate(backends.apps().grantPolicy(request));
+            return invalidate(backends.users().grantPolicy(request));
         });
     }
 
@@ -378,19 +378,19 @@ final class AdminGrpcService extends AdminServiceGrpc.AdminServiceImplBase {
     public void revokePolicy(PolicyRequest request, StreamObserver<App> observer) {
         GrpcResponses.respond(observer, () -> {
             PolicyChangeCheck.require(ApiCaller.current(), request);
-            return invalidate(backends.apps().revokePolicy(request));
+            return invalidate(backends.users().revokePolicy(request));
         });
     }
 
     @Override
     public void testPolicy(PolicyRequest request, StreamObserver<TestPolicyResponse> observer) {
         view(observer, () -> {
-            App app = backends.apps()
+            App user = backends.users()
                     .getApp(GetAppRequest.newBuilder()
                             .setTenant(request.getTenant())
                             .setName(request.getApp())
                             .build());
-            return policyExplainer.test(app, request.getPolicy());
+            return policyExplainer.test(user, request.getPolicy());
         });
     }
 
@@ -404,7 +404,7 @@ final class AdminGrpcService extends AdminServiceGrpc.AdminServiceImplBase {
                             : AdminRole.READ_ONLY_VIEWER);
             var account = TenantProtoConverter.tenant(backends.tenant(request.getTenant()));
             return CallIamResponse.newBuilder()
-                    .setResult(iam.execute(caller.app(), account, request.getAction(), request.getParametersMap()))
+                    .setResult(iam.execute(caller.user(), account, request.getAction(), request.getParametersMap()))
                     .build();
         });
     }
@@ -585,7 +585,7 @@ final class AdminGrpcService extends AdminServiceGrpc.AdminServiceImplBase {
         change(observer, () -> {
             addresses.requirePermitted(request.getTarget().getEndpoint());
             // A wrong name must not leave a bucket in the other store.
-            var _ = IllegalArgumentExceptionTranslator.read(request.getName(), BucketName::new);
+            var _ = RequestArguments.read(request.getName(), BucketName::new);
             var _ = backends.tenant(request.getTenant());
             return backends.replications()
                     .putReplicationTarget(request.toBuilder()
@@ -632,7 +632,7 @@ final class AdminGrpcService extends AdminServiceGrpc.AdminServiceImplBase {
 
     @Override
     public void setNodeState(SetNodeStateRequest request, StreamObserver<ClusterView> observer) {
-        change(observer, () -> nodes.setState(request));
+        change(observer, () -> drains.setState(request));
     }
 
     @Override
@@ -669,12 +669,12 @@ final class AdminGrpcService extends AdminServiceGrpc.AdminServiceImplBase {
 
     @Override
     public void countNodeShards(CountNodeShardsRequest request, StreamObserver<CountNodeShardsResponse> observer) {
-        view(observer, () -> nodes.countShards(request.getNodeId()));
+        view(observer, () -> drains.countShards(request.getNodeId()));
     }
 
     @Override
     public void getDrainPreview(GetDrainPreviewRequest request, StreamObserver<GetDrainPreviewResponse> observer) {
-        view(observer, () -> nodes.preview(request.getNodeId()));
+        view(observer, () -> drains.preview(request.getNodeId()));
     }
 
     @Override
@@ -709,7 +709,7 @@ final class AdminGrpcService extends AdminServiceGrpc.AdminServiceImplBase {
 
     @Override
     public void verifyDrive(VerifyDriveRequest request, StreamObserver<VerifyDriveResponse> observer) {
-        view(observer, () -> orphanedShardFinder.findPage(request, backends.blobs()));
+        view(observer, () -> garbageFinder.findPage(request, backends.blobs()));
     }
 
     @Override
@@ -753,27 +753,27 @@ final class AdminGrpcService extends AdminServiceGrpc.AdminServiceImplBase {
     }
 
     private dev.anvil.admin.v1.ReplicationTarget prepare(dev.anvil.admin.v1.ReplicationTarget target, boolean lock) {
-        return ReplicationProtoConverter.message(targetPreparer.apply(
-                IllegalArgumentExceptionTranslator.read(target, ReplicationProtoConverter::target), lock));
+        return ReplicationProtoConverter.message(
+                targetPreparer.apply(RequestArguments.read(target, ReplicationProtoConverter::target), lock));
     }
 
     private <T> T invalidateEverything(T response) {
-        changes.everythingChanged();
+        listeners.everythingChanged();
         return response;
     }
 
     private Bucket invalidate(Bucket bucket) {
-        changes.bucketChanged(new BucketName(bucket.getName()));
+        listeners.bucketChanged(new BucketName(bucket.getName()));
         return bucket;
     }
 
-    private AppWithSecret invalidate(AppWithSecret app) {
-        invalidate(app.getApp());
-        return app;
+    private AppWithSecret invalidate(AppWithSecret user) {
+        invalidate(user.getApp());
+        return user;
     }
 
-    private App invalidate(App app) {
-        changes.credentialChanged(app.getClientId());
-        return app;
+    private App invalidate(App user) {
+        listeners.credentialChanged(user.getClientId());
+        return user;
     }
 }

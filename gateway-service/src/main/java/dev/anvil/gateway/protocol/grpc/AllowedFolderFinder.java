@@ -3,10 +3,10 @@ package dev.anvil.gateway.protocol.grpc;
 import dev.anvil.api.v1.AllowedFolder;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.backend.catalogue.BucketCatalogue;
-import dev.anvil.gateway.security.auth.AppPolicyAction;
 import dev.anvil.gateway.security.auth.Authorizer;
 import dev.anvil.gateway.security.auth.CallerConditionKeys;
 import dev.anvil.gateway.security.auth.Resource;
+import dev.anvil.gateway.security.auth.ShortAction;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.ObjectKey;
 import java.nio.charset.StandardCharsets;
@@ -45,10 +45,10 @@ record AllowedFolderFinder(
     private SortedSet<String> candidates(ApiCaller caller) {
         SortedSet<String> paths = new TreeSet<>();
         boolean anyBucket = false;
-        for (String start : caller.app()
+        for (String start : caller.user()
                 .permissions()
                 .identityPolicy()
-                .allowedResourceStarts(new CallerConditionKeys(caller.app()), 2 * MAX_FOLDERS)) {
+                .allowedResourceStarts(new CallerConditionKeys(caller.user()), 2 * MAX_FOLDERS)) {
             String path = start.startsWith(Resource.ARN) ? start.substring(Resource.ARN.length()) : start;
             int slash = path.indexOf('/');
             String name = slash < 0 ? path : path.substring(0, slash);
@@ -62,7 +62,7 @@ record AllowedFolderFinder(
         }
         if (anyBucket) {
             catalogue
-                    .list(caller.app().tenant().id(), "", "", MAX_FOLDERS)
+                    .list(caller.user().tenant().id(), "", "", MAX_FOLDERS)
                     .buckets()
                     .forEach(bucket -> paths.add(bucket.name() + "/"));
         }
@@ -74,9 +74,8 @@ record AllowedFolderFinder(
         return AllowedFolder.newBuilder()
                 .setBucketName(bucket.name().value())
                 .setPrefix(prefix)
-                .setMayList(
-                        caller.allows(authorizer, AppPolicyAction.OBJECT_LIST, new Resource.OfPrefix(bucket, prefix)))
-                .setMayWrite(caller.allows(authorizer, AppPolicyAction.OBJECT_WRITE, newObject))
+                .setMayList(caller.allows(authorizer, ShortAction.OBJECT_LIST, new Resource.OfPrefix(bucket, prefix)))
+                .setMayWrite(caller.allows(authorizer, ShortAction.OBJECT_WRITE, newObject))
                 .build();
     }
 

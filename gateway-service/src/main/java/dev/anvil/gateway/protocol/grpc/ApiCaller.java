@@ -2,15 +2,15 @@ package dev.anvil.gateway.protocol.grpc;
 
 import dev.anvil.gateway.backend.catalogue.Credential;
 import dev.anvil.gateway.security.auth.AccessKeyResolver;
-import dev.anvil.gateway.security.auth.AppPolicyAction;
 import dev.anvil.gateway.security.auth.Authorizer;
 import dev.anvil.gateway.security.auth.Caller;
 import dev.anvil.gateway.security.auth.Denial;
-import dev.anvil.gateway.security.auth.RequiredHistoryPermission;
+import dev.anvil.gateway.security.auth.HistoryPermission;
 import dev.anvil.gateway.security.auth.RequiredPermission;
 import dev.anvil.gateway.security.auth.Resource;
+import dev.anvil.gateway.security.auth.ShortAction;
 import dev.anvil.model.AdminRole;
-import dev.anvil.model.AppPolicy;
+import dev.anvil.model.ShortPolicy;
 import dev.anvil.policy.ConditionContext;
 import dev.anvil.policy.DecisionReason;
 import dev.anvil.runtime.failure.RefusalReason;
@@ -23,17 +23,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * The authenticated caller, with the scopes that restrict its token.
  *
- * @param grants the policies in the short form that the caller can pass on to other apps
+ * @param grants the policies in the short form that the caller can pass on to other users
  * @param scoped the caller with only the permissions of the scopes, or null if the token has none
  * @param conditionKeys the condition keys of the call, without those of the caller
  */
 public record ApiCaller(
-        Caller.App app,
+        Caller.User user,
         String accessKeyId,
         AdminRole adminRole,
-        List<AppPolicy> grants,
-        List<AppPolicy> scopes,
-        @Nullable TokenScopeLimitedCaller scoped,
+        List<ShortPolicy> grants,
+        List<ShortPolicy> scopes,
+        @Nullable ScopedCaller scoped,
         AccessKeyResolver keys,
         ConditionContext conditionKeys) {
     static final Context.Key<ApiCaller> KEY = Context.key("anvil-caller");
@@ -46,14 +46,14 @@ public record ApiCaller(
     public ApiCaller(
             Credential credential,
             String secret,
-            List<AppPolicy> scopes,
+            List<ShortPolicy> scopes,
             AccessKeyResolver keys,
             ConditionContext conditionKeys) {
         this(
                 keys.ownerOf(credential, secret),
                 credential.clientId(),
                 credential.adminRole(),
-                // The policy of an access key does not limit the apps to which it would pass on permissions.
+                // The policy of an access key does not limit the users to which it would pass on permissions.
                 credential.policy() == null ? credential.grants() : List.of(),
                 scopes,
                 scoped(keys.ownerOf(credential), scopes, keys),
@@ -66,23 +66,24 @@ public record ApiCaller(
      * role.
      */
     public static ApiCaller ofSession(
-            Caller.App app,
+            Caller.User user,
             String accessKeyId,
-            List<AppPolicy> scopes,
+            List<ShortPolicy> scopes,
             AccessKeyResolver keys,
             ConditionContext conditionKeys) {
-        AdminRole role = app.session() == null ? AdminRole.NONE : app.session().adminRole();
-        return new ApiCaller(app, accessKeyId, role, List.of(), scopes, scoped(app, scopes, keys), keys, conditionKeys);
+        AdminRole role =
+                user.session() == null ? AdminRole.NONE : user.session().adminRole();
+        return new ApiCaller(
+                user, accessKeyId, role, List.of(), scopes, scoped(user, scopes, keys), keys, conditionKeys);
     }
 
-    private static @Nullable TokenScopeLimitedCaller scoped(
-            Caller.App app, List<AppPolicy> scopes, AccessKeyResolver keys) {
-        return scopes.isEmpty() ? null : new TokenScopeLimitedCaller(app, scopes, keys);
+    private static @Nullable ScopedCaller scoped(Caller.User user, List<ShortPolicy> scopes, AccessKeyResolver keys) {
+        return scopes.isEmpty() ? null : new ScopedCaller(user, scopes, keys);
     }
 
     /** Returns the caller for the audit log. */
     public String description() {
-        return app.tenant().name() + "/" + app.name() + " (" + accessKeyId + ")" + app.startedBy();
+        return user.tenant().name() + "/" + user.name() + " (" + accessKeyId + ")" + user.startedBy();
     }
 
     /** Returns the caller of the current call. */
@@ -90,60 +91,61 @@ public record ApiCaller(
         return Objects.requireNonNull(KEY.get(), "a gRPC method has no authorization check");
     }
 
-    /** Returns whether both the app's policies and the token's scopes allow the action. */
-    public boolean allows(Authorizer authorizer, AppPolicyAction action, Resource resource) {
+    /** Returns whether both the user's policies and the token's scopes allow the action. */
+    public boolean allows(Authorizer authorizer, ShortAction action, Resource resource) {
         return allows(authorizer, RequiredPermission.of(action), resource, conditionKeys);
     }
 
-    public boolean allows(Authorizer authorizer, List<RequiredHistoryPermission> needed) {
+    public boolean allows(Authorizer authorizer, List<HistoryPermission> needed) {
         return needed.stream().allMatch(access -> allows(authorizer, access));
     }
 
-    public void require(Authorizer authorizer, List<RequiredHistoryPermission> needed) {
-        for (RequiredHistoryPermission access : needed) {
-            if (!allows(authorizer, access)) {
+    public void require(Authorizer authorizer, List<HistoryPermission> needed) {
+        for (HistoryPermission permission : needed) {
+            if (!allows(authorizer, permission)) {
                 throw denied(
-                        access.denial(),
+                        permission.denial(),
                         denial(
                                 authorizer,
-                                access.permission(),
-                                access.resource(),
-                                access.conditionKeys(conditionKeys)));
+                                permission.permission(),
+                                permission.resource(),
+                                permission.conditionKeys(conditionKeys)));
             }
         }
     }
 
-    private boolean allows(Authorizer authorizer, RequiredHistoryPermission access) {
-        return allows(authorizer, access.permission(), access.resource(), access.conditionKeys(conditionKeys));
+    private boolean allows(Authorizer authorizer, HistoryPermission permission) {
+        return allows(
+                authorizer, permission.permission(), permission.resource(), permission.conditionKeys(conditionKeys));
     }
 
     private boolean allows(
             Authorizer authorizer, RequiredPermission requirement, Resource resource, ConditionContext conditions) {
-        return authorizer.allows(app, requirement, resource, conditions)
+        return authorizer.allows(user, requirement, resource, conditions)
                 && (scoped == null || authorizer.callerPoliciesAllow(scoped.get(), requirement, resource, conditions));
     }
 
     /**
-     * Returns whether both the app's policies and the token's scopes allow an action of IAM.
+     * Returns whether both the user's policies and the token's scopes allow an action of IAM.
      *
      * @param resource an ARN, or the prefix of some ARN with an asterisk
      */
     public boolean allows(String action, String resource) {
-        return Authorizer.allows(app, action, resource, conditionKeys)
+        return Authorizer.allows(user, action, resource, conditionKeys)
                 && (scoped == null || Authorizer.allows(scoped.get(), action, resource, conditionKeys));
     }
 
-    public void require(Authorizer authorizer, AppPolicyAction action, Resource resource) {
+    public void require(Authorizer authorizer, ShortAction action, Resource resource) {
         require(authorizer, RequiredPermission.of(action), resource);
     }
 
     public void require(Authorizer authorizer, RequiredPermission requirement, Resource resource) {
         // As in S3, the tags of an existing object do not matter for overwriting or deleting it.
-        boolean reads = resource instanceof Resource.OfObject && requirement.action() == AppPolicyAction.OBJECT_READ;
+        boolean reads = resource instanceof Resource.OfObject && requirement.action() == ShortAction.OBJECT_READ;
         ConditionContext conditions = reads ? conditionKeys.withUnknownObjectTags() : conditionKeys;
         if (!allows(authorizer, requirement, resource, conditions)) {
             throw denied(
-                    "the policies of user '" + app.name() + "' and of the bucket do not allow "
+                    "the policies of user '" + user.name() + "' and of the bucket do not allow "
                             + requirement.action().policyName() + " (" + requirement.policyAction() + ") here",
                     denial(authorizer, requirement, resource, conditions));
         }
@@ -155,7 +157,7 @@ public record ApiCaller(
             DecisionReason reason = DecisionReason.of("the scopes of the access token do not allow it");
             return new Denial(requirement.policyAction(), resource, reason, false);
         }
-        return authorizer.denial(app, requirement, resource, conditions);
+        return authorizer.denial(user, requirement, resource, conditions);
     }
 
     /** A token with scopes is not valid for administration. */

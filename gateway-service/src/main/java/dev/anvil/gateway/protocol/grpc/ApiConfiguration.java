@@ -2,7 +2,7 @@ package dev.anvil.gateway.protocol.grpc;
 
 import dev.anvil.catalogue.ObjectCatalogue;
 import dev.anvil.catalogue.multipart.UploadCatalogue;
-import dev.anvil.gateway.backend.cache.CatalogueChangeListeners;
+import dev.anvil.gateway.backend.cache.InvalidationListeners;
 import dev.anvil.gateway.backend.outbound.LocalAddressFilter;
 import dev.anvil.gateway.backend.setting.StoredSettingCache;
 import dev.anvil.gateway.backend.setting.StoredSettingSchema;
@@ -18,7 +18,7 @@ import dev.anvil.gateway.operation.object.ObjectDelete;
 import dev.anvil.gateway.operation.object.ObjectGet;
 import dev.anvil.gateway.operation.object.ObjectPut;
 import dev.anvil.gateway.protocol.iam.AdministratorIamExecutor;
-import dev.anvil.gateway.security.admission.FairRequestMemoryLimiter;
+import dev.anvil.gateway.security.admission.Admission;
 import dev.anvil.gateway.security.admission.GrpcCallSizeLimits;
 import dev.anvil.gateway.security.identityprovider.ProviderDiagnostics;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
@@ -52,9 +52,9 @@ class ApiConfiguration {
     }
 
     @Bean
-    JwtAccessTokenCodec accessTokens(
+    AccessTokenCodec accessTokens(
             AccessTokenSettings settings, ObjectProvider<LiveSecrets> secrets, InstantSource clock) {
-        return new JwtAccessTokenCodec(
+        return new AccessTokenCodec(
                 LiveSecrets.keys(secrets, LiveSecrets::tokens, AccessTokenSigningKey::of, settings.keys()), clock);
     }
 
@@ -81,10 +81,10 @@ class ApiConfiguration {
             AdminBackendClients backends,
             LockedDataGuard lockedData,
             StorageNodeClients storageNodes,
-            CatalogueChangeListeners changes,
+            InvalidationListeners listeners,
             PolicyExplainer policies,
-            AdministratorIamExecutor accounts,
-            TenantIamClient actions,
+            AdministratorIamExecutor administratorIam,
+            TenantIamClient iam,
             IdentityImporter importer,
             ManifestAdministration manifests,
             ProviderDiagnostics diagnostics,
@@ -101,10 +101,10 @@ class ApiConfiguration {
                 backends,
                 lockedData,
                 storageNodes,
-                changes,
+                listeners,
                 policies,
-                accounts::execute,
-                new IdentityProviderAdministration(actions, diagnostics),
+                administratorIam::execute,
+                new IdentityProviderAdministration(iam, diagnostics),
                 importer,
                 new AlertAdministration(findings::collect, alerts::test),
                 manifests,
@@ -127,7 +127,7 @@ class ApiConfiguration {
             UploadCatalogue uploads,
             StaleBucketRetry retry,
             BodyBufferPool buffers,
-            FairRequestMemoryLimiter admission) {
+            Admission admission) {
         ObjectGrpcService service = new ObjectGrpcService(
                 buckets, puts, gets, copies, deletes, multipart, objects, uploads, retry, buffers, admission);
         return () -> PutObjectRequestMarshaller.in(service.bindService());

@@ -1,21 +1,21 @@
 package dev.anvil.gateway.protocol.grpc;
 
-import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
+import static dev.anvil.runtime.failure.RequestArguments.read;
 
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.backend.cache.BucketLookup;
 import dev.anvil.gateway.operation.object.Requester;
 import dev.anvil.gateway.protocol.s3.PointInTimeBucket;
-import dev.anvil.gateway.security.auth.AppPolicyAction;
 import dev.anvil.gateway.security.auth.Authorizer;
-import dev.anvil.gateway.security.auth.RequiredHistoryPermission;
+import dev.anvil.gateway.security.auth.HistoryPermission;
 import dev.anvil.gateway.security.auth.RequiredPermission;
 import dev.anvil.gateway.security.auth.Resource;
-import dev.anvil.model.AppId;
+import dev.anvil.gateway.security.auth.ShortAction;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.PointInTime;
 import dev.anvil.model.RegionName;
+import dev.anvil.model.UserId;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.util.List;
@@ -44,8 +44,8 @@ public final class AuthorizingBucketLookup {
     Requester requester(ApiCaller caller) {
         return new Requester() {
             @Override
-            public AppId id() {
-                return caller.app().id();
+            public UserId id() {
+                return caller.user().id();
             }
 
             @Override
@@ -57,8 +57,7 @@ public final class AuthorizingBucketLookup {
             @Override
             public boolean allows(RequiredPermission permission, Bucket bucket, ObjectKey key) {
                 return caller.allows(
-                        authorizer,
-                        RequiredHistoryPermission.of(inPolicies(permission), new Resource.OfObject(bucket, key)));
+                        authorizer, HistoryPermission.of(inPolicies(permission), new Resource.OfObject(bucket, key)));
             }
         };
     }
@@ -72,30 +71,28 @@ public final class AuthorizingBucketLookup {
         return findToRead(
                 caller,
                 bucketName,
-                present -> RequiredHistoryPermission.toReadPast(present, new Resource.OfObject(present, key)));
+                present -> HistoryPermission.toReadPast(present, new Resource.OfObject(present, key)));
     }
 
-    Bucket authorizeBucket(ApiCaller caller, AppPolicyAction action, String bucketName) {
+    Bucket authorizeBucket(ApiCaller caller, ShortAction action, String bucketName) {
         Bucket bucket = find(bucketName);
         caller.require(authorizer, action, new Resource.OfBucket(bucket));
         requireLocalRegion(bucket);
         return bucket;
     }
 
-    Bucket authorizePrefix(ApiCaller caller, AppPolicyAction action, String bucketName, String prefix) {
-        Bucket bucket =
-                findToRead(caller, bucketName, present -> RequiredHistoryPermission.toListPast(present, prefix));
+    Bucket authorizePrefix(ApiCaller caller, ShortAction action, String bucketName, String prefix) {
+        Bucket bucket = findToRead(caller, bucketName, present -> HistoryPermission.toListPast(present, prefix));
         caller.require(authorizer, action, new Resource.OfPrefix(bucket, prefix));
         requireLocalRegion(bucket);
         return bucket;
     }
 
     Bucket authorizeVersions(ApiCaller caller, String bucketName, String prefix) {
-        Bucket bucket =
-                findToRead(caller, bucketName, present -> RequiredHistoryPermission.toListPast(present, prefix));
+        Bucket bucket = findToRead(caller, bucketName, present -> HistoryPermission.toListPast(present, prefix));
         caller.require(
                 authorizer,
-                RequiredPermission.of(AppPolicyAction.OBJECT_LIST, "s3:ListBucketVersions"),
+                RequiredPermission.of(ShortAction.OBJECT_LIST, "s3:ListBucketVersions"),
                 new Resource.OfPrefix(bucket, prefix));
         requireLocalRegion(bucket);
         return bucket;
@@ -105,9 +102,9 @@ public final class AuthorizingBucketLookup {
     Bucket authorizeView(ApiCaller caller, String bucketName, String prefix, ObjectKey key) {
         Bucket bucket = find(bucketName);
         Resource object = new Resource.OfObject(bucket, key);
-        if (!caller.allows(authorizer, AppPolicyAction.OBJECT_READ, object)
-                && !caller.allows(authorizer, AppPolicyAction.OBJECT_WRITE, object)) {
-            caller.require(authorizer, AppPolicyAction.OBJECT_LIST, new Resource.OfPrefix(bucket, prefix));
+        if (!caller.allows(authorizer, ShortAction.OBJECT_READ, object)
+                && !caller.allows(authorizer, ShortAction.OBJECT_WRITE, object)) {
+            caller.require(authorizer, ShortAction.OBJECT_LIST, new Resource.OfPrefix(bucket, prefix));
         }
         requireLocalRegion(bucket);
         return bucket;
@@ -116,7 +113,7 @@ public final class AuthorizingBucketLookup {
     /** For calls that are only open to the bucket's own tenant, and whose caller checks the permissions. */
     public Bucket findOwn(ApiCaller caller, String bucketName) {
         Bucket bucket = find(bucketName);
-        if (!Authorizer.isBucketOwner(caller.app(), bucket)) {
+        if (!Authorizer.isBucketOwner(caller.user(), bucket)) {
             throw RefusalReason.ACCESS_DENIED.failure("bucket '" + bucket.name() + "' belongs to another tenant");
         }
         requireLocalRegion(bucket);
@@ -139,8 +136,7 @@ public final class AuthorizingBucketLookup {
     }
 
     /** Also finds a bucket as it was at a point in time, which needs further permissions. */
-    private Bucket findToRead(
-            ApiCaller caller, String name, Function<Bucket, List<RequiredHistoryPermission>> forThePast) {
+    private Bucket findToRead(ApiCaller caller, String name, Function<Bucket, List<HistoryPermission>> forThePast) {
         PointInTimeBucket past =
                 PointInTimeBucket.of(read(name, BucketName::new)).orElse(null);
         if (past == null) {

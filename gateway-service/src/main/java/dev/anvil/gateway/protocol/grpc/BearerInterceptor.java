@@ -1,16 +1,16 @@
 package dev.anvil.gateway.protocol.grpc;
 
-import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
+import static dev.anvil.runtime.failure.RequestArguments.read;
 
 import dev.anvil.api.v1.AuthServiceGrpc;
 import dev.anvil.gateway.backend.cache.CredentialLookup;
 import dev.anvil.gateway.backend.catalogue.Credential;
 import dev.anvil.gateway.protocol.http.ClientAddressResolver;
-import dev.anvil.gateway.security.admission.AppRateLimiter;
 import dev.anvil.gateway.security.admission.GrpcCallMemoryLimiter;
+import dev.anvil.gateway.security.admission.UserRateLimiter;
 import dev.anvil.gateway.security.auth.AccessKeyResolver;
 import dev.anvil.model.AdminRole;
-import dev.anvil.model.AppPolicy;
+import dev.anvil.model.ShortPolicy;
 import dev.anvil.policy.ConditionContext;
 import dev.anvil.runtime.failure.GrpcStatusConverter;
 import dev.anvil.runtime.failure.ServiceFailure;
@@ -45,18 +45,18 @@ final class BearerInterceptor implements ServerInterceptor {
     private static final String GET_TOKEN =
             AuthServiceGrpc.getGetAccessTokenMethod().getFullMethodName();
 
-    private final JwtAccessTokenCodec tokens;
+    private final AccessTokenCodec tokens;
     private final CredentialLookup credentials;
     private final AccessKeyResolver keys;
-    private final AppRateLimiter rateLimiter;
+    private final UserRateLimiter rateLimiter;
     private final ClientAddressResolver clients;
     private final InstantSource clock;
 
     BearerInterceptor(
-            JwtAccessTokenCodec tokens,
+            AccessTokenCodec tokens,
             CredentialLookup credentials,
             AccessKeyResolver keys,
-            AppRateLimiter rateLimiter,
+            UserRateLimiter rateLimiter,
             ClientAddressResolver clients,
             InstantSource clock) {
         this.tokens = tokens;
@@ -77,7 +77,7 @@ final class BearerInterceptor implements ServerInterceptor {
             Supplier<ApiCaller> lookUp = authenticate(
                     headers.get(AUTHORIZATION), GrpcCallConditionKeys.of(call, headers, clients, clock.instant()));
             ApiCaller caller = lookUp.get();
-            if (!rateLimiter.admits(caller.app().id())) {
+            if (!rateLimiter.admits(caller.user().id())) {
                 throw slowDown("too many requests from this user: try again later");
             }
             if (!GrpcCallMemoryLimiter.tokenVerified()) {
@@ -120,23 +120,23 @@ final class BearerInterceptor implements ServerInterceptor {
         if (authorization == null || !authorization.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {
             throw invalidToken("send the access token as 'authorization: Bearer <token>'");
         }
-        JwtAccessTokenCodec.Claims claims =
+        AccessTokenCodec.Claims claims =
                 tokens.verify(authorization.substring(SCHEME.length()).strip());
-        List<AppPolicy> scopes = claims.scopes().stream()
-                .map(scope -> read(scope, AppPolicy::parse))
+        List<ShortPolicy> scopes = claims.scopes().stream()
+                .map(scope -> read(scope, ShortPolicy::parse))
                 .toList();
         return () -> claims.session().isEmpty()
-                ? appCaller(claims, scopes, conditionKeys)
+                ? userCaller(claims, scopes, conditionKeys)
                 : sessionCaller(claims, scopes, conditionKeys);
     }
 
-    private ApiCaller appCaller(
-            JwtAccessTokenCodec.Claims claims, List<AppPolicy> scopes, ConditionContext conditionKeys) {
+    private ApiCaller userCaller(
+            AccessTokenCodec.Claims claims, List<ShortPolicy> scopes, ConditionContext conditionKeys) {
         return credentials
                 .find(claims.sub())
                 .filter(Credential::enabled)
                 .filter(credential -> claims.app().isEmpty()
-                        || claims.app().equals(credential.app().toString()))
+                        || claims.app().equals(credential.user().toString()))
                 .flatMap(credential -> credential.secrets().stream()
                         .filter(secret -> tokens.matchesSecret(claims, secret))
                         .findFirst()
@@ -146,7 +146,7 @@ final class BearerInterceptor implements ServerInterceptor {
     }
 
     private ApiCaller sessionCaller(
-            JwtAccessTokenCodec.Claims claims, List<AppPolicy> scopes, ConditionContext conditionKeys) {
+            AccessTokenCodec.Claims claims, List<ShortPolicy> scopes, ConditionContext conditionKeys) {
         try {
             return ApiCaller.ofSession(
                     keys.find(claims.sub(), claims.session()).owner(), claims.sub(), scopes, keys, conditionKeys);

@@ -1,6 +1,6 @@
 package dev.anvil.gateway.protocol.grpc;
 
-import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
+import static dev.anvil.runtime.failure.RequestArguments.read;
 
 import dev.anvil.api.v1.BucketServiceGrpc.BucketServiceImplBase;
 import dev.anvil.api.v1.CreateBucketRequest;
@@ -18,15 +18,15 @@ import dev.anvil.api.v1.SetPublicAccessResponse;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.catalogue.bucket.NewBucket;
-import dev.anvil.gateway.backend.cache.CatalogueChangeListeners;
+import dev.anvil.gateway.backend.cache.InvalidationListeners;
 import dev.anvil.gateway.backend.catalogue.BucketCatalogue;
 import dev.anvil.gateway.backend.catalogue.BucketPage;
 import dev.anvil.gateway.backend.catalogue.Usage;
 import dev.anvil.gateway.backend.catalogue.UsageSource;
 import dev.anvil.gateway.protocol.s3.header.PageTokenCodec;
-import dev.anvil.gateway.security.auth.AppPolicyAction;
 import dev.anvil.gateway.security.auth.Authorizer;
 import dev.anvil.gateway.security.auth.Resource;
+import dev.anvil.gateway.security.auth.ShortAction;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.RegionName;
@@ -46,7 +46,7 @@ final class BucketGrpcService extends BucketServiceImplBase {
     private final BucketCatalogue catalogue;
     private final AuthorizingBucketLookup buckets;
     private final Authorizer authorizer;
-    private final CatalogueChangeListeners changes;
+    private final InvalidationListeners listeners;
     private final UsageSource usage;
     private final RegionName region;
 
@@ -54,13 +54,13 @@ final class BucketGrpcService extends BucketServiceImplBase {
             BucketCatalogue catalogue,
             AuthorizingBucketLookup buckets,
             Authorizer authorizer,
-            CatalogueChangeListeners changes,
+            InvalidationListeners listeners,
             UsageSource usage,
             RegionName region) {
         this.catalogue = catalogue;
         this.buckets = buckets;
         this.authorizer = authorizer;
-        this.changes = changes;
+        this.listeners = listeners;
         this.usage = usage;
         this.region = region;
     }
@@ -70,10 +70,10 @@ final class BucketGrpcService extends BucketServiceImplBase {
         GrpcResponses.respond(observer, () -> {
             ApiCaller caller = ApiCaller.current();
             BucketName name = read(request.getBucketName(), BucketName::new);
-            caller.require(authorizer, AppPolicyAction.BUCKET_CREATE, new Resource.NewBucket(name));
+            caller.require(authorizer, ShortAction.BUCKET_CREATE, new Resource.NewBucket(name));
             requireLocalRegion(request.getRegion());
-            catalogue.create(new NewBucket(name, caller.app().tenant().id(), region, Map.of()), caller.description());
-            changes.bucketChanged(name);
+            catalogue.create(new NewBucket(name, caller.user().tenant().id(), region, Map.of()), caller.description());
+            listeners.bucketChanged(name);
             return CreateBucketResponse.getDefaultInstance();
         });
     }
@@ -88,13 +88,13 @@ final class BucketGrpcService extends BucketServiceImplBase {
     @Override
     public void deleteBucket(DeleteBucketRequest request, StreamObserver<DeleteBucketResponse> observer) {
         GrpcResponses.respond(observer, () -> {
-            Bucket bucket = buckets.authorizeBucket(
-                    ApiCaller.current(), AppPolicyAction.BUCKET_DELETE, request.getBucketName());
+            Bucket bucket =
+                    buckets.authorizeBucket(ApiCaller.current(), ShortAction.BUCKET_DELETE, request.getBucketName());
             try {
                 catalogue.delete(
                         bucket.name(), bucket.tenant(), ApiCaller.current().description());
             } finally {
-                changes.bucketChanged(bucket.name());
+                listeners.bucketChanged(bucket.name());
             }
             return DeleteBucketResponse.getDefaultInstance();
         });
@@ -104,7 +104,7 @@ final class BucketGrpcService extends BucketServiceImplBase {
     public void setPublicAccess(SetPublicAccessRequest request, StreamObserver<SetPublicAccessResponse> observer) {
         GrpcResponses.respond(observer, () -> {
             Bucket bucket =
-                    buckets.authorizeBucket(ApiCaller.current(), AppPolicyAction.BUCKET_WRITE, request.getBucketName());
+                    buckets.authorizeBucket(ApiCaller.current(), ShortAction.BUCKET_WRITE, request.getBucketName());
             if (request.getPublic()
                     && authorizer.accessControlOf(bucket).publicAccessBlock().blockPublicPolicy()) {
                 throw RefusalReason.ACCESS_DENIED.failure(
@@ -123,7 +123,7 @@ final class BucketGrpcService extends BucketServiceImplBase {
                         PublicReadPolicyEditor.change(policy, bucket.name(), request.getPublic()),
                         ApiCaller.current().description());
             } finally {
-                changes.bucketChanged(bucket.name());
+                listeners.bucketChanged(bucket.name());
             }
             return SetPublicAccessResponse.getDefaultInstance();
         });
@@ -137,8 +137,8 @@ final class BucketGrpcService extends BucketServiceImplBase {
     private DescribeBucketResponse describe(ApiCaller caller, DescribeBucketRequest request) {
         ObjectKey exampleKey = read(request.getPrefix() + "-", ObjectKey::new);
         Bucket bucket = buckets.authorizeView(caller, request.getBucketName(), request.getPrefix(), exampleKey);
-        boolean mayList = caller.allows(
-                authorizer, AppPolicyAction.OBJECT_LIST, new Resource.OfPrefix(bucket, request.getPrefix()));
+        boolean mayList =
+                caller.allows(authorizer, ShortAction.OBJECT_LIST, new Resource.OfPrefix(bucket, request.getPrefix()));
         Usage used = mayList ? usage.ofBucket(bucket.name()) : new Usage(0, 0);
         return DescribeBucketResponse.newBuilder()
                 .setObjects(used.objects())
@@ -146,8 +146,8 @@ final class BucketGrpcService extends BucketServiceImplBase {
                 .setHistoryBytes(used.historyBytes())
                 .setSnapshotBytes(used.snapshotBytes())
                 .setPublic(authorizer.accessControlOf(bucket).isPublic())
-                .addAllAllowedActions(Arrays.stream(AppPolicyAction.values())
-                        .filter(action -> action == AppPolicyAction.OBJECT_LIST
+                .addAllAllowedActions(Arrays.stream(ShortAction.values())
+                        .filter(action -> action == ShortAction.OBJECT_LIST
                                 ? mayList
                                 : caller.allows(
                                         authorizer,
@@ -155,7 +155,7 @@ final class BucketGrpcService extends BucketServiceImplBase {
                                         action.isObjectAction()
                                                 ? new Resource.OfObject(bucket, exampleKey)
                                                 : new Resource.OfBucket(bucket)))
-                        .map(AppPolicyAction::policyName)
+                        .map(ShortAction::policyName)
                         .toList())
                 .build();
     }
@@ -177,14 +177,14 @@ final class BucketGrpcService extends BucketServiceImplBase {
     }
 
     private ListBucketsResponse list(ApiCaller caller, ListBucketsRequest request) {
-        caller.require(authorizer, AppPolicyAction.BUCKET_LIST, new Resource.Account());
+        caller.require(authorizer, ShortAction.BUCKET_LIST, new Resource.Account());
         int limit = request.getPageSize() <= 0 ? MAX_PAGE : Math.min(request.getPageSize(), MAX_PAGE);
         BucketPage page = catalogue.list(
-                caller.app().tenant().id(), request.getPrefix(), PageTokenCodec.decode(request.getPageToken()), limit);
+                caller.user().tenant().id(), request.getPrefix(), PageTokenCodec.decode(request.getPageToken()), limit);
         var response = ListBucketsResponse.newBuilder()
-                .setMayCreate(caller.allows(authorizer, AppPolicyAction.BUCKET_CREATE, new Resource.Account()));
+                .setMayCreate(caller.allows(authorizer, ShortAction.BUCKET_CREATE, new Resource.Account()));
         for (Bucket bucket : page.buckets()) {
-            if (caller.allows(authorizer, AppPolicyAction.BUCKET_LIST, new Resource.OfBucket(bucket))) {
+            if (caller.allows(authorizer, ShortAction.BUCKET_LIST, new Resource.OfBucket(bucket))) {
                 response.addBuckets(dev.anvil.api.v1.Bucket.newBuilder()
                         .setName(bucket.name().value())
                         .setCreated(ProtoTimestamps.message(bucket.created()))

@@ -33,17 +33,17 @@ final class DriveAdministration {
 
     private final AdminBackendClients backends;
     private final StorageNodeClients storageNodes;
-    private final LockedDataGuard secret;
+    private final LockedDataGuard lockedData;
     private final Supplier<RedundancyReport> redundancy;
 
     DriveAdministration(
             AdminBackendClients backends,
             StorageNodeClients storageNodes,
-            LockedDataGuard secret,
+            LockedDataGuard lockedData,
             Supplier<RedundancyReport> redundancy) {
         this.backends = backends;
         this.storageNodes = storageNodes;
-        this.secret = secret;
+        this.lockedData = lockedData;
         this.redundancy = redundancy;
     }
 
@@ -64,7 +64,7 @@ final class DriveAdministration {
                         "no node with drives has this id: see `anvil admin nodes list`"));
         OpenDriveRequest open = OpenDriveRequest.newBuilder()
                 .setPath(path)
-                .setAnyFolder(secret.accepts(request.getConfirmation(), path))
+                .setAnyFolder(lockedData.accepts(request.getConfirmation(), path))
                 .build();
         return AddDriveResponse.newBuilder()
                 .setDriveId(change(node, "drive.add", path, client -> client.openDrive(open))

@@ -1,7 +1,7 @@
 package dev.anvil.gateway.protocol.grpc;
 
 import dev.anvil.gateway.security.accesslog.RecentRequestRecorder;
-import dev.anvil.gateway.security.accesslog.TransferredBytesMetrics;
+import dev.anvil.gateway.security.accesslog.TrafficMeters;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
@@ -24,12 +24,12 @@ final class GrpcAccessLog implements ServerInterceptor {
     private static final Metadata.Key<String> USER_AGENT =
             Metadata.Key.of("user-agent", Metadata.ASCII_STRING_MARSHALLER);
 
-    private final TransferredBytesMetrics traffic;
+    private final TrafficMeters traffic;
     private final RecentRequestRecorder recent;
 
     GrpcAccessLog(MeterRegistry meters, RecentRequestRecorder recent) {
         this.recent = recent;
-        this.traffic = new TransferredBytesMetrics(meters, "anvil.grpc.received", "anvil.grpc.sent");
+        this.traffic = new TrafficMeters(meters, "anvil.grpc.received", "anvil.grpc.sent");
     }
 
     @Override

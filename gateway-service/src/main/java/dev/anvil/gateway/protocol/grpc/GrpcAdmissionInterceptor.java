@@ -2,10 +2,10 @@ package dev.anvil.gateway.protocol.grpc;
 
 import com.google.protobuf.MessageLite;
 import dev.anvil.admin.v1.AdminServiceGrpc;
-import dev.anvil.gateway.security.admission.FairRequestMemoryLimiter;
+import dev.anvil.gateway.security.admission.Admission;
 import dev.anvil.gateway.security.admission.SlowTransferDetector;
 import dev.anvil.model.AdminRole;
-import dev.anvil.model.AppId;
+import dev.anvil.model.UserId;
 import dev.anvil.s3.error.S3ErrorException;
 import io.grpc.Context;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
@@ -34,12 +34,12 @@ final class GrpcAdmissionInterceptor implements ServerInterceptor {
     /** Larger requests need more memory than the account of open calls has for them. */
     private static final int SMALL_REQUEST_BYTES = 2 << 10;
 
-    /** Counts as an app of its own, so that operators do not wait behind the transfers of their access key. */
-    private final AppId administration = AppId.create();
+    /** Counts as a user of its own, so that operators do not wait behind the transfers of their access key. */
+    private final UserId administration = UserId.create();
 
-    private final FairRequestMemoryLimiter admission;
+    private final Admission admission;
 
-    GrpcAdmissionInterceptor(FairRequestMemoryLimiter admission) {
+    GrpcAdmissionInterceptor(Admission admission) {
         this.admission = admission;
     }
 
@@ -54,7 +54,7 @@ final class GrpcAdmissionInterceptor implements ServerInterceptor {
         boolean administers =
                 AdminServiceGrpc.SERVICE_NAME.equals(method.getServiceName()) && caller.adminRole() != AdminRole.NONE;
         AdmittedCall<Q, A> admitted = new AdmittedCall<>(
-                call, administers ? administration : caller.app().id());
+                call, administers ? administration : caller.user().id());
         return new SimpleForwardingServerCallListener<>(next.startCall(admitted, headers)) {
             private int requestBytes;
 
@@ -72,20 +72,20 @@ final class GrpcAdmissionInterceptor implements ServerInterceptor {
     }
 
     private final class AdmittedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
-        private final AppId app;
-        private FairRequestMemoryLimiter.@Nullable Place place;
+        private final UserId user;
+        private Admission.@Nullable Place place;
 
-        AdmittedCall(ServerCall<Q, A> call, AppId app) {
+        AdmittedCall(ServerCall<Q, A> call, UserId user) {
             super(call);
-            this.app = app;
+            this.user = user;
         }
 
         void run(int requestBytes, Runnable method) {
             SlowTransferDetector transfer = admission.transfer(SlowTransferDetector.Connection.NONE);
             try {
                 place = requestBytes > SMALL_REQUEST_BYTES
-                        ? admission.enterWithData(app, transfer)
-                        : admission.enter(app, transfer);
+                        ? admission.enterWithData(user, transfer)
+                        : admission.enter(user, transfer);
                 if (!Context.current().isCancelled()) {
                     method.run();
                 }

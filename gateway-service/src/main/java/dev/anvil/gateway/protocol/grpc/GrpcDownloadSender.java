@@ -3,7 +3,7 @@ package dev.anvil.gateway.protocol.grpc;
 import com.google.protobuf.ByteString;
 import dev.anvil.api.v1.GetObjectResponse;
 import dev.anvil.api.v1.ObjectInfo;
-import dev.anvil.gateway.security.admission.FairRequestMemoryLimiter;
+import dev.anvil.gateway.security.admission.Admission;
 import dev.anvil.gateway.security.admission.SlowTransferDetector;
 import dev.anvil.runtime.request.RequestIdContext;
 import dev.anvil.s3.error.S3ErrorCode;
@@ -32,12 +32,12 @@ final class GrpcDownloadSender {
     private static final Duration READ_TIMEOUT = Duration.ofMinutes(5);
 
     private final ServerCallStreamObserver<GetObjectResponse> call;
-    private final FairRequestMemoryLimiter admission;
+    private final Admission admission;
     private final SlowTransferDetector transfer;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
 
-    GrpcDownloadSender(ServerCallStreamObserver<GetObjectResponse> call, FairRequestMemoryLimiter admission) {
+    GrpcDownloadSender(ServerCallStreamObserver<GetObjectResponse> call, Admission admission) {
         this.call = call;
         this.admission = admission;
         this.transfer = admission.transfer(_ -> signal());
@@ -60,7 +60,7 @@ final class GrpcDownloadSender {
     }
 
     private void get(ApiCaller caller, Download download) throws IOException {
-        try (FairRequestMemoryLimiter.Place _ = admission.enter(caller.app().id(), transfer)) {
+        try (Admission.Place _ = admission.enter(caller.user().id(), transfer)) {
             download.run();
         }
     }

@@ -36,11 +36,11 @@ final class GrpcStoreFacts implements StoreFacts {
     private final AdminBackendClients backends;
     private final ByteString gateway;
 
-    GrpcStoreFacts(Channel metadata, AdminBackendClients backends, GatewayAnnouncementSource self) {
+    GrpcStoreFacts(Channel metadata, AdminBackendClients backends, GatewayAnnouncementSource announcements) {
         this.metadata = metadata;
         this.alerts = AlertCatalogueGrpc.newBlockingStub(metadata);
         this.backends = backends;
-        this.gateway = UuidBytes.of(self.nodeId().value());
+        this.gateway = UuidBytes.of(announcements.nodeId().value());
     }
 
     @Override

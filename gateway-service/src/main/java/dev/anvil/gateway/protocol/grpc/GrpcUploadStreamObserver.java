@@ -3,7 +3,7 @@ package dev.anvil.gateway.protocol.grpc;
 import dev.anvil.api.v1.ObjectMetadata;
 import dev.anvil.api.v1.PutObjectRequest;
 import dev.anvil.api.v1.PutObjectResponse;
-import dev.anvil.gateway.security.admission.FairRequestMemoryLimiter;
+import dev.anvil.gateway.security.admission.Admission;
 import dev.anvil.runtime.request.RequestIdContext;
 import io.grpc.Context;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -22,12 +22,12 @@ final class GrpcUploadStreamObserver implements StreamObserver<PutObjectRequest>
     }
 
     private final Receiver upload;
-    private final FairRequestMemoryLimiter admission;
+    private final Admission admission;
     private final ApiCaller caller = ApiCaller.current();
     private final GrpcUploadInputStream chunks;
 
     GrpcUploadStreamObserver(
-            ServerCallStreamObserver<PutObjectResponse> observer, Receiver upload, FairRequestMemoryLimiter admission) {
+            ServerCallStreamObserver<PutObjectResponse> observer, Receiver upload, Admission admission) {
         this.upload = upload;
         this.admission = admission;
         this.chunks = new GrpcUploadInputStream(() -> observer.request(1), admission::transfer);
@@ -39,8 +39,7 @@ final class GrpcUploadStreamObserver implements StreamObserver<PutObjectRequest>
     }
 
     private PutObjectResponse put() throws IOException {
-        try (FairRequestMemoryLimiter.Place _ =
-                admission.enter(caller.app().id(), chunks.transfer(), FairRequestMemoryLimiter.GRPC_UPLOAD)) {
+        try (Admission.Place _ = admission.enter(caller.user().id(), chunks.transfer(), Admission.GRPC_UPLOAD)) {
             ObjectMetadata metadata = chunks.begin();
             return upload.put(metadata, chunks);
         }

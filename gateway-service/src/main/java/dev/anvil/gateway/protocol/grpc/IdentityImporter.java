@@ -30,11 +30,11 @@ final class IdentityImporter {
             "CreateUser",
             "ImportAccessKey");
 
-    private final TenantIamClient actions;
+    private final TenantIamClient iam;
     private final IdentityCatalogue catalogue;
 
-    IdentityImporter(TenantIamClient actions, IdentityCatalogue catalogue) {
-        this.actions = actions;
+    IdentityImporter(TenantIamClient iam, IdentityCatalogue catalogue) {
+        this.iam = iam;
         this.catalogue = catalogue;
     }
 
@@ -52,7 +52,7 @@ final class IdentityImporter {
         }
         Tenant account = backends.tenant(request.getTenant());
         try {
-            actions.execute(account, request.getAction(), request.getParametersMap());
+            iam.execute(account, request.getAction(), request.getParametersMap());
         } catch (ServiceFailure failure) {
             if (!failure.is(RefusalReason.ALREADY_EXISTS) || !isRepeated(account, request)) {
                 throw failure;

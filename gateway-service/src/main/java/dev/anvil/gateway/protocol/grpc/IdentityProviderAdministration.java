@@ -17,11 +17,11 @@ import java.util.Map;
 
 /** Manages OpenID Connect providers with the actions of IAM, and reports their problems. */
 final class IdentityProviderAdministration {
-    private final TenantIamClient actions;
+    private final TenantIamClient iam;
     private final ProviderDiagnostics diagnostics;
 
-    IdentityProviderAdministration(TenantIamClient actions, ProviderDiagnostics diagnostics) {
-        this.actions = actions;
+    IdentityProviderAdministration(TenantIamClient iam, ProviderDiagnostics diagnostics) {
+        this.iam = iam;
         this.diagnostics = diagnostics;
     }
 
@@ -42,7 +42,7 @@ final class IdentityProviderAdministration {
     }
 
     private List<String> arns(String tenant, AdminBackendClients backends) {
-        String xml = actions.execute(backends.tenant(tenant), "ListOpenIDConnectProviders", Map.of());
+        String xml = iam.execute(backends.tenant(tenant), "ListOpenIDConnectProviders", Map.of());
         return XmlReader.parse(xml.getBytes(StandardCharsets.UTF_8)).children("member").stream()
                 .flatMap(member -> member.text("Arn").stream())
                 .toList();
@@ -55,7 +55,7 @@ final class IdentityProviderAdministration {
         for (int i = 0; i < request.getClientIdsCount(); i++) {
             parameters.put("ClientIDList.member." + (i + 1), request.getClientIds(i));
         }
-        actions.execute(account, "CreateOpenIDConnectProvider", parameters);
+        iam.execute(account, "CreateOpenIDConnectProvider", parameters);
         return CreateIdentityProviderResponse.newBuilder()
                 .setArn(arn(account, request.getIssuer()))
                 .build();
@@ -63,7 +63,7 @@ final class IdentityProviderAdministration {
 
     DeleteIdentityProviderResponse delete(DeleteIdentityProviderRequest request, AdminBackendClients backends) {
         Tenant account = backends.tenant(request.getTenant());
-        actions.execute(
+        iam.execute(
                 account,
                 "DeleteOpenIDConnectProvider",
                 Map.of("OpenIDConnectProviderArn", arn(account, request.getIssuer())));

@@ -1,6 +1,6 @@
 package dev.anvil.gateway.protocol.grpc;
 
-import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
+import static dev.anvil.runtime.failure.RequestArguments.read;
 
 import dev.anvil.admin.v1.ConfigureBucketRequest;
 import dev.anvil.admin.v1.ConfigureBucketResponse;
@@ -10,7 +10,7 @@ import dev.anvil.api.v1.GetHistoryRequest;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.catalogue.peer.CatalogueCallExecutor;
-import dev.anvil.gateway.backend.cache.CatalogueChangeListeners;
+import dev.anvil.gateway.backend.cache.InvalidationListeners;
 import dev.anvil.gateway.backend.catalogue.BucketCatalogue;
 import dev.anvil.gateway.operation.bucket.BucketObjectLock;
 import dev.anvil.gateway.protocol.iam.AdministratorIamExecutor;
@@ -39,8 +39,8 @@ final class ManifestAdministration {
     private final AdminBackendClients backends;
     private final BucketCatalogue buckets;
     private final BucketSettingsCheck settings;
-    private final CatalogueChangeListeners changes;
-    private final LockedDataGuard confirmations;
+    private final InvalidationListeners listeners;
+    private final LockedDataGuard lockedData;
     private final RegionName region;
     private final InstantSource clock;
 
@@ -48,15 +48,15 @@ final class ManifestAdministration {
             AdminBackendClients backends,
             BucketCatalogue buckets,
             BucketSettingsCheck settings,
-            CatalogueChangeListeners changes,
-            LockedDataGuard confirmations,
+            InvalidationListeners listeners,
+            LockedDataGuard lockedData,
             RegionName region,
             InstantSource clock) {
         this.backends = backends;
         this.buckets = buckets;
         this.settings = settings;
-        this.changes = changes;
-        this.confirmations = confirmations;
+        this.listeners = listeners;
+        this.lockedData = lockedData;
         this.region = region;
         this.clock = clock;
     }
@@ -70,8 +70,7 @@ final class ManifestAdministration {
                 .toList();
         // A dry run would also roll back the entries in the audit log.
         if (names.contains(EXPORT)
-                && (request.getDryRun()
-                        || !confirmations.accepts(request.getConfirmation(), LossConfirmation.EXPORT))) {
+                && (request.getDryRun() || !lockedData.accepts(request.getConfirmation(), LossConfirmation.EXPORT))) {
             throw ServiceFailure.invalid("an access key is not sufficient to export secrets: run the command on a node"
                     + " with --data DIR, or with the right ANVIL_CLUSTER_SECRET in the environment");
         }
@@ -88,11 +87,11 @@ final class ManifestAdministration {
         ApiCaller caller = ApiCaller.current();
         IamBatchResponse response = backends.identities()
                 .callIamBatch(request.toBuilder()
-                        .setUserId(caller.app().userId())
+                        .setUserId(caller.user().userId())
                         .setCaller(caller.description())
                         .build());
         if (!request.getDryRun() && names.stream().anyMatch(AdministratorIamExecutor::isChange)) {
-            changes.everythingChanged();
+            listeners.everythingChanged();
         }
         return response;
     }
@@ -188,7 +187,7 @@ final class ManifestAdministration {
                         caller);
             }
         } finally {
-            changes.bucketChanged(bucket.name());
+            listeners.bucketChanged(bucket.name());
         }
     }
 }

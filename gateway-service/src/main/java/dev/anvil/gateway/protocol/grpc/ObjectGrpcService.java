@@ -1,6 +1,6 @@
 package dev.anvil.gateway.protocol.grpc;
 
-import static dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator.read;
+import static dev.anvil.runtime.failure.RequestArguments.read;
 
 import dev.anvil.api.v1.AbortUploadRequest;
 import dev.anvil.api.v1.AbortUploadResponse;
@@ -55,8 +55,8 @@ import dev.anvil.gateway.operation.object.ObjectPut;
 import dev.anvil.gateway.operation.object.Requester;
 import dev.anvil.gateway.protocol.s3.header.PageTokenCodec;
 import dev.anvil.gateway.protocol.s3.header.VersionParameter;
-import dev.anvil.gateway.security.admission.FairRequestMemoryLimiter;
-import dev.anvil.gateway.security.auth.AppPolicyAction;
+import dev.anvil.gateway.security.admission.Admission;
+import dev.anvil.gateway.security.auth.ShortAction;
 import dev.anvil.model.ByteRange;
 import dev.anvil.model.ByteSelection;
 import dev.anvil.model.ETag;
@@ -90,7 +90,7 @@ final class ObjectGrpcService extends ObjectServiceImplBase {
     private final UploadCatalogue uploads;
     private final StaleBucketRetry retry;
     private final BodyBufferPool buffers;
-    private final FairRequestMemoryLimiter admission;
+    private final Admission admission;
 
     ObjectGrpcService(
             AuthorizingBucketLookup buckets,
@@ -103,7 +103,7 @@ final class ObjectGrpcService extends ObjectServiceImplBase {
             UploadCatalogue uploads,
             StaleBucketRetry retry,
             BodyBufferPool buffers,
-            FairRequestMemoryLimiter admission) {
+            Admission admission) {
         this.buckets = buckets;
         this.puts = puts;
         this.gets = gets;
@@ -291,7 +291,7 @@ final class ObjectGrpcService extends ObjectServiceImplBase {
     public void listObjects(ListObjectsRequest request, StreamObserver<ListObjectsResponse> observer) {
         GrpcResponses.respond(observer, () -> {
             Bucket bucket = buckets.authorizePrefix(
-                    ApiCaller.current(), AppPolicyAction.OBJECT_LIST, request.getBucketName(), request.getPrefix());
+                    ApiCaller.current(), ShortAction.OBJECT_LIST, request.getBucketName(), request.getPrefix());
             int limit = request.getMaxKeys() <= 0
                     ? ObjectCatalogue.MAX_PAGE
                     : Math.min(request.getMaxKeys(), ObjectCatalogue.MAX_PAGE);

@@ -4,15 +4,15 @@ import dev.anvil.admin.v1.Policy;
 import dev.anvil.admin.v1.PolicyRequest;
 import dev.anvil.gateway.backend.catalogue.PrincipalPolicies;
 import dev.anvil.model.AdminRole;
-import dev.anvil.model.AppPolicy;
+import dev.anvil.model.ShortPolicy;
 import dev.anvil.policy.EffectivePermissions;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.util.List;
 
 /**
- * Decides who may change the policies of an app: administrators, and apps of the same tenant with {@code policy:grant}
- * on the resource. An app can only pass on permissions that it has itself, which prevents privilege escalation.
+ * Decides who may change the policies of a user: administrators, and users of the same tenant with {@code policy:grant}
+ * on the resource. A user can only pass on permissions that it has itself, which prevents privilege escalation.
  */
 final class PolicyChangeCheck {
     private static final String GRANT = "policy:grant";
@@ -27,26 +27,26 @@ final class PolicyChangeCheck {
             return;
         }
         Policy policy = request.getPolicy();
-        boolean sameTenant = caller.app().tenant().name().equals(request.getTenant());
+        boolean sameTenant = caller.user().tenant().name().equals(request.getTenant());
         if (!sameTenant || !covers(caller, GRANT, policy.getResource())) {
             throw denied("this call requires a user with the admin role SUPER_ADMIN, or a user of tenant '"
                     + request.getTenant() + "' with the policy " + GRANT + "|" + policy.getResource());
         }
         if (!covers(caller, policy.getAction(), policy.getResource()) || exceedsRestrictions(caller, policy)) {
-            throw denied("user '" + caller.app().name() + "' has no permission for " + policy.getAction() + " on "
+            throw denied("user '" + caller.user().name() + "' has no permission for " + policy.getAction() + " on "
                     + policy.getResource() + " and cannot grant it");
         }
     }
 
     private static boolean covers(ApiCaller caller, String action, String resource) {
-        return caller.grants().stream().anyMatch(grant -> AppPolicySubsetCheck.covers(grant, action, resource));
+        return caller.grants().stream().anyMatch(grant -> ShortPolicyCoverage.covers(grant, action, resource));
     }
 
-    /** A permissions boundary or a denial also applies to what the caller grants to other apps. */
+    /** A permissions boundary or a denial also applies to what the caller grants to other users. */
     private static boolean exceedsRestrictions(ApiCaller caller, Policy policy) {
         EffectivePermissions granted = caller.keys()
-                .permissions(PrincipalPolicies.of(List.of(new AppPolicy(policy.getAction(), policy.getResource()))));
-        return caller.app().permissions().restrict(granted.identityPolicy());
+                .permissions(PrincipalPolicies.of(List.of(new ShortPolicy(policy.getAction(), policy.getResource()))));
+        return caller.user().permissions().restrict(granted.identityPolicy());
     }
 
     private static ServiceFailure denied(String message) {

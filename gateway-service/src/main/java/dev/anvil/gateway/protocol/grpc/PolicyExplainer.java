@@ -9,19 +9,19 @@ import dev.anvil.gateway.protocol.iam.PolicySimulator;
 import dev.anvil.gateway.protocol.iam.PolicySimulator.SimulationRequest;
 import dev.anvil.gateway.protocol.iam.PolicySimulator.SimulationResult;
 import dev.anvil.gateway.security.auth.AccessKeyResolver;
-import dev.anvil.gateway.security.auth.AppPolicyAction;
 import dev.anvil.gateway.security.auth.AuthorizationDecision;
 import dev.anvil.gateway.security.auth.Caller;
 import dev.anvil.gateway.security.auth.RequiredPermission;
 import dev.anvil.gateway.security.auth.Resource;
-import dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator;
+import dev.anvil.gateway.security.auth.ShortAction;
+import dev.anvil.runtime.failure.RequestArguments;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.springframework.stereotype.Component;
 
-/** Explains to administrators whether an app may execute an action. */
+/** Explains to administrators whether a user may execute an action. */
 @Component
 final class PolicyExplainer {
     private final CredentialLookup credentials;
@@ -35,18 +35,17 @@ final class PolicyExplainer {
     }
 
     /** @param requested an action and a resource, either in the short form or as in IAM */
-    TestPolicyResponse test(App app, Policy requested) {
+    TestPolicyResponse test(App user, Policy requested) {
         return credentials
-                .find(app.getClientId())
+                .find(user.getClientId())
                 .map(credential -> explain(question(keys.ownerOf(credential), requested)))
                 .orElseGet(() -> response(
-                        false, "the oldest access key of user '" + app.getName() + "' is disabled or has expired"));
+                        false, "the oldest access key of user '" + user.getName() + "' is disabled or has expired"));
     }
 
     private TestPolicyResponse explain(SimulationRequest request) {
         Bucket bucket = simulator.bucketOf(request.resource()).orElse(null);
-        SimulationResult result =
-                IllegalArgumentExceptionTranslator.read(request, requested -> simulator.simulate(requested, bucket));
+        SimulationResult result = RequestArguments.read(request, requested -> simulator.simulate(requested, bucket));
         boolean allowed = result.authorization().decision() == AuthorizationDecision.ALLOWED;
         String reason = result.authorization().reason().text();
         return response(
@@ -58,7 +57,7 @@ final class PolicyExplainer {
                                         ", ", result.missing().stream().sorted().toList()));
     }
 
-    private static SimulationRequest question(Caller.App caller, Policy requested) {
+    private static SimulationRequest question(Caller.User caller, Policy requested) {
         String action = requested.getAction();
         if (action.indexOf(':') < 0 || action.indexOf('*') >= 0) {
             throw ServiceFailure.invalid(
@@ -67,7 +66,7 @@ final class PolicyExplainer {
         String resource = requested.getResource();
         Map<String, List<String>> context = Map.of();
         int slash = resource.indexOf('/');
-        if (action.equals(AppPolicyAction.OBJECT_LIST.policyName()) && slash >= 0) {
+        if (action.equals(ShortAction.OBJECT_LIST.policyName()) && slash >= 0) {
             context = Map.of("s3:prefix", List.of(resource.substring(slash + 1)));
             resource = resource.substring(0, slash);
         }
@@ -76,7 +75,7 @@ final class PolicyExplainer {
     }
 
     private static String iamAction(String action) {
-        return Arrays.stream(AppPolicyAction.values())
+        return Arrays.stream(ShortAction.values())
                 .filter(candidate -> candidate.policyName().equals(action))
                 .findFirst()
                 .map(candidate -> RequiredPermission.of(candidate).policyAction())

@@ -26,12 +26,12 @@ final class RecentRequestsGrpcService extends RequestServiceImplBase {
             ApiCaller caller = ApiCaller.current();
             // The requests concern the whole account, so a permission for some resources is not sufficient.
             if (!caller.allows(
-                    PERMISSION, "arn:aws:iam::" + caller.app().tenant().accountId() + ":root")) {
+                    PERMISSION, "arn:aws:iam::" + caller.user().tenant().accountId() + ":root")) {
                 throw RefusalReason.ACCESS_DENIED.failure("this call needs the permission " + PERMISSION);
             }
             return backends.traffic()
                     .findRequests(FindRequestsRequest.newBuilder()
-                            .setTenantId(caller.app().tenant().id().toString())
+                            .setTenantId(caller.user().tenant().id().toString())
                             .setFilter(request)
                             .build());
         });

@@ -11,7 +11,7 @@ import dev.anvil.gateway.backend.setting.StoredSetting;
 import dev.anvil.gateway.backend.setting.StoredSettingCache;
 import dev.anvil.gateway.backend.setting.StoredSettingSchema;
 import dev.anvil.model.AdminRole;
-import dev.anvil.runtime.failure.IllegalArgumentExceptionTranslator;
+import dev.anvil.runtime.failure.RequestArguments;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +41,7 @@ final class SettingAdministration {
 
     Setting put(PutSettingRequest request, AdminBackendClients backends) {
         Setting setting = request.getSetting();
-        StoredSettingSchema<?> type = typeOf(setting)
+        StoredSettingSchema<?> schema = typeOf(setting)
                 .orElseThrow(() -> ServiceFailure.invalid("unknown setting '" + setting.getName() + "': give one of "
                         + String.join(
                                 ", ",
@@ -52,7 +52,7 @@ final class SettingAdministration {
         if (setting.getFieldsMap().containsValue(HIDDEN)) {
             throw ServiceFailure.invalid("a field has the value " + HIDDEN + " of a listing: give the secret itself");
         }
-        var _ = IllegalArgumentExceptionTranslator.read(stored(setting), type::parse);
+        var _ = RequestArguments.read(stored(setting), schema::parse);
         ADDRESSES.stream()
                 .filter(setting::containsFields)
                 .map(setting::getFieldsOrThrow)
@@ -60,7 +60,7 @@ final class SettingAdministration {
         Setting result = backends.settings()
                 .putSetting(PutSettingRequest.newBuilder()
                         .setSetting(setting)
-                        .addAllSecretFields(type.secrets())
+                        .addAllSecretFields(schema.secrets())
                         .build());
         settings.invalidate();
         return withoutSecrets(result, AdminRole.SUPER_ADMIN);
@@ -82,10 +82,10 @@ final class SettingAdministration {
 
     /** Also hides the fields that only a later release knows. */
     Setting withoutSecrets(Setting setting, AdminRole role) {
-        Optional<StoredSettingSchema<?>> type = typeOf(setting);
+        Optional<StoredSettingSchema<?>> schema = typeOf(setting);
         Setting.Builder shown = setting.toBuilder();
         for (String field : setting.getFieldsMap().keySet()) {
-            if (type.filter(known ->
+            if (schema.filter(known ->
                             known.fields().contains(field) && !known.secrets().contains(field))
                     .isEmpty()) {
                 shown.putFields(field, HIDDEN);

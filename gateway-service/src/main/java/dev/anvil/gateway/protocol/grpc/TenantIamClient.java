@@ -25,7 +25,7 @@ final class TenantIamClient {
                 TenantId.parse(account.getTenantId()),
                 action,
                 parameters,
-                ApiCaller.current().app().userId(),
+                ApiCaller.current().user().userId(),
                 ApiCaller.current().description()));
         return switch (result.error()) {
             case null -> result.xml();

@@ -9,25 +9,25 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.stub.ServerCalls;
 import org.springframework.grpc.server.service.GrpcService;
 
-/** Serves the {@link AuthorizingHistoryApi} by gRPC. */
+/** Serves the {@link HistoryApi} by gRPC. */
 @GrpcService
 final class HistoryGrpcService implements BindableService, HistoryServiceGrpc.AsyncService {
-    private final AuthorizingHistoryApi methods;
+    private final HistoryApi history;
 
-    HistoryGrpcService(AuthorizingHistoryApi methods) {
-        this.methods = methods;
+    HistoryGrpcService(HistoryApi history) {
+        this.history = history;
     }
 
     @Override
     public ServerServiceDefinition bindService() {
         ServerServiceDefinition.Builder service =
                 ServerServiceDefinition.builder(HistoryServiceGrpc.getServiceDescriptor());
-        methods.all().forEach(method -> add(service, method));
+        history.all().forEach(method -> add(service, method));
         return service.build();
     }
 
     private static <Q extends Message, A extends Message> void add(
-            ServerServiceDefinition.Builder service, AuthorizingHistoryApi.HistoryMethod<Q, A> method) {
+            ServerServiceDefinition.Builder service, HistoryApi.HistoryMethod<Q, A> method) {
         service.addMethod(
                 method.descriptor(),
                 ServerCalls.asyncUnaryCall((request, observer) ->

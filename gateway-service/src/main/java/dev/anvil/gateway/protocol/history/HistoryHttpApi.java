@@ -11,7 +11,7 @@ import dev.anvil.gateway.protocol.s3.S3OperationHandler;
 import dev.anvil.gateway.protocol.s3.S3OperationProvider;
 import dev.anvil.gateway.protocol.s3.S3RequestContext;
 import dev.anvil.gateway.protocol.s3.S3Response;
-import dev.anvil.gateway.protocol.s3.ServiceFailureToS3ErrorConverter;
+import dev.anvil.gateway.protocol.s3.ServiceFailureConverter;
 import dev.anvil.gateway.security.auth.AccessKeyResolver;
 import dev.anvil.gateway.security.auth.ConnectionConditionKeys;
 import dev.anvil.model.BucketName;
@@ -31,7 +31,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Serves the {@link AuthorizingHistoryApi} on the port of S3: {@code POST /BUCKET?anvil-history=METHOD} with JSON. */
+/** Serves the {@link HistoryApi} on the port of S3: {@code POST /BUCKET?anvil-history=METHOD} with JSON. */
 @Component
 final class HistoryHttpApi implements S3OperationProvider {
     /** The longest request has a prefix and a page token. */
@@ -40,11 +40,11 @@ final class HistoryHttpApi implements S3OperationProvider {
     private static final Set<String> ON_ACCOUNT = Set.of("ListDeletedBuckets", "UndeleteBucket");
     private static final JsonFormat.Printer PRINTER = JsonFormat.printer().alwaysPrintFieldsWithNoPresence();
 
-    private final AuthorizingHistoryApi methods;
+    private final HistoryApi history;
     private final AccessKeyResolver keys;
 
-    HistoryHttpApi(AuthorizingHistoryApi methods, AccessKeyResolver keys) {
-        this.methods = methods;
+    HistoryHttpApi(HistoryApi history, AccessKeyResolver keys) {
+        this.history = history;
         this.keys = keys;
     }
 
@@ -64,8 +64,8 @@ final class HistoryHttpApi implements S3OperationProvider {
                     "This API needs AWS4-HMAC-SHA256 in the header Authorization, which can cover the method and the body.");
         }
         String name = context.parameter("anvil-history").orElse("");
-        AuthorizingHistoryApi.HistoryMethod<?, ?> method =
-                methods.find(name).orElseThrow(() -> invalid("The history API has no method '" + name + "'."));
+        HistoryApi.HistoryMethod<?, ?> method =
+                history.find(name).orElseThrow(() -> invalid("The history API has no method '" + name + "'."));
         if (ON_ACCOUNT.contains(name) != (bucket == null)) {
             throw invalid(name + " must be sent to the path " + (bucket == null ? "of a bucket." : "/."));
         }
@@ -85,8 +85,7 @@ final class HistoryHttpApi implements S3OperationProvider {
         json.flush();
     }
 
-    private static Message parse(
-            AuthorizingHistoryApi.HistoryMethod<?, ?> method, byte[] body, @Nullable BucketName bucket) {
+    private static Message parse(HistoryApi.HistoryMethod<?, ?> method, byte[] body, @Nullable BucketName bucket) {
         Message.Builder request = method.emptyRequest().toBuilder();
         String json = new String(body, StandardCharsets.UTF_8);
         try {
@@ -111,12 +110,12 @@ final class HistoryHttpApi implements S3OperationProvider {
                 new ConnectionConditionKeys(
                         context.origin().clientAddress(), context.origin().scheme(), context.received()),
                 context.headers().all("user-agent"));
-        return ApiCaller.ofSession(context.app(), context.app().accessKeyId(), List.of(), keys, conditionKeys);
+        return ApiCaller.ofSession(context.user(), context.user().accessKeyId(), List.of(), keys, conditionKeys);
     }
 
     /** Keeps the messages of refusals, which S3 replaces with those of AWS. */
     private static S3ErrorException translate(ServiceFailure failure) {
-        S3ErrorException error = ServiceFailureToS3ErrorConverter.translate(failure);
+        S3ErrorException error = ServiceFailureConverter.translate(failure);
         return switch (failure.kind()) {
             case UNAVAILABLE, UNAUTHENTICATED, LOST, INTERNAL -> error;
             case NOT_FOUND ->

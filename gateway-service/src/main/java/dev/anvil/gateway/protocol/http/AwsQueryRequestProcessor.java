@@ -26,20 +26,20 @@ final class AwsQueryRequestProcessor {
     private static final String FORM_TYPE = "application/x-www-form-urlencoded";
 
     private final List<AwsQueryApi> apis;
-    private final NonS3RequestAuthenticator bodies;
-    private final RequestTargetResolver addressing;
+    private final ApiAuthenticator authenticator;
+    private final TargetResolver targets;
     private final InstantSource clock;
     private final BooleanSupplier stopping;
 
     AwsQueryRequestProcessor(
             List<AwsQueryApi> apis,
-            NonS3RequestAuthenticator bodies,
-            RequestTargetResolver addressing,
+            ApiAuthenticator authenticator,
+            TargetResolver targets,
             InstantSource clock,
             BooleanSupplier stopping) {
         this.apis = List.copyOf(apis);
-        this.bodies = bodies;
-        this.addressing = addressing;
+        this.authenticator = authenticator;
+        this.targets = targets;
         this.clock = clock;
         this.stopping = stopping;
     }
@@ -56,7 +56,7 @@ final class AwsQueryRequestProcessor {
                 ? signedApi(incoming).isPresent()
                 : incoming.parameters().all().isEmpty()
                         && incoming.headers().first("content-type").orElse("").startsWith(FORM_TYPE)
-                        && !addressing.hasBucket(incoming.origin().host());
+                        && !targets.hasBucket(incoming.origin().host());
     }
 
     S3Response process(IncomingRequest incoming, HttpRequestState state, HttpRequestBody.Source source) {
@@ -80,14 +80,14 @@ final class AwsQueryRequestProcessor {
         } catch (AwsQueryException e) {
             return errorResponse(e, namespace, state);
         } catch (RuntimeException e) {
-            S3ErrorException error = ExceptionToS3ErrorConverter.toS3(e, state.id(), stopping.getAsBoolean());
+            S3ErrorException error = ExceptionConverter.toS3(e, state.id(), stopping.getAsBoolean());
             return errorResponse(AwsQueryException.of(error), namespace, state);
         }
     }
 
     private AwsQueryRequest readRequest(
             IncomingRequest incoming, HttpRequestState state, HttpRequestBody.Source source) {
-        NonS3RequestAuthenticator.SignedBody form = bodies.read(incoming, state, source);
+        ApiAuthenticator.SignedBody form = authenticator.read(incoming, state, source);
         Map<String, String> parameters = parseForm(form.content());
         parameters.remove("Version");
         String action = parameters.remove("Action");

@@ -7,9 +7,9 @@ import dev.anvil.runtime.memory.MemoryBudget;
  * The maximum number of concurrent requests and connections, from the settings or else derived from the available
  * memory. Disconnected clients occupy both for a moment, so there may be more connections than clients.
  *
- * @param requests the maximum number of requests, see {@code FairRequestMemoryLimiter}
+ * @param requests the maximum number of requests, see {@code Admission}
  * @param connections the maximum number of open connections, see
- *     {@link dev.anvil.runtime.http.ConnectionEvictingHttp11Protocol}
+ *     {@link dev.anvil.runtime.http.EvictingHttp11Protocol}
  */
 record ConcurrencyLimits(int requests, int connections) {
     /**

@@ -3,7 +3,7 @@ package dev.anvil.gateway.protocol.http;
 import dev.anvil.gateway.operation.body.HttpRequestBody;
 import dev.anvil.gateway.protocol.s3.ErrorResponseXml;
 import dev.anvil.gateway.protocol.s3.S3Response;
-import dev.anvil.gateway.security.admission.FairRequestMemoryLimiter;
+import dev.anvil.gateway.security.admission.Admission;
 import dev.anvil.gateway.security.admission.SlowTransferDetector;
 import dev.anvil.runtime.http.ConnectionActivityValve;
 import dev.anvil.runtime.request.RequestIdContext;
@@ -34,10 +34,10 @@ final class GatewayServlet extends HttpServlet {
     private final transient WebsiteRequestProcessor websiteProcessor;
     private final transient HealthCheckHandler healthPage;
     private final transient RequestIdGenerator ids;
-    private final transient AccessLogAndMetricsRecorder recorder;
+    private final transient RequestRecorder recorder;
     private final transient ClientAddressResolver clients;
     private final transient BooleanSupplier stopping;
-    private final transient FairRequestMemoryLimiter admission;
+    private final transient Admission admission;
 
     GatewayServlet(
             S3RequestProcessor s3Processor,
@@ -46,10 +46,10 @@ final class GatewayServlet extends HttpServlet {
             WebsiteRequestProcessor websiteProcessor,
             HealthCheckHandler healthPage,
             RequestIdGenerator ids,
-            AccessLogAndMetricsRecorder recorder,
+            RequestRecorder recorder,
             ClientAddressResolver clients,
             BooleanSupplier stopping,
-            FairRequestMemoryLimiter admission) {
+            Admission admission) {
         this.s3Processor = s3Processor;
         this.queryProcessor = queryProcessor;
         this.minioAdminProcessor = minioAdminProcessor;
@@ -115,7 +115,7 @@ final class GatewayServlet extends HttpServlet {
             }
             writer.write(s3Response, state.responseHeaders());
         } catch (IOException | RuntimeException e) {
-            S3ErrorException error = ExceptionToS3ErrorConverter.toS3(e, state.id(), stopping.getAsBoolean());
+            S3ErrorException error = ExceptionConverter.toS3(e, state.id(), stopping.getAsBoolean());
             state.setError(error.code().code(), error);
             if (state.transfer().isEvicted() || error.code() == S3ErrorCode.BAD_REQUEST) {
                 TomcatInternalsValve.allowResponseAfterFailedRead(request);

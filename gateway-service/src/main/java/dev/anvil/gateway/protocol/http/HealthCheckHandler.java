@@ -23,11 +23,11 @@ final class HealthCheckHandler {
 
     private static final JsonMapper JSON = new JsonMapper();
 
-    private final RequestTargetResolver addressing;
+    private final TargetResolver targets;
     private final List<ReadinessCondition> checks;
 
-    HealthCheckHandler(RequestTargetResolver addressing, List<ReadinessCondition> checks) {
-        this.addressing = addressing;
+    HealthCheckHandler(TargetResolver targets, List<ReadinessCondition> checks) {
+        this.targets = targets;
         this.checks = List.copyOf(checks);
     }
 
@@ -38,7 +38,7 @@ final class HealthCheckHandler {
                         || WRITE_PATHS.contains(incoming.rawPath()))
                 && incoming.parameters().all().isEmpty()
                 && !incoming.isSigned()
-                && !addressing.hasBucket(incoming.origin().host());
+                && !targets.hasBucket(incoming.origin().host());
     }
 
     S3Response respond(IncomingRequest incoming) {

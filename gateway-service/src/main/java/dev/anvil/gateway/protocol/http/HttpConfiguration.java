@@ -3,9 +3,9 @@ package dev.anvil.gateway.protocol.http;
 import dev.anvil.gateway.backend.catalogue.RegionDirectory;
 import dev.anvil.gateway.operation.body.BodyBufferPool;
 import dev.anvil.gateway.protocol.region.ForwardedRequestLimit;
-import dev.anvil.gateway.security.admission.AppRateLimiter;
-import dev.anvil.gateway.security.admission.FairRequestMemoryLimiter;
+import dev.anvil.gateway.security.admission.Admission;
 import dev.anvil.gateway.security.admission.MinRate;
+import dev.anvil.gateway.security.admission.UserRateLimiter;
 import dev.anvil.gateway.security.auth.AccessKeyResolver;
 import dev.anvil.gateway.security.auth.Caller;
 import dev.anvil.model.RegionName;
@@ -95,7 +95,7 @@ class HttpConfiguration {
     }
 
     @Bean
-    Authenticator<Caller.App> authenticator(
+    Authenticator<Caller.User> authenticator(
             AccessKeyResolver keys,
             RegionName region,
             AnyRegionSetting anyRegion,
@@ -110,8 +110,8 @@ class HttpConfiguration {
     }
 
     @Bean
-    AppRateLimiter appRateLimiter(HttpSettings settings) {
-        return new AppRateLimiter(settings.appRequestsPerSecond(), System::nanoTime);
+    UserRateLimiter userRateLimiter(HttpSettings settings) {
+        return new UserRateLimiter(settings.appRequestsPerSecond(), System::nanoTime);
     }
 
     @Bean
@@ -120,26 +120,25 @@ class HttpConfiguration {
     }
 
     @Bean
-    FairRequestMemoryLimiter requestAdmission(
+    Admission requestAdmission(
             HttpSettings settings, ConcurrencyLimits limits, MemoryBudget memory, MeterRegistry meters) {
-        FairRequestMemoryLimiter admission =
-                new FairRequestMemoryLimiter(limits.requests(), ADMISSION_TIMEOUT, settings.minRate());
+        Admission admission = new Admission(limits.requests(), ADMISSION_TIMEOUT, settings.minRate());
         memory.open("requests", MemoryArea.HEAP, limits.requests() * ConcurrencyLimits.REQUEST_BYTES)
                 .countOutside(() -> admission.placesInUse() * ConcurrencyLimits.REQUEST_BYTES);
-        Gauge.builder("anvil.s3.requests.served", admission, FairRequestMemoryLimiter::placesInUse)
+        Gauge.builder("anvil.s3.requests.served", admission, Admission::placesInUse)
                 .description("S3 requests and gRPC transfers in progress")
                 .register(meters);
-        Gauge.builder("anvil.s3.requests.waiting", admission, FairRequestMemoryLimiter::waiting)
+        Gauge.builder("anvil.s3.requests.waiting", admission, Admission::waiting)
                 .description("S3 requests and gRPC transfers that wait because the limit is reached")
                 .register(meters);
-        Gauge.builder("anvil.s3.requests.limit", admission, FairRequestMemoryLimiter::limit)
+        Gauge.builder("anvil.s3.requests.limit", admission, Admission::limit)
                 .description("The maximum number of S3 requests and gRPC transfers at the same time")
                 .register(meters);
         return admission;
     }
 
     @Bean
-    ReadinessCondition requestAdmissionReadiness(FairRequestMemoryLimiter admission) {
+    ReadinessCondition requestAdmissionReadiness(Admission admission) {
         return admission::problem;
     }
 
@@ -183,8 +182,8 @@ class HttpConfiguration {
     }
 
     @Bean
-    RequestTargetResolver bucketAddressing(HttpSettings settings) {
-        return new RequestTargetResolver(settings.s3Domain());
+    TargetResolver bucketAddressing(HttpSettings settings) {
+        return new TargetResolver(settings.s3Domain());
     }
 
     @Bean

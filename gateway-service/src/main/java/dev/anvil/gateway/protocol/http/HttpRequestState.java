@@ -8,7 +8,7 @@ import dev.anvil.gateway.protocol.s3.S3Response.Header;
 import dev.anvil.gateway.security.accesslog.GatewayAccessLogEntry;
 import dev.anvil.gateway.security.accesslog.IgnoredHeaders;
 import dev.anvil.gateway.security.accesslog.RecentRequest;
-import dev.anvil.gateway.security.admission.FairRequestMemoryLimiter;
+import dev.anvil.gateway.security.admission.Admission;
 import dev.anvil.gateway.security.admission.SlowTransferDetector;
 import dev.anvil.gateway.security.auth.Caller;
 import dev.anvil.gateway.security.auth.Denial;
@@ -29,7 +29,7 @@ final class HttpRequestState implements AutoCloseable {
     private final String client;
     private final long startNanos;
     private final SlowTransferDetector transfer;
-    private FairRequestMemoryLimiter.@Nullable Place place;
+    private Admission.@Nullable Place place;
     private @Nullable HttpRequestBody body;
     private @Nullable Caller caller;
     private @Nullable S3Request request;
@@ -39,7 +39,7 @@ final class HttpRequestState implements AutoCloseable {
     private String errorMessage = "";
     private String refusedAccessKey = "";
     private @Nullable Denial denial;
-    private RequestTargetResolver.@Nullable BucketAndKey target;
+    private TargetResolver.@Nullable ObjectPath target;
     private List<Header> responseHeaders = List.of();
     private boolean healthCheck;
     private boolean s3Control;
@@ -77,18 +77,18 @@ final class HttpRequestState implements AutoCloseable {
     }
 
     /** Waits for admission, after releasing an earlier one. {@link #close} releases it. */
-    void awaitAdmission(FairRequestMemoryLimiter admission, Caller requester) {
+    void awaitAdmission(Admission admission, Caller requester) {
         boolean hasData = place != null;
         leave();
         place = switch (requester) {
             case Caller.Anonymous _ -> admission.enterAnonymously(transfer);
-            case Caller.App app ->
-                hasData ? admission.enterWithData(app.id(), transfer) : admission.enter(app.id(), transfer);
+            case Caller.User user ->
+                hasData ? admission.enterWithData(user.id(), transfer) : admission.enter(user.id(), transfer);
         };
     }
 
     /** Waits for admission as a request that has not shown any right yet. */
-    void awaitAdmissionAsUnverified(FairRequestMemoryLimiter admission) {
+    void awaitAdmissionAsUnverified(Admission admission) {
         leave();
         place = admission.enterUnverified(transfer);
     }
@@ -153,7 +153,7 @@ final class HttpRequestState implements AutoCloseable {
     }
 
     /** @param target the names that the client has sent, before they are validated */
-    void setTarget(RequestTargetResolver.BucketAndKey target) {
+    void setTarget(TargetResolver.ObjectPath target) {
         this.target = target;
     }
 

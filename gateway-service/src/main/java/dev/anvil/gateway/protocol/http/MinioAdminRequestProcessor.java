@@ -6,7 +6,7 @@ import dev.anvil.gateway.protocol.minio.MinioAdminException;
 import dev.anvil.gateway.protocol.minio.MinioAdminRequest;
 import dev.anvil.gateway.protocol.minio.MinioMetricsEndpoint;
 import dev.anvil.gateway.protocol.s3.S3Response;
-import dev.anvil.gateway.security.admission.FairRequestMemoryLimiter;
+import dev.anvil.gateway.security.admission.Admission;
 import dev.anvil.gateway.security.auth.AccessKeyResolver;
 import dev.anvil.gateway.security.auth.Caller;
 import dev.anvil.signature.Authenticator;
@@ -27,10 +27,10 @@ final class MinioAdminRequestProcessor {
 
     private final @Nullable MinioAdminApi api;
     private final @Nullable MinioMetricsEndpoint metrics;
-    private final NonS3RequestAuthenticator bodies;
-    private final FairRequestMemoryLimiter admission;
+    private final ApiAuthenticator authenticator;
+    private final Admission admission;
     private final AccessKeyResolver accessKeys;
-    private final RequestTargetResolver addressing;
+    private final TargetResolver targets;
     private final InstantSource clock;
     private final BooleanSupplier stopping;
 
@@ -38,18 +38,18 @@ final class MinioAdminRequestProcessor {
     MinioAdminRequestProcessor(
             @Nullable MinioAdminApi api,
             @Nullable MinioMetricsEndpoint metrics,
-            NonS3RequestAuthenticator bodies,
-            FairRequestMemoryLimiter admission,
+            ApiAuthenticator authenticator,
+            Admission admission,
             AccessKeyResolver accessKeys,
-            RequestTargetResolver addressing,
+            TargetResolver targets,
             InstantSource clock,
             BooleanSupplier stopping) {
         this.api = api;
         this.metrics = metrics;
-        this.bodies = bodies;
+        this.authenticator = authenticator;
         this.admission = admission;
         this.accessKeys = accessKeys;
-        this.addressing = addressing;
+        this.targets = targets;
         this.clock = clock;
         this.stopping = stopping;
     }
@@ -68,7 +68,7 @@ final class MinioAdminRequestProcessor {
         return incoming.method().equals("GET")
                 && (!incoming.isSigned() || authorization(incoming).startsWith(MinioMetricsEndpoint.SCHEME))
                 && MinioMetricsEndpoint.hasPath(incoming.rawPath())
-                && !addressing.hasBucket(incoming.origin().host());
+                && !targets.hasBucket(incoming.origin().host());
     }
 
     private static String authorization(IncomingRequest incoming) {
@@ -88,7 +88,7 @@ final class MinioAdminRequestProcessor {
                 state.awaitAdmission(admission, caller);
                 return metrics.scrape(incoming.rawPath());
             }
-            NonS3RequestAuthenticator.SignedBody body = bodies.read(incoming, state, source);
+            ApiAuthenticator.SignedBody body = authenticator.read(incoming, state, source);
             String operation = incoming.method() + " "
                     + VERSION.matcher(incoming.rawPath()).replaceFirst("");
             if (api.supports(operation)) {
@@ -106,7 +106,7 @@ final class MinioAdminRequestProcessor {
             return errorResponse(e, incoming, state);
         } catch (RuntimeException e) {
             return errorResponse(
-                    MinioAdminException.of(ExceptionToS3ErrorConverter.toS3(e, state.id(), stopping.getAsBoolean())),
+                    MinioAdminException.of(ExceptionConverter.toS3(e, state.id(), stopping.getAsBoolean())),
                     incoming,
                     state);
         }

@@ -1,6 +1,6 @@
 package dev.anvil.gateway.protocol.http;
 
-import dev.anvil.runtime.http.ConnectionEvictingHttp11Protocol;
+import dev.anvil.runtime.http.EvictingHttp11Protocol;
 import org.apache.coyote.ErrorState;
 import org.apache.coyote.Processor;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * HTTP/1.1 with the output of {@link S3HttpOutputBuffer}. An unknown {@code Expect} is ignored, as in S3, instead of
  * refused with 417. Public because Tomcat creates it by name.
  */
-public final class S3Http11Protocol extends ConnectionEvictingHttp11Protocol {
+public final class S3Http11Protocol extends EvictingHttp11Protocol {
     private static final int EXPECTATION_FAILED = 417;
 
     @Override

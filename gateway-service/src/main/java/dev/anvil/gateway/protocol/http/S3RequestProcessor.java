@@ -15,8 +15,8 @@ import dev.anvil.gateway.protocol.s3.S3ControlCall;
 import dev.anvil.gateway.protocol.s3.S3Operation;
 import dev.anvil.gateway.protocol.s3.S3RequestContext;
 import dev.anvil.gateway.protocol.s3.S3Response;
-import dev.anvil.gateway.security.admission.AppRateLimiter;
-import dev.anvil.gateway.security.admission.FairRequestMemoryLimiter;
+import dev.anvil.gateway.security.admission.Admission;
+import dev.anvil.gateway.security.admission.UserRateLimiter;
 import dev.anvil.gateway.security.auth.Caller;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.RegionName;
@@ -38,26 +38,26 @@ import org.springframework.stereotype.Component;
 final class S3RequestProcessor {
     private final RegionName region;
     private final ForwardedRequestSigner forwardSignature;
-    private final Authenticator<Caller.App> authenticator;
+    private final Authenticator<Caller.User> authenticator;
     private final Dispatcher dispatcher;
-    private final FairRequestMemoryLimiter admission;
-    private final AppRateLimiter rateLimiter;
-    private final RequestTargetResolver addressing;
+    private final Admission admission;
+    private final UserRateLimiter rateLimiter;
+    private final TargetResolver targets;
     private final BucketLookup buckets;
     private final CorsHeaders cors;
-    private final BodyBufferPool blocks;
+    private final BodyBufferPool buffers;
     private final InstantSource clock;
 
     S3RequestProcessor(
             RegionName region,
             ForwardedRequestSigner forwardSignature,
-            Authenticator<Caller.App> authenticator,
+            Authenticator<Caller.User> authenticator,
             Dispatcher dispatcher,
-            FairRequestMemoryLimiter admission,
-            AppRateLimiter rateLimiter,
-            RequestTargetResolver addressing,
+            Admission admission,
+            UserRateLimiter rateLimiter,
+            TargetResolver targets,
             BucketLookup buckets,
-            BodyBufferPool blocks,
+            BodyBufferPool buffers,
             InstantSource clock) {
         this.region = region;
         this.forwardSignature = forwardSignature;
@@ -65,10 +65,10 @@ final class S3RequestProcessor {
         this.dispatcher = dispatcher;
         this.admission = admission;
         this.rateLimiter = rateLimiter;
-        this.addressing = addressing;
+        this.targets = targets;
         this.buckets = buckets;
         this.cors = new CorsHeaders(buckets);
-        this.blocks = blocks;
+        this.buffers = buffers;
         this.clock = clock;
     }
 
@@ -80,19 +80,16 @@ final class S3RequestProcessor {
             throws IOException {
         Optional<ForwardedClientOrigin> forwarded = forwardSignature.originOf(received.signedParts(), region);
         return forwarded.isEmpty()
-                ? process(received, addressing, state, source)
+                ? process(received, targets, state, source)
                 : process(
                         received.withOrigin(forwarded.get()),
-                        new RequestTargetResolver(forwarded.get().domain()),
+                        new TargetResolver(forwarded.get().domain()),
                         state,
                         source);
     }
 
     private S3Response process(
-            IncomingRequest received,
-            RequestTargetResolver addressing,
-            HttpRequestState state,
-            HttpRequestBody.Source source)
+            IncomingRequest received, TargetResolver targets, HttpRequestState state, HttpRequestBody.Source source)
             throws IOException {
         IncomingRequest incoming = received;
         if (S3ControlCall.matches(incoming.rawPath(), incoming.headers())) {
@@ -100,25 +97,25 @@ final class S3RequestProcessor {
         }
         S3ControlCall control = S3ControlCall.of(incoming.method(), incoming.rawPath(), incoming.headers())
                 .orElse(null);
-        RequestTargetResolver.BucketAndKey bucketAndKey = control == null
-                ? addressing.parse(incoming.origin().host(), incoming.rawPath())
-                : new RequestTargetResolver.BucketAndKey(control.bucket(), "");
+        TargetResolver.ObjectPath bucketAndKey = control == null
+                ? targets.parse(incoming.origin().host(), incoming.rawPath())
+                : new TargetResolver.ObjectPath(control.bucket(), "");
         state.setTarget(bucketAndKey);
         state.setResponseHeaders(cors.of(incoming, bucketAndKey.bucket()));
-        AuthenticatedRequest<Caller.App> authenticated;
+        AuthenticatedRequest<Caller.User> authenticated;
         try {
-            authenticated = authenticate(incoming, addressing);
+            authenticated = authenticate(incoming, targets);
         } catch (S3ErrorException.WrongRegion e) {
             incoming = incoming.withRegion(bucketRegion(e, incoming, bucketAndKey.bucket()));
-            authenticated = authenticate(incoming, addressing);
+            authenticated = authenticate(incoming, targets);
         }
         Caller caller = Caller.orAnonymous(authenticated.signer());
-        if (caller instanceof Caller.App app && !rateLimiter.admits(app.id())) {
+        if (caller instanceof Caller.User user && !rateLimiter.admits(user.id())) {
             throw new S3ErrorException(S3ErrorCode.SLOW_DOWN);
         }
         RequestHeaders headers = authenticated.headers();
         RepeatedHeaderCheck.require(headers);
-        HttpRequestBody body = new HttpRequestBody(source, headers, authenticated.payloadVerification(), blocks);
+        HttpRequestBody body = new HttpRequestBody(source, headers, authenticated.signingMode(), buffers);
         state.setBody(body);
         state.setCaller(caller);
         RequestTarget target = RequestTarget.of(bucketAndKey.bucket(), bucketAndKey.key());
@@ -173,13 +170,13 @@ final class S3RequestProcessor {
     }
 
     /** Browsers send the preflight request with the presigned URL, whose signature is for another method. */
-    private AuthenticatedRequest<Caller.App> authenticate(IncomingRequest incoming, RequestTargetResolver addressing) {
+    private AuthenticatedRequest<Caller.User> authenticate(IncomingRequest incoming, TargetResolver targets) {
         return incoming.method().equals(Method.OPTIONS.name())
                 ? new AuthenticatedRequest<>(null, new PayloadSigningMode.Unsigned(), incoming.headers(), false)
                 : authenticator.authenticate(
                         new SignedRequest(
                                 incoming.method(),
-                                addressing.bucketFromHost(incoming.origin().host()),
+                                targets.bucketFromHost(incoming.origin().host()),
                                 incoming.rawPath(),
                                 incoming.parameters(),
                                 incoming.headers()),

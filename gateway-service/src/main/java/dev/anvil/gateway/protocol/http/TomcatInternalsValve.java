@@ -2,7 +2,7 @@ package dev.anvil.gateway.protocol.http;
 
 import dev.anvil.runtime.http.ClientConnectionActivity;
 import dev.anvil.runtime.http.ConnectionActivityValve;
-import dev.anvil.runtime.http.ConnectionEvictingHttp11Protocol;
+import dev.anvil.runtime.http.EvictingHttp11Protocol;
 import dev.anvil.s3.http.RequestHeaders;
 import jakarta.servlet.RequestDispatcher;
 import jakarta.servlet.ServletException;
@@ -31,8 +31,7 @@ final class TomcatInternalsValve extends ConnectionActivityValve {
     }
 
     static ClientConnectionActivity connection(HttpServletRequest request) {
-        return ConnectionEvictingHttp11Protocol.connection(
-                coyoteResponse(request).getRequest());
+        return EvictingHttp11Protocol.connection(coyoteResponse(request).getRequest());
     }
 
     /** The servlet API would search all headers once for each of them. */

@@ -10,7 +10,7 @@ import dev.anvil.gateway.protocol.s3.S3RequestContext;
 import dev.anvil.gateway.protocol.s3.S3Response;
 import dev.anvil.gateway.protocol.s3.website.WebsiteErrorPage;
 import dev.anvil.gateway.protocol.s3.website.WebsiteHandler;
-import dev.anvil.gateway.security.admission.FairRequestMemoryLimiter;
+import dev.anvil.gateway.security.admission.Admission;
 import dev.anvil.gateway.security.auth.Caller;
 import dev.anvil.model.RegionName;
 import dev.anvil.s3.error.S3ErrorCode;
@@ -30,13 +30,13 @@ import org.springframework.stereotype.Component;
  */
 @Component
 final class WebsiteRequestProcessor {
-    private final RequestTargetResolver addressing;
+    private final TargetResolver targets;
     private final RegionName region;
     private final ForwardedRequestSigner forwardSignature;
     private final WebsiteHandler handler;
     private final CorsHeaders cors;
-    private final FairRequestMemoryLimiter admission;
-    private final BodyBufferPool blocks;
+    private final Admission admission;
+    private final BodyBufferPool buffers;
     private final InstantSource clock;
     private final BooleanSupplier stopping;
 
@@ -46,24 +46,24 @@ final class WebsiteRequestProcessor {
             ForwardedRequestSigner forwardSignature,
             Dispatcher dispatcher,
             BucketLookup buckets,
-            FairRequestMemoryLimiter admission,
-            BodyBufferPool blocks,
+            Admission admission,
+            BodyBufferPool buffers,
             InstantSource clock,
             BooleanSupplier stopping) {
-        this.addressing = new RequestTargetResolver(settings.websiteDomain());
+        this.targets = new TargetResolver(settings.websiteDomain());
         this.region = region;
         this.forwardSignature = forwardSignature;
         this.handler = new WebsiteHandler(buckets, dispatcher);
         this.cors = new CorsHeaders(buckets);
         this.admission = admission;
-        this.blocks = blocks;
+        this.buffers = buffers;
         this.clock = clock;
         this.stopping = stopping;
     }
 
     /** Another region's gateway forwards the name of the website in a header, which is verified later. */
     boolean accepts(IncomingRequest incoming) {
-        return addressing.hasBucket(incoming.headers()
+        return targets.hasBucket(incoming.headers()
                 .first(ForwardedRequestSigner.HOST)
                 .orElse(incoming.origin().host()));
     }
@@ -78,8 +78,7 @@ final class WebsiteRequestProcessor {
                     .orElse(received);
             response = respond(incoming, state, source);
         } catch (RuntimeException e) {
-            response = WebsiteErrorPage.of(
-                    ExceptionToS3ErrorConverter.toS3(e, state.id(), stopping.getAsBoolean()), state.id());
+            response = WebsiteErrorPage.of(ExceptionConverter.toS3(e, state.id(), stopping.getAsBoolean()), state.id());
         }
         response.firstHeader(WebsiteErrorPage.CODE_HEADER).ifPresent(state::setErrorCode);
         return response;
@@ -87,7 +86,7 @@ final class WebsiteRequestProcessor {
 
     private S3Response respond(IncomingRequest incoming, HttpRequestState state, HttpRequestBody.Source source)
             throws IOException {
-        String bucket = addressing.bucketFromHost(incoming.origin().host());
+        String bucket = targets.bucketFromHost(incoming.origin().host());
         state.setResponseHeaders(cors.of(incoming, bucket));
         Caller anonymous = new Caller.Anonymous();
         state.awaitAdmission(admission, anonymous);
@@ -104,7 +103,7 @@ final class WebsiteRequestProcessor {
         state.setOperation(operation.apiName());
         RequestHeaders headers =
                 incoming.headers().withoutPrefix("authorization").withoutPrefix("x-amz-");
-        HttpRequestBody body = new HttpRequestBody(source, headers, new PayloadSigningMode.Unsigned(), blocks);
+        HttpRequestBody body = new HttpRequestBody(source, headers, new PayloadSigningMode.Unsigned(), buffers);
         state.setBody(body);
         S3RequestContext context = new S3RequestContext(
                 state.id(),

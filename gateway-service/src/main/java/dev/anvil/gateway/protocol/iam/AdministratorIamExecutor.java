@@ -41,11 +41,11 @@ public final class AdministratorIamExecutor {
      *
      * @param administrator appears in the audit log; its admin role must have been checked
      */
-    public String execute(Caller.App administrator, Tenant account, String action, Map<String, String> parameters) {
+    public String execute(Caller.User administrator, Tenant account, String action, Map<String, String> parameters) {
         if (!iam.actions().contains(action)) {
             throw ServiceFailure.invalid("IAM has no action '" + action + "'");
         }
-        Caller.App root = new Caller.App(
+        Caller.User root = new Caller.User(
                 administrator.id(),
                 administrator.name(),
                 account,

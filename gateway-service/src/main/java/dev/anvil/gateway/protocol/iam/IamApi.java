@@ -1,6 +1,6 @@
 package dev.anvil.gateway.protocol.iam;
 
-import dev.anvil.gateway.backend.cache.CatalogueChangeListeners;
+import dev.anvil.gateway.backend.cache.InvalidationListeners;
 import dev.anvil.gateway.backend.catalogue.IdentityCatalogue;
 import dev.anvil.gateway.backend.catalogue.IdentityCatalogue.Action;
 import dev.anvil.gateway.backend.catalogue.IdentityCatalogue.Result;
@@ -30,17 +30,17 @@ final class IamApi implements AwsQueryApi {
     private final IdentityCatalogue catalogue;
     private final IamAuthorizer authorizer;
     private final SimulatePolicyActions simulation;
-    private final CatalogueChangeListeners changes;
+    private final InvalidationListeners listeners;
 
     IamApi(
             IdentityCatalogue catalogue,
             IamAuthorizer authorizer,
             SimulatePolicyActions simulation,
-            CatalogueChangeListeners changes) {
+            InvalidationListeners listeners) {
         this.catalogue = catalogue;
         this.authorizer = authorizer;
         this.simulation = simulation;
-        this.changes = changes;
+        this.listeners = listeners;
     }
 
     @Override
@@ -60,7 +60,7 @@ final class IamApi implements AwsQueryApi {
 
     @Override
     public Consumer<XmlWriter> execute(AwsQueryRequest request) {
-        if (!(request.caller() instanceof Caller.App caller)) {
+        if (!(request.caller() instanceof Caller.User caller)) {
             throw AwsQueryException.accessDenied("The request must be signed.");
         }
         IamResourceType resource = RESOURCE_TYPES.getOrDefault(request.action(), IamResourceType.ALL);
@@ -75,7 +75,7 @@ final class IamApi implements AwsQueryApi {
             throw new AwsQueryException(error.httpStatus(), error.code(), result.errorMessage());
         }
         if (IamAuthorizer.isChange(request.action())) {
-            changes.identitiesChanged(caller.tenant().id());
+            listeners.identitiesChanged(caller.tenant().id());
         }
         return xml -> xml.fragment(result.xml());
     }

@@ -132,7 +132,7 @@ final class IamAuthorizer {
         this.accessKeys = accessKeys;
     }
 
-    void authorize(Caller.App caller, AwsQueryRequest request, IamResourceType resource) {
+    void authorize(Caller.User caller, AwsQueryRequest request, IamResourceType resource) {
         OwnKeyAction ownKeyAction = OWN_KEY_ACTIONS.get(request.action());
         if (ownKeyAction != null) {
             authorizeOwnKeys(caller, request, ownKeyAction);
@@ -189,7 +189,7 @@ final class IamAuthorizer {
     }
 
     /** A new access key has the permissions of its user, so the caller must have all of them, and permanently. */
-    private static void authorizeOwnKeys(Caller.App caller, AwsQueryRequest request, OwnKeyAction action) {
+    private static void authorizeOwnKeys(Caller.User caller, AwsQueryRequest request, OwnKeyAction action) {
         if (caller.session() != null || caller.permissions().accessKeyPolicy() != null) {
             throw denied(
                     caller,
@@ -232,14 +232,14 @@ final class IamAuthorizer {
     }
 
     private static void requirePermission(
-            Caller.App caller, String action, String arn, ConditionContext conditionKeys) {
+            Caller.User caller, String action, String arn, ConditionContext conditionKeys) {
         AuthorizationResult result = Authorizer.explain(caller, "iam:" + action, arn, conditionKeys);
         if (result.decision() != AuthorizationDecision.ALLOWED) {
             throw denied(caller, action, arn, result.reason().text());
         }
     }
 
-    private static AwsQueryException denied(Caller.App caller, String action, String arn, String reason) {
+    private static AwsQueryException denied(Caller.User caller, String action, String arn, String reason) {
         return AwsQueryException.accessDenied("User: " + caller.arn() + " is not authorized to perform: iam:" + action
                 + " on resource: " + arn + " because " + reason);
     }
@@ -255,7 +255,7 @@ final class IamAuthorizer {
     }
 
     /** Policies of roles and buckets can give permissions to a principal that has no policies. */
-    private boolean changesReferencedPrincipal(Caller.App caller, AwsQueryRequest request, IamResourceType resource) {
+    private boolean changesReferencedPrincipal(Caller.User caller, AwsQueryRequest request, IamResourceType resource) {
         boolean enablesKey = request.action().equals("UpdateAccessKey")
                 && !request.parameter("Status").equals(Optional.of("Inactive"));
         return (enablesKey || PRINCIPAL_CHANGES.contains(request.action()))
@@ -299,11 +299,11 @@ final class IamAuthorizer {
     }
 
     /** Such a session must not create permanent credentials, which would remain valid after its end. */
-    private static boolean isSessionOfUser(Caller.App caller) {
+    private static boolean isSessionOfUser(Caller.User caller) {
         return caller.session() != null && caller.session().parent() != null;
     }
 
-    private static boolean changesOwnKey(Caller.App caller, String action, String arn) {
+    private static boolean changesOwnKey(Caller.User caller, String action, String arn) {
         return ACCESS_KEY_CHANGES.contains(action) && arn.equals(caller.arn());
     }
 
@@ -331,7 +331,7 @@ final class IamAuthorizer {
     }
 
     /** Returns the existing users, groups and roles that the request names. */
-    private Map<Kind, Identity> identities(Caller.App caller, AwsQueryRequest request) {
+    private Map<Kind, Identity> identities(Caller.User caller, AwsQueryRequest request) {
         Map<Kind, Identity> identities = new EnumMap<>(Kind.class);
         for (IamResourceType resource : IamResourceType.values()) {
             Kind kind = resource.kind();
@@ -345,7 +345,7 @@ final class IamAuthorizer {
     }
 
     /** Returns the ARN and the tags of a profile as they are stored, because its name is not case-sensitive. */
-    private Optional<Identity> instanceProfile(Caller.App caller, String name) {
+    private Optional<Identity> instanceProfile(Caller.User caller, String name) {
         IdentityCatalogue.Result result = catalogue.execute(new IdentityCatalogue.Action(
                 caller.tenant().id(),
                 "GetInstanceProfile",
@@ -364,7 +364,7 @@ final class IamAuthorizer {
     }
 
     /** Returns the managed policies that the request attaches, detaches or changes. */
-    private List<Policy> managedPolicies(Caller.App caller, AwsQueryRequest request) {
+    private List<Policy> managedPolicies(Caller.User caller, AwsQueryRequest request) {
         Optional<String> arn = request.parameter(IamResourceType.POLICY.parameter());
         List<Policy> policies = new ArrayList<>();
         if (arn.isEmpty()) {
@@ -388,7 +388,7 @@ final class IamAuthorizer {
     }
 
     /** Returns the ARN of a resource that does not exist yet, or that the request does not name. */
-    private static String arnFromRequest(Caller.App caller, AwsQueryRequest request, IamResourceType resource) {
+    private static String arnFromRequest(Caller.User caller, AwsQueryRequest request, IamResourceType resource) {
         String prefix = "arn:aws:iam::" + caller.tenant().accountId() + ":";
         String path = request.parameter("Path").orElse("/");
         Optional<String> named = request.parameter(resource.parameter());

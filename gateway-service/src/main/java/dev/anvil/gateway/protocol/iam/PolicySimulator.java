@@ -4,15 +4,15 @@ import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.backend.cache.BucketLookup;
 import dev.anvil.gateway.protocol.s3.OperationPermission;
 import dev.anvil.gateway.protocol.s3.S3Operation;
-import dev.anvil.gateway.security.auth.AppPolicyAction;
 import dev.anvil.gateway.security.auth.AuthorizationRequest;
 import dev.anvil.gateway.security.auth.AuthorizationResult;
 import dev.anvil.gateway.security.auth.Authorizer;
 import dev.anvil.gateway.security.auth.Caller;
+import dev.anvil.gateway.security.auth.HistoryPermission;
 import dev.anvil.gateway.security.auth.ObjectLookupState;
-import dev.anvil.gateway.security.auth.RequiredHistoryPermission;
 import dev.anvil.gateway.security.auth.RequiredPermission;
 import dev.anvil.gateway.security.auth.Resource;
+import dev.anvil.gateway.security.auth.ShortAction;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.policy.PolicyRequest;
@@ -43,9 +43,9 @@ public final class PolicySimulator {
                 add(permission.requirement(action, true));
             });
         }
-        add(RequiredPermission.of(AppPolicyAction.OBJECT_BYPASS_GOVERNANCE));
-        add(RequiredPermission.of(AppPolicyAction.OBJECT_REPLICATE));
-        RequiredHistoryPermission.ACTIONS.forEach(PolicySimulator::add);
+        add(RequiredPermission.of(ShortAction.OBJECT_BYPASS_GOVERNANCE));
+        add(RequiredPermission.of(ShortAction.OBJECT_REPLICATE));
+        HistoryPermission.ACTIONS.forEach(PolicySimulator::add);
     }
 
     private static void add(RequiredPermission requirement) {
@@ -60,7 +60,7 @@ public final class PolicySimulator {
      * @param context the values of condition keys, in addition to those of the caller and the current time
      */
     public record SimulationRequest(
-            Caller.App caller, String action, String resource, Map<String, List<String>> context) {
+            Caller.User caller, String action, String resource, Map<String, List<String>> context) {
         public SimulationRequest {
             context = Map.copyOf(context);
         }

@@ -13,9 +13,9 @@ import dev.anvil.gateway.protocol.query.AwsQueryException;
 import dev.anvil.gateway.protocol.query.AwsQueryRequest;
 import dev.anvil.gateway.security.auth.AccessKeyResolver;
 import dev.anvil.gateway.security.auth.Caller;
-import dev.anvil.model.AppId;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
+import dev.anvil.model.UserId;
 import dev.anvil.policy.EffectivePermissions;
 import dev.anvil.policy.MalformedPolicyException;
 import dev.anvil.policy.Policy;
@@ -56,7 +56,7 @@ final class SimulatePolicyActions {
     private final PolicySimulator simulator;
 
     /** @param kind the kind of the simulated identity, or null if the request contains all policies */
-    private record Source(@Nullable Kind kind, Caller.App caller) {}
+    private record Source(@Nullable Kind kind, Caller.User caller) {}
 
     SimulatePolicyActions(IdentityCatalogue catalogue, AccessKeyResolver keys, PolicySimulator simulator) {
         this.catalogue = catalogue;
@@ -64,7 +64,7 @@ final class SimulatePolicyActions {
         this.simulator = simulator;
     }
 
-    Consumer<XmlWriter> execute(Caller.App caller, AwsQueryRequest request) {
+    Consumer<XmlWriter> execute(Caller.User caller, AwsQueryRequest request) {
         List<String> actions = actions(request);
         List<String> resources = request.members("ResourceArns");
         if (resources.isEmpty()) {
@@ -131,7 +131,7 @@ final class SimulatePolicyActions {
         throw AwsQueryException.validation("The parameter " + parameter + " must be from " + min + " to " + max + ".");
     }
 
-    private Source source(Caller.App caller, AwsQueryRequest request) {
+    private Source source(Caller.User caller, AwsQueryRequest request) {
         List<Policy> identityPolicies = new ArrayList<>(policies(request, "PolicyInputList"));
         List<Policy> limits = policies(request, "PermissionsBoundaryPolicyInputList");
         if (request.action().equals("SimulateCustomPolicy")) {
@@ -160,7 +160,7 @@ final class SimulatePolicyActions {
     }
 
     /** Returns the ARN that policies of buckets compare with their principals. */
-    private static String callerArn(Caller.App caller, AwsQueryRequest request, String defaultArn) {
+    private static String callerArn(Caller.User caller, AwsQueryRequest request, String defaultArn) {
         String arn = request.parameter("CallerArn").orElse(defaultArn);
         if (!arn.isEmpty() && !arn.startsWith("arn:aws:iam::" + caller.tenant().accountId() + ":")) {
             throw invalid("Invalid CallerArn: " + arn + " does not belong to the account");
@@ -187,12 +187,12 @@ final class SimulatePolicyActions {
     }
 
     /** Returns a simulated user, or session of a role, in the account of the caller. */
-    private static Caller.App simulatedCaller(
-            Caller.App caller, String arn, EffectivePermissions permissions, List<Tag> tags) {
+    private static Caller.User simulatedCaller(
+            Caller.User caller, String arn, EffectivePermissions permissions, List<Tag> tags) {
         String name = arn.substring(arn.lastIndexOf('/') + 1);
         Set<String> account = caller.principal().accountNames();
-        return new Caller.App(
-                AppId.create(),
+        return new Caller.User(
+                UserId.create(),
                 name,
                 caller.tenant(),
                 "",

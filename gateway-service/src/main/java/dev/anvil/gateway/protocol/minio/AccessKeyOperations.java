@@ -1,6 +1,6 @@
 package dev.anvil.gateway.protocol.minio;
 
-import static dev.anvil.gateway.protocol.minio.MinioAdminCallContext.text;
+import static dev.anvil.gateway.protocol.minio.MinioAdminCall.text;
 
 import dev.anvil.s3.xml.XmlElement;
 import java.time.Instant;
@@ -63,7 +63,7 @@ final class AccessKeyOperations {
             @Nullable String newDescription,
             @Nullable String newExpiration) {}
 
-    static Created add(MinioAdminCallContext call) {
+    static Created add(MinioAdminCall call) {
         if (!call.isAdministrator()) {
             call.requireNotDenied("iam:CreateAccessKey");
             call.requireNotDenied("admin:CreateServiceAccount");
@@ -98,7 +98,7 @@ final class AccessKeyOperations {
                         .orElse(null)));
     }
 
-    static void change(MinioAdminCallContext call) {
+    static void change(MinioAdminCall call) {
         XmlElement key = find(call);
         KeyChange change = call.encryptedBody(KeyChange.class);
         Map<String, String> parameters = owner(call, text(key, "UserName"));
@@ -144,7 +144,7 @@ final class AccessKeyOperations {
      * are validated, because an error in a policy must not remove the limit.
      */
     private static boolean isBlank(JsonNode policy) {
-        return policy.isObject() && policy.values().stream().allMatch(MinioAdminCallContext::isEmpty);
+        return policy.isObject() && policy.values().stream().allMatch(MinioAdminCall::isEmpty);
     }
 
     private static void putUnlessEmpty(Map<String, String> parameters, String name, @Nullable String value) {
@@ -157,7 +157,7 @@ final class AccessKeyOperations {
      * Returns the parameters that identify a user. Without a name, actions refer to the caller. A root user has no name
      * in IAM.
      */
-    private static Map<String, String> owner(MinioAdminCallContext call, String user) {
+    private static Map<String, String> owner(MinioAdminCall call, String user) {
         if (isCaller(call, user)) {
             return new HashMap<>();
         }
@@ -168,20 +168,20 @@ final class AccessKeyOperations {
     }
 
     /** MinIO identifies users by their access keys. */
-    private static boolean isCaller(MinioAdminCallContext call, String user) {
+    private static boolean isCaller(MinioAdminCall call, String user) {
         return user.isEmpty()
                 || user.equalsIgnoreCase(call.caller().name())
                 || user.equals(call.caller().accessKeyId());
     }
 
-    static void remove(MinioAdminCallContext call) {
+    static void remove(MinioAdminCall call) {
         XmlElement key = find(call);
         Map<String, String> parameters = owner(call, text(key, "UserName"));
         parameters.put("AccessKeyId", text(key, "AccessKeyId"));
         call.execute(call.isAdministrator() ? "DeleteAccessKey" : "DeleteOwnAccessKey", parameters);
     }
 
-    static Map<String, Object> info(MinioAdminCallContext call) {
+    static Map<String, Object> info(MinioAdminCall call) {
         XmlElement key = find(call);
         Map<String, Object> info = new HashMap<>();
         info.put("accessKey", text(key, "AccessKeyId"));
@@ -201,7 +201,7 @@ final class AccessKeyOperations {
         return info;
     }
 
-    private static XmlElement find(MinioAdminCallContext call) {
+    private static XmlElement find(MinioAdminCall call) {
         String id = call.required("accessKey");
         return listKeys(call, Map.of("AccessKeyId", id))
                 .filter(key -> isServiceAccount(call, key))
@@ -209,22 +209,22 @@ final class AccessKeyOperations {
                 .orElseThrow(() -> MinioAdminException.noSuchAccessKey(id));
     }
 
-    private static Stream<XmlElement> listKeys(MinioAdminCallContext call, Map<String, String> parameters) {
+    private static Stream<XmlElement> listKeys(MinioAdminCall call, Map<String, String> parameters) {
         return call.list(
                 call.isAdministrator() ? "ListAccountAccessKeys" : "ListOwnAccessKeys", "AccessKeys", parameters);
     }
 
-    private static boolean isServiceAccount(MinioAdminCallContext call, XmlElement key) {
+    private static boolean isServiceAccount(MinioAdminCall call, XmlElement key) {
         String id = text(key, "AccessKeyId");
         return !id.equals(text(key, "UserName")) && !id.equals(call.caller().accessKeyId());
     }
 
-    static Map<String, List<KeySummary>> list(MinioAdminCallContext call) {
+    static Map<String, List<KeySummary>> list(MinioAdminCall call) {
         return Map.of("accounts", keys(call, call.optional("user").orElse("")));
     }
 
     /** Lists the keys of the given users, of all users or of the caller. */
-    static Map<String, UserKeys> listByUser(MinioAdminCallContext call) {
+    static Map<String, UserKeys> listByUser(MinioAdminCall call) {
         String type = call.optional("listType").orElse("");
         if (type.equals("sts-only")) {
             throw MinioAdminException.notImplemented(
@@ -262,7 +262,7 @@ final class AccessKeyOperations {
         return users;
     }
 
-    private static List<KeySummary> keys(MinioAdminCallContext call, String user) {
+    private static List<KeySummary> keys(MinioAdminCall call, String user) {
         String name = owner(call, user).getOrDefault("UserName", call.caller().name());
         return listKeys(call, Map.of("UserName", name))
                 .filter(key -> isServiceAccount(call, key))

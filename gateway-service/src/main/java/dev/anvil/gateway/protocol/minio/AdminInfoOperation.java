@@ -86,7 +86,7 @@ final class AdminInfoOperation {
         this.region = region;
     }
 
-    InstallationInfo describe(MinioAdminCallContext call) {
+    InstallationInfo describe(MinioAdminCall call) {
         List<NodeView> nodes = cluster.get().nodes(NodeRole.STORAGE);
         int driveCount = nodes.stream().mapToInt(node -> node.drives().size()).sum();
         RedundancyScheme scheme = RedundancyScheme.forDrives(Math.max(1, driveCount));
@@ -128,7 +128,7 @@ final class AdminInfoOperation {
     }
 
     /** {@code mc stat} shows a bucket as empty without this. */
-    DataUsageInfo describeUsage(MinioAdminCallContext call) {
+    DataUsageInfo describeUsage(MinioAdminCall call) {
         TenantId account = call.caller().tenant().id();
         BucketPage page = buckets.list(account, "", "", MAX_BUCKETS_WITH_USAGE);
         if (page.more()) {

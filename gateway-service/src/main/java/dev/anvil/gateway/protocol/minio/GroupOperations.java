@@ -1,6 +1,6 @@
 package dev.anvil.gateway.protocol.minio;
 
-import static dev.anvil.gateway.protocol.minio.MinioAdminCallContext.text;
+import static dev.anvil.gateway.protocol.minio.MinioAdminCall.text;
 
 import java.util.List;
 import java.util.Map;
@@ -15,7 +15,7 @@ final class GroupOperations {
     record MemberChange(@Nullable String group, @Nullable List<String> members, boolean isRemove) {}
 
     /** Adds members to a group, which is created if it does not exist, or removes them. */
-    static void changeMembers(MinioAdminCallContext call) {
+    static void changeMembers(MinioAdminCall call) {
         MemberChange change = call.body(MemberChange.class);
         List<String> members = change.members() == null ? List.of() : change.members();
         if (change.group() == null || change.group().isEmpty()) {
@@ -39,7 +39,7 @@ final class GroupOperations {
         }
     }
 
-    private static void delete(MinioAdminCallContext call, String name) {
+    private static void delete(MinioAdminCall call, String name) {
         if (!members(call, name).isEmpty()) {
             throw new MinioAdminException(
                     400, "XMinioAdminGroupNotEmpty", "The group " + name + " has members, so it cannot be removed.");
@@ -51,26 +51,26 @@ final class GroupOperations {
         call.execute("DeleteGroup", group);
     }
 
-    static GroupInfo info(MinioAdminCallContext call) {
+    static GroupInfo info(MinioAdminCall call) {
         String name = call.required("group");
         return new GroupInfo(
                 name, "enabled", members(call, name), String.join(",", PolicyOperations.attached(call, "Group", name)));
     }
 
-    static List<String> members(MinioAdminCallContext call, String group) {
+    static List<String> members(MinioAdminCall call, String group) {
         return call.list("GetGroup", "Users", Map.of("GroupName", group))
                 .map(user -> text(user, "UserName"))
                 .toList();
     }
 
-    static List<String> list(MinioAdminCallContext call) {
+    static List<String> list(MinioAdminCall call) {
         return call.list("ListGroups", "Groups", Map.of())
                 .map(group -> text(group, "GroupName"))
                 .toList();
     }
 
     /** Groups have no status in IAM, but some clients enable a group whenever they change it. */
-    static void setStatus(MinioAdminCallContext call) {
+    static void setStatus(MinioAdminCall call) {
         call.execute("GetGroup", Map.of("GroupName", call.required("group")));
         if (!call.required("status").equals("enabled")) {
             throw MinioAdminException.notImplemented(

@@ -18,9 +18,9 @@ class MinioAdminConfiguration {
     /** Not every gateway should let clients administer the installation, so it must be enabled explicitly. */
     @Bean
     @ConditionalOnBooleanProperty("anvil.gateway.api.admin")
-    MinioAdminApi minioAdminApi(AwsQueryApi iamApi, CredentialLookup credentials, AdminInfoOperation servers) {
+    MinioAdminApi minioAdminApi(AwsQueryApi iamApi, CredentialLookup credentials, AdminInfoOperation info) {
         return new MinioAdminOperations(
-                iamApi, credentials, new PayloadCipher(new SecureRandom(), MAX_WAIT_FOR_KEY), servers);
+                iamApi, credentials, new PayloadCipher(new SecureRandom(), MAX_WAIT_FOR_KEY), info);
     }
 
     @Bean

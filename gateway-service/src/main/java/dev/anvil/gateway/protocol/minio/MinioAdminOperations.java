@@ -8,7 +8,7 @@ import dev.anvil.gateway.protocol.query.AwsQueryApi;
 import dev.anvil.gateway.protocol.s3.S3Response;
 import dev.anvil.gateway.security.auth.Caller;
 import dev.anvil.model.AdminRole;
-import dev.anvil.model.AppId;
+import dev.anvil.model.UserId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +55,7 @@ final class MinioAdminOperations implements MinioAdminApi {
     private static final Duration MAX_WAIT_OF_USERS = Duration.ofSeconds(5);
 
     private interface Operation {
-        S3Response execute(MinioAdminCallContext call);
+        S3Response execute(MinioAdminCall call);
     }
 
     private final Map<String, Operation> operations;
@@ -67,16 +67,15 @@ final class MinioAdminOperations implements MinioAdminApi {
     private final Semaphore turnOfUsers = new Semaphore(1, true);
 
     /** The users that have the turn or wait for it. Each has one place, so that it cannot fill the queue. */
-    private final Set<AppId> activeUsers = ConcurrentHashMap.newKeySet();
+    private final Set<UserId> activeUsers = ConcurrentHashMap.newKeySet();
 
-    MinioAdminOperations(
-            AwsQueryApi iam, CredentialLookup credentials, PayloadCipher cipher, AdminInfoOperation servers) {
+    MinioAdminOperations(AwsQueryApi iam, CredentialLookup credentials, PayloadCipher cipher, AdminInfoOperation info) {
         this.iam = iam;
         this.credentials = credentials;
         this.cipher = cipher;
         this.operations = Map.ofEntries(
-                entry("GET info", plain(servers::describe)),
-                entry("GET datausageinfo", plain(servers::describeUsage)),
+                entry("GET info", plain(info::describe)),
+                entry("GET datausageinfo", plain(info::describeUsage)),
                 entry("PUT add-user", change(UserOperations::add)),
                 entry("DELETE remove-user", change(UserOperations::remove)),
                 entry("GET list-users", encrypted(UserOperations::list)),
@@ -103,12 +102,12 @@ final class MinioAdminOperations implements MinioAdminApi {
                 entry("GET list-access-keys-bulk", encrypted(AccessKeyOperations::listByUser)));
     }
 
-    private static Operation plain(Function<MinioAdminCallContext, Object> operation) {
+    private static Operation plain(Function<MinioAdminCall, Object> operation) {
         return call -> json(JSON.writeValueAsBytes(operation.apply(call)));
     }
 
     /** Responses that may contain secrets, or did in an earlier version of MinIO. */
-    private static Operation encrypted(Function<MinioAdminCallContext, Object> operation) {
+    private static Operation encrypted(Function<MinioAdminCall, Object> operation) {
         return call -> json(call.encrypt(JSON.writeValueAsBytes(operation.apply(call))));
     }
 
@@ -116,14 +115,14 @@ final class MinioAdminOperations implements MinioAdminApi {
         return S3Response.ok().header("Content-Type", "application/json").document(out -> out.write(body));
     }
 
-    private static Operation change(Consumer<MinioAdminCallContext> operation) {
+    private static Operation change(Consumer<MinioAdminCall> operation) {
         return call -> {
             operation.accept(call);
             return S3Response.ok();
         };
     }
 
-    private static Operation changeWithStatus204(Consumer<MinioAdminCallContext> operation) {
+    private static Operation changeWithStatus204(Consumer<MinioAdminCall> operation) {
         return call -> {
             operation.accept(call);
             return S3Response.noContent();
@@ -143,12 +142,12 @@ final class MinioAdminOperations implements MinioAdminApi {
                     + "' of MinIO's administration API." + alternative(request.operation()));
         }
         if (isAdministrator(request.key().owner())) {
-            return operation.execute(new MinioAdminCallContext(request, true, iam, cipher));
+            return operation.execute(new MinioAdminCall(request, true, iam, cipher));
         }
         if (!FOR_ALL_USERS.contains(request.operation())) {
             throw MinioAdminException.notAnAdministrator();
         }
-        Caller.App user = request.key().owner();
+        Caller.User user = request.key().owner();
         if (user.session() != null || user.permissions().accessKeyPolicy() != null) {
             throw new MinioAdminException(
                     403,
@@ -159,13 +158,13 @@ final class MinioAdminOperations implements MinioAdminApi {
             throw new MinioAdminException(503, "SlowDown", "Another request of this user is in progress. Try again.");
         }
         try {
-            return executeInTurn(operation, new MinioAdminCallContext(request, false, iam, cipher));
+            return executeInTurn(operation, new MinioAdminCall(request, false, iam, cipher));
         } finally {
             activeUsers.remove(user.id());
         }
     }
 
-    private S3Response executeInTurn(Operation operation, MinioAdminCallContext call) {
+    private S3Response executeInTurn(Operation operation, MinioAdminCall call) {
         PayloadCipher.acquire(turnOfUsers, MAX_WAIT_OF_USERS);
         try {
             return operation.execute(call);
@@ -174,7 +173,7 @@ final class MinioAdminOperations implements MinioAdminApi {
         }
     }
 
-    private boolean isAdministrator(Caller.App caller) {
+    private boolean isAdministrator(Caller.User caller) {
         AdminRole role = caller.session() == null
                 ? credentials
                         .find(caller.accessKeyId())

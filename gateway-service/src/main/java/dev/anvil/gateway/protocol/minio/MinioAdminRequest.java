@@ -20,4 +20,4 @@ public record MinioAdminRequest(
         String operation,
         QueryParameters parameters,
         byte[] body,
-        AccessKey<Caller.App> key) {}
+        AccessKey<Caller.User> key) {}

@@ -1,6 +1,6 @@
 package dev.anvil.gateway.protocol.minio;
 
-import static dev.anvil.gateway.protocol.minio.MinioAdminCallContext.text;
+import static dev.anvil.gateway.protocol.minio.MinioAdminCall.text;
 
 import dev.anvil.s3.xml.XmlElement;
 import java.net.URLDecoder;
@@ -43,7 +43,7 @@ final class PolicyOperations {
             @Nullable String group) {}
 
     /** Creates a policy, or replaces its document. */
-    static void add(MinioAdminCallContext call) {
+    static void add(MinioAdminCall call) {
         String name = call.required("name");
         String document = MinioPolicyConverter.toIam(call.body(JsonNode.class));
         XmlElement existing = all(call).get(name);
@@ -60,7 +60,7 @@ final class PolicyOperations {
     }
 
     /** Succeeds for a policy that does not exist, as in MinIO. */
-    static void remove(MinioAdminCallContext call) {
+    static void remove(MinioAdminCall call) {
         XmlElement policy = all(call).get(call.required("name"));
         if (policy == null) {
             return;
@@ -83,7 +83,7 @@ final class PolicyOperations {
         return arn;
     }
 
-    private static void deleteFormerVersions(MinioAdminCallContext call, String arn) {
+    private static void deleteFormerVersions(MinioAdminCall call, String arn) {
         call.list("ListPolicyVersions", "Versions", Map.of("PolicyArn", arn)).forEach(version -> {
             if (!text(version, "IsDefaultVersion").equals("true")) {
                 call.execute("DeletePolicyVersion", Map.of("PolicyArn", arn, "VersionId", text(version, "VersionId")));
@@ -91,7 +91,7 @@ final class PolicyOperations {
         });
     }
 
-    static Object info(MinioAdminCallContext call) {
+    static Object info(MinioAdminCall call) {
         XmlElement policy = require(all(call), call.required("name"));
         JsonNode document = document(call, policy);
         // The second version of this operation.
@@ -104,13 +104,13 @@ final class PolicyOperations {
                         .set("Policy", document);
     }
 
-    static Map<String, JsonNode> list(MinioAdminCallContext call) {
+    static Map<String, JsonNode> list(MinioAdminCall call) {
         Map<String, JsonNode> documents = new TreeMap<>();
         all(call).forEach((name, policy) -> documents.put(name, document(call, policy)));
         return documents;
     }
 
-    private static JsonNode document(MinioAdminCallContext call, XmlElement policy) {
+    private static JsonNode document(MinioAdminCall call, XmlElement policy) {
         return call.execute(
                         "GetPolicyVersion",
                         Map.of("PolicyArn", text(policy, "Arn"), "VersionId", text(policy, "DefaultVersionId")))
@@ -125,7 +125,7 @@ final class PolicyOperations {
     }
 
     /** Returns all policies of the account by their names, including the predefined ones. */
-    private static Map<String, XmlElement> all(MinioAdminCallContext call) {
+    private static Map<String, XmlElement> all(MinioAdminCall call) {
         Map<String, XmlElement> policies = new LinkedHashMap<>();
         call.list("ListPolicies", "Policies", Map.of())
                 .forEach(policy -> policies.merge(
@@ -145,23 +145,23 @@ final class PolicyOperations {
     }
 
     /** Returns the names of the policies that are attached to a user or group. */
-    static List<String> attached(MinioAdminCallContext call, String kind, String name) {
+    static List<String> attached(MinioAdminCall call, String kind, String name) {
         return call.list("ListAttached" + kind + "Policies", "AttachedPolicies", Map.of(kind + "Name", name))
                 .map(policy -> text(policy, "PolicyName"))
                 .toList();
     }
 
-    static Map<String, Object> attach(MinioAdminCallContext call) {
+    static Map<String, Object> attach(MinioAdminCall call) {
         Attachment attachment = call.encryptedBody(Attachment.class);
         return result(call, "policiesAttached", change(call, "Attach", attachment));
     }
 
-    static Map<String, Object> detach(MinioAdminCallContext call) {
+    static Map<String, Object> detach(MinioAdminCall call) {
         Attachment attachment = call.encryptedBody(Attachment.class);
         return result(call, "policiesDetached", change(call, "Detach", attachment));
     }
 
-    private static Map<String, Object> result(MinioAdminCallContext call, String field, List<String> changed) {
+    private static Map<String, Object> result(MinioAdminCall call, String field, List<String> changed) {
         if (changed.isEmpty()) {
             throw new MinioAdminException(
                     400, "XMinioAdminPolicyChangeAlreadyApplied", "The policies are already as requested.");
@@ -170,7 +170,7 @@ final class PolicyOperations {
     }
 
     /** Replaces the policies of a user or group. Older clients use this operation. */
-    static void set(MinioAdminCallContext call) {
+    static void set(MinioAdminCall call) {
         String name = call.required("userOrGroup");
         boolean isGroup = call.optional("isGroup").orElse("").equals("true");
         List<String> wanted = Arrays.stream(
@@ -189,7 +189,7 @@ final class PolicyOperations {
     }
 
     /** Returns the names of the policies that were not attached or detached before. */
-    private static List<String> change(MinioAdminCallContext call, String action, Attachment attachment) {
+    private static List<String> change(MinioAdminCall call, String action, Attachment attachment) {
         boolean isGroup = attachment.group() != null && !attachment.group().isEmpty();
         String name = isGroup ? attachment.group() : attachment.user();
         if (name == null || name.isEmpty() || attachment.policies() == null) {
@@ -211,7 +211,7 @@ final class PolicyOperations {
     }
 
     /** Returns the mappings of the given users, groups and policies, or of all policies. */
-    static Mappings entities(MinioAdminCallContext call) {
+    static Mappings entities(MinioAdminCall call) {
         List<String> users = call.all("user");
         List<String> groups = call.all("group");
         List<String> names = call.all("policy");
@@ -226,7 +226,7 @@ final class PolicyOperations {
                         : List.of());
     }
 
-    private static UserMapping userMapping(MinioAdminCallContext call, String user) {
+    private static UserMapping userMapping(MinioAdminCall call, String user) {
         return new UserMapping(
                 user,
                 attached(call, "User", user),
@@ -235,12 +235,12 @@ final class PolicyOperations {
                         .toList());
     }
 
-    private static GroupPolicies groupMapping(MinioAdminCallContext call, String group) {
+    private static GroupPolicies groupMapping(MinioAdminCall call, String group) {
         return new GroupPolicies(group, attached(call, "Group", group));
     }
 
     /** Returns all policies that are attached to users or groups. */
-    static List<PolicyMapping> mappings(MinioAdminCallContext call) {
+    static List<PolicyMapping> mappings(MinioAdminCall call) {
         List<PolicyMapping> mappings = new ArrayList<>();
         call.list("ListPolicies", "Policies", Map.of("OnlyAttached", "true")).forEach(policy -> {
             Map<String, String> arn = Map.of("PolicyArn", text(policy, "Arn"));

@@ -1,6 +1,6 @@
 package dev.anvil.gateway.protocol.minio;
 
-import static dev.anvil.gateway.protocol.minio.MinioAdminCallContext.text;
+import static dev.anvil.gateway.protocol.minio.MinioAdminCall.text;
 
 import dev.anvil.s3.xml.XmlElement;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ final class UserOperations {
     record NewUser(@Nullable String secretKey, @Nullable String status) {}
 
     /** Creates a user, or changes the secret and the status of an existing one. */
-    static void add(MinioAdminCallContext call) {
+    static void add(MinioAdminCall call) {
         String name = call.required("accessKey");
         NewUser body = call.encryptedBody(NewUser.class);
         Optional<XmlElement> existing = call.find("GetUser", Map.of("UserName", name));
@@ -61,19 +61,19 @@ final class UserOperations {
         }
     }
 
-    static void remove(MinioAdminCallContext call) {
+    static void remove(MinioAdminCall call) {
         String name = call.required("accessKey");
         requireOther(call, name);
         call.execute("RemoveUser", Map.of("UserName", name));
     }
 
-    static void setStatus(MinioAdminCallContext call) {
+    static void setStatus(MinioAdminCall call) {
         String name = call.required("accessKey");
         requireOther(call, name);
         call.execute("SetUserStatus", Map.of("UserName", name, "Status", iamStatus(call.required("status"))));
     }
 
-    private static void requireOther(MinioAdminCallContext call, String name) {
+    private static void requireOther(MinioAdminCall call, String name) {
         if (name.equalsIgnoreCase(call.caller().name())
                 || name.equals(call.caller().accessKeyId())) {
             throw new MinioAdminException(
@@ -89,7 +89,7 @@ final class UserOperations {
         };
     }
 
-    static UserInfo info(MinioAdminCallContext call) {
+    static UserInfo info(MinioAdminCall call) {
         String name = call.required("accessKey");
         Map<String, String> user = Map.of("UserName", name);
         call.execute("GetUser", user);
@@ -107,7 +107,7 @@ final class UserOperations {
     }
 
     /** The number of requests to the catalogue depends on the number of policies and groups, not of users. */
-    static Map<String, UserInfo> list(MinioAdminCallContext call) {
+    static Map<String, UserInfo> list(MinioAdminCall call) {
         Set<String> enabled = new HashSet<>();
         call.list("ListAccountAccessKeys", "AccessKeys", Map.of()).forEach(key -> {
             if (text(key, "Status").equals("Active")) {

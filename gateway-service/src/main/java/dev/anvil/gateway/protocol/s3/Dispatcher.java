@@ -17,21 +17,21 @@ import org.springframework.stereotype.Component;
 public final class Dispatcher {
     private final HandlerTable handlers;
     private final BucketLookup buckets;
-    private final S3RequestAuthorizer access;
-    private final List<AuthorizedRequestCheck> gates;
+    private final S3RequestAuthorizer authorizer;
+    private final List<RequestGate> gates;
     private final List<RequestForwarder> forwarders;
 
     public Dispatcher(
             HandlerTable handlers,
             BucketLookup buckets,
-            S3RequestAuthorizer access,
-            List<AuthorizedRequestCheck> gates,
+            S3RequestAuthorizer authorizer,
+            List<RequestGate> gates,
             List<RequestForwarder> forwarders) {
         this.gates = List.copyOf(gates);
         this.forwarders = List.copyOf(forwarders);
         this.handlers = handlers;
         this.buckets = buckets;
-        this.access = access;
+        this.authorizer = authorizer;
     }
 
     /** @param resolved receives the request with its bucket before the caller is authorized */
@@ -48,7 +48,7 @@ public final class Dispatcher {
         S3Request present = resolve(context, target);
         resolved.accept(present);
         S3Request request = past == null ? present : inThePast(present, past);
-        access.authorize(request);
+        authorizer.authorize(request);
         ExpectedBucketOwnerCheck.require(request);
         Optional<S3Response> forwarded = forward(request);
         if (forwarded.isPresent()) {
@@ -61,7 +61,7 @@ public final class Dispatcher {
         try {
             return handler.handle(request);
         } catch (ServiceFailure e) {
-            throw S3ErrorExtraElements.of(request).addTo(ServiceFailureToS3ErrorConverter.translate(e));
+            throw S3ErrorExtraElements.of(request).addTo(ServiceFailureConverter.translate(e));
         } catch (S3ErrorException e) {
             throw S3ErrorExtraElements.of(request).addTo(e);
         }
@@ -95,11 +95,11 @@ public final class Dispatcher {
         past.requireRead(context.operation());
         return switch (present) {
             case S3Request.OfBucket request -> {
-                access.authorizePast(request);
+                authorizer.authorizePast(request);
                 yield new S3Request.OfBucket(context, past.viewOf(request.bucket()));
             }
             case S3Request.OfObject request -> {
-                access.authorizePast(context, request.bucket(), request.key());
+                authorizer.authorizePast(context, request.bucket(), request.key());
                 yield new S3Request.OfObject(context, past.viewOf(request.bucket()), request.key());
             }
             case S3Request.OfAccount _, S3Request.OfNewBucket _ ->

@@ -32,8 +32,8 @@ public final class ExpectedBucketOwnerCheck {
     private static boolean isOwner(String expected, Bucket bucket, Caller caller) {
         return expected.equals(bucket.ownerId())
                 || expected.equals(bucket.tenant().toString())
-                || caller instanceof Caller.App app
-                        && Authorizer.isBucketOwner(app, bucket)
-                        && app.tenant().accountNames().contains(expected);
+                || caller instanceof Caller.User user
+                        && Authorizer.isBucketOwner(user, bucket)
+                        && user.tenant().accountNames().contains(expected);
     }
 }

@@ -17,11 +17,11 @@ public final class ListedObjectAuthorizer {
     /** The parameters that conditions of policies can read. They must describe the read, and not the listing. */
     private static final Set<String> CONDITION_PARAMETERS = Set.of("prefix", "delimiter", "max-keys", "versionId");
 
-    private final S3RequestAuthorizer access;
+    private final S3RequestAuthorizer authorizer;
     private final BucketLookup buckets;
 
-    ListedObjectAuthorizer(S3RequestAuthorizer access, BucketLookup buckets) {
-        this.access = access;
+    ListedObjectAuthorizer(S3RequestAuthorizer authorizer, BucketLookup buckets) {
+        this.authorizer = authorizer;
         this.buckets = buckets;
     }
 
@@ -39,9 +39,9 @@ public final class ListedObjectAuthorizer {
             if (bucket.id().at() != null) {
                 Bucket present =
                         buckets.find(bucket.name()).orElseThrow(() -> new S3ErrorException(S3ErrorCode.NO_SUCH_BUCKET));
-                access.authorizePast(context, present, version.key());
+                authorizer.authorizePast(context, present, version.key());
             }
-            access.authorize(new S3Request.OfObject(context, bucket, version.key()), version);
+            authorizer.authorize(new S3Request.OfObject(context, bucket, version.key()), version);
             return true;
         } catch (S3ErrorException e) {
             if (e.code() != S3ErrorCode.ACCESS_DENIED) {

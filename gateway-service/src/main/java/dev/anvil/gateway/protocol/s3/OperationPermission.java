@@ -1,9 +1,9 @@
 package dev.anvil.gateway.protocol.s3;
 
 import dev.anvil.gateway.security.acl.AclPermission;
-import dev.anvil.gateway.security.auth.AppPolicyAction;
 import dev.anvil.gateway.security.auth.RequiredAclPermission;
 import dev.anvil.gateway.security.auth.RequiredPermission;
+import dev.anvil.gateway.security.auth.ShortAction;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record OperationPermission(
         Scope scope,
-        @Nullable AppPolicyAction appAction,
+        @Nullable ShortAction shortAction,
         String policyAction,
         String versionPolicyAction,
         RequiredAclPermission acl,
@@ -38,12 +38,12 @@ public record OperationPermission(
         NONE
     }
 
-    static OperationPermission of(AppPolicyAction action, String policyAction) {
+    static OperationPermission of(ShortAction action, String policyAction) {
         return of(action, policyAction, null);
     }
 
     /** @param grant the permission in the bucket's access control list that also permits the operation */
-    static OperationPermission of(AppPolicyAction action, String policyAction, @Nullable AclPermission grant) {
+    static OperationPermission of(ShortAction action, String policyAction, @Nullable AclPermission grant) {
         return new OperationPermission(
                 Scope.TARGET,
                 action,
@@ -53,7 +53,7 @@ public record OperationPermission(
                 false);
     }
 
-    static OperationPermission afterLookup(AppPolicyAction action, String policyAction) {
+    static OperationPermission afterLookup(ShortAction action, String policyAction) {
         return afterLookup(action, policyAction, null);
     }
 
@@ -63,7 +63,7 @@ public record OperationPermission(
      *
      * @param grant the permission in the object's access control list that also permits the operation
      */
-    static OperationPermission afterLookup(AppPolicyAction action, String policyAction, @Nullable AclPermission grant) {
+    static OperationPermission afterLookup(ShortAction action, String policyAction, @Nullable AclPermission grant) {
         return new OperationPermission(
                 Scope.TARGET,
                 action,
@@ -77,13 +77,13 @@ public record OperationPermission(
     static OperationPermission lockChange(String policyAction) {
         String action = SERVICE + policyAction;
         return new OperationPermission(
-                Scope.TARGET, AppPolicyAction.OBJECT_WRITE, action, action, RequiredAclPermission.NONE, true);
+                Scope.TARGET, ShortAction.OBJECT_WRITE, action, action, RequiredAclPermission.NONE, true);
     }
 
     static OperationPermission deletion(Scope scope) {
         return new OperationPermission(
                 scope,
-                AppPolicyAction.OBJECT_DELETE,
+                ShortAction.OBJECT_DELETE,
                 "s3:DeleteObject",
                 "s3:DeleteObjectVersion",
                 RequiredAclPermission.BUCKET_WRITE,
@@ -93,7 +93,7 @@ public record OperationPermission(
     static OperationPermission listing(String policyAction) {
         return new OperationPermission(
                 Scope.PREFIX,
-                AppPolicyAction.OBJECT_LIST,
+                ShortAction.OBJECT_LIST,
                 SERVICE + policyAction,
                 SERVICE + policyAction,
                 RequiredAclPermission.BUCKET_READ,
@@ -103,7 +103,7 @@ public record OperationPermission(
     static OperationPermission uploadByForm() {
         return new OperationPermission(
                 Scope.IN_FORM,
-                AppPolicyAction.OBJECT_WRITE,
+                ShortAction.OBJECT_WRITE,
                 "s3:PutObject",
                 "s3:PutObject",
                 RequiredAclPermission.BUCKET_WRITE,
@@ -111,15 +111,9 @@ public record OperationPermission(
     }
 
     static OperationPermission history() {
-        String action =
-                RequiredPermission.of(AppPolicyAction.OBJECT_READ_HISTORY).policyAction();
+        String action = RequiredPermission.of(ShortAction.OBJECT_READ_HISTORY).policyAction();
         return new OperationPermission(
-                Scope.BY_METHOD,
-                AppPolicyAction.OBJECT_READ_HISTORY,
-                action,
-                action,
-                RequiredAclPermission.NONE,
-                false);
+                Scope.BY_METHOD, ShortAction.OBJECT_READ_HISTORY, action, action, RequiredAclPermission.NONE, false);
     }
 
     /** Browsers send preflight requests without a signature, so no policy applies to them. */
@@ -128,11 +122,11 @@ public record OperationPermission(
                 Scope.NONE, null, "s3:Preflight", "s3:Preflight", RequiredAclPermission.NONE, false);
     }
 
-    public Optional<AppPolicyAction> action() {
-        return Optional.ofNullable(appAction);
+    public Optional<ShortAction> action() {
+        return Optional.ofNullable(shortAction);
     }
 
-    public RequiredPermission requirement(AppPolicyAction action, boolean hasVersionId) {
+    public RequiredPermission requirement(ShortAction action, boolean hasVersionId) {
         return new RequiredPermission(action, hasVersionId ? versionPolicyAction : policyAction, acl, dependsOnObject);
     }
 }

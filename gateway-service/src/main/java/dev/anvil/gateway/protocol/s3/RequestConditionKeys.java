@@ -188,7 +188,7 @@ record RequestConditionKeys(S3RequestContext context, List<Tag> existingTags, Op
     }
 
     private boolean isSigned() {
-        return context.caller() instanceof Caller.App;
+        return context.caller() instanceof Caller.User;
     }
 
     private List<String> signatureVersion() {

@@ -18,13 +18,13 @@ import static dev.anvil.gateway.security.acl.AclPermission.READ;
 import static dev.anvil.gateway.security.acl.AclPermission.READ_ACP;
 import static dev.anvil.gateway.security.acl.AclPermission.WRITE;
 import static dev.anvil.gateway.security.acl.AclPermission.WRITE_ACP;
-import static dev.anvil.gateway.security.auth.AppPolicyAction.BUCKET_CREATE;
-import static dev.anvil.gateway.security.auth.AppPolicyAction.BUCKET_DELETE;
-import static dev.anvil.gateway.security.auth.AppPolicyAction.BUCKET_LIST;
-import static dev.anvil.gateway.security.auth.AppPolicyAction.BUCKET_READ;
-import static dev.anvil.gateway.security.auth.AppPolicyAction.BUCKET_WRITE;
-import static dev.anvil.gateway.security.auth.AppPolicyAction.OBJECT_READ;
-import static dev.anvil.gateway.security.auth.AppPolicyAction.OBJECT_WRITE;
+import static dev.anvil.gateway.security.auth.ShortAction.BUCKET_CREATE;
+import static dev.anvil.gateway.security.auth.ShortAction.BUCKET_DELETE;
+import static dev.anvil.gateway.security.auth.ShortAction.BUCKET_LIST;
+import static dev.anvil.gateway.security.auth.ShortAction.BUCKET_READ;
+import static dev.anvil.gateway.security.auth.ShortAction.BUCKET_WRITE;
+import static dev.anvil.gateway.security.auth.ShortAction.OBJECT_READ;
+import static dev.anvil.gateway.security.auth.ShortAction.OBJECT_WRITE;
 import static dev.anvil.s3.http.Method.DELETE;
 import static dev.anvil.s3.http.Method.GET;
 import static dev.anvil.s3.http.Method.HEAD;
@@ -33,7 +33,7 @@ import static dev.anvil.s3.http.Method.POST;
 import static dev.anvil.s3.http.Method.PUT;
 
 import dev.anvil.gateway.security.acl.AclPermission;
-import dev.anvil.gateway.security.auth.AppPolicyAction;
+import dev.anvil.gateway.security.auth.ShortAction;
 import dev.anvil.s3.http.Method;
 import java.util.List;
 import java.util.Locale;
@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * All operations of S3 with their routes and permissions. The list includes unsupported ones, because their requests
  * could otherwise be mistaken for other operations.
  *
- * <p>The permission consists of the action in policies of apps, the action in bucket policies if its name differs from
+ * <p>The permission consists of the action in policies of users, the action in bucket policies if its name differs from
  * that of the operation, and the grant that also permits the operation: in the access control list of the bucket, or
  * with {@code afterLookup} in that of the object.
  */
@@ -204,19 +204,19 @@ public enum S3Operation {
     private final Route route;
     private final OperationPermission permission;
 
-    S3Operation(Route route, AppPolicyAction action) {
+    S3Operation(Route route, ShortAction action) {
         this(route, action, "", null);
     }
 
-    S3Operation(Route route, AppPolicyAction action, String policyAction) {
+    S3Operation(Route route, ShortAction action, String policyAction) {
         this(route, action, policyAction, null);
     }
 
-    S3Operation(Route route, AppPolicyAction action, AclPermission grant) {
+    S3Operation(Route route, ShortAction action, AclPermission grant) {
         this(route, action, "", grant);
     }
 
-    S3Operation(Route route, AppPolicyAction action, String policyAction, @Nullable AclPermission grant) {
+    S3Operation(Route route, ShortAction action, String policyAction, @Nullable AclPermission grant) {
         this.apiName = apiName(name());
         this.route = route;
         this.permission = OperationPermission.of(action, policyAction.isEmpty() ? apiName : policyAction, grant);

@@ -4,7 +4,6 @@ import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.operation.object.Requester;
 import dev.anvil.gateway.security.acl.AclJsonCodec;
-import dev.anvil.gateway.security.auth.AppPolicyAction;
 import dev.anvil.gateway.security.auth.AuthorizationDecision;
 import dev.anvil.gateway.security.auth.AuthorizationRequest;
 import dev.anvil.gateway.security.auth.AuthorizationResult;
@@ -12,14 +11,15 @@ import dev.anvil.gateway.security.auth.Authorizer;
 import dev.anvil.gateway.security.auth.BucketAccessControl;
 import dev.anvil.gateway.security.auth.Caller;
 import dev.anvil.gateway.security.auth.Denial;
+import dev.anvil.gateway.security.auth.HistoryPermission;
 import dev.anvil.gateway.security.auth.ObjectLookupState;
 import dev.anvil.gateway.security.auth.RequiredAclPermission;
-import dev.anvil.gateway.security.auth.RequiredHistoryPermission;
 import dev.anvil.gateway.security.auth.RequiredPermission;
 import dev.anvil.gateway.security.auth.Resource;
-import dev.anvil.model.AppId;
+import dev.anvil.gateway.security.auth.ShortAction;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
+import dev.anvil.model.UserId;
 import dev.anvil.policy.CachedConditionKeys;
 import dev.anvil.policy.ConditionContext;
 import dev.anvil.s3.error.S3ErrorCode;
@@ -39,8 +39,8 @@ import org.springframework.stereotype.Component;
  */
 @Component
 public final class S3RequestAuthorizer {
-    private static final RequiredPermission LIST_BUCKET = new RequiredPermission(
-            AppPolicyAction.OBJECT_LIST, "s3:ListBucket", RequiredAclPermission.BUCKET_READ, false);
+    private static final RequiredPermission LIST_BUCKET =
+            new RequiredPermission(ShortAction.OBJECT_LIST, "s3:ListBucket", RequiredAclPermission.BUCKET_READ, false);
 
     private final Authorizer authorizer;
 
@@ -64,7 +64,7 @@ public final class S3RequestAuthorizer {
                     refuseIfDenied(authorization);
                     if (request instanceof S3Request.OfObject object) {
                         for (RequiredPermission requirement :
-                                AdditionalRequiredPermissions.of(context, object.bucket(), hasVersionId(context))) {
+                                AdditionalPermissions.of(context, object.bucket(), hasVersionId(context))) {
                             refuseIfDenied(authorization.withRequirement(requirement));
                         }
                     }
@@ -72,9 +72,9 @@ public final class S3RequestAuthorizer {
                 case PREFIX -> refuseIfDenied(authorizationRequest(context, action, prefixOf(request)));
                 case EACH_KEY -> requireAllowedForSomeKey(request, action);
                 case BY_METHOD -> {
-                    Caller.App app = context.app();
+                    Caller.User user = context.user();
                     if (request instanceof S3Request.OfBucket target
-                            && !Authorizer.isBucketOwner(app, target.bucket())) {
+                            && !Authorizer.isBucketOwner(user, target.bucket())) {
                         throw new S3ErrorException(S3ErrorCode.ACCESS_DENIED);
                     }
                 }
@@ -94,8 +94,8 @@ public final class S3RequestAuthorizer {
     public void authorizePast(S3RequestContext context, Bucket present, ObjectKey key) {
         if (context.operation() != S3Operation.PREFLIGHT_OBJECT) {
             Resource object = new Resource.OfObject(present, key);
-            require(context, RequiredHistoryPermission.toReadPast(present, object));
-            require(context, RequiredHistoryPermission.of(AppPolicyAction.OBJECT_READ, object));
+            require(context, HistoryPermission.toReadPast(present, object));
+            require(context, HistoryPermission.of(ShortAction.OBJECT_READ, object));
         }
     }
 
@@ -104,21 +104,21 @@ public final class S3RequestAuthorizer {
         if (context.operation().isListing()) {
             require(
                     context,
-                    RequiredHistoryPermission.toListPast(
+                    HistoryPermission.toListPast(
                             present.bucket(), context.parameter("prefix").orElse("")));
         } else if (context.operation() != S3Operation.PREFLIGHT_BUCKET) {
-            require(context, RequiredHistoryPermission.toDescribe(present.bucket()));
+            require(context, HistoryPermission.toDescribe(present.bucket()));
         }
     }
 
-    private void require(S3RequestContext context, List<RequiredHistoryPermission> needed) {
-        for (RequiredHistoryPermission access : needed) {
-            ConditionContext conditionKeys = access.conditionKeys(RequestConditionKeys.of(context));
-            if (!authorizer.allows(context.caller(), access.permission(), access.resource(), conditionKeys)) {
-                Denial denial =
-                        authorizer.denial(context.caller(), access.permission(), access.resource(), conditionKeys);
+    private void require(S3RequestContext context, List<HistoryPermission> needed) {
+        for (HistoryPermission permission : needed) {
+            ConditionContext conditionKeys = permission.conditionKeys(RequestConditionKeys.of(context));
+            if (!authorizer.allows(context.caller(), permission.permission(), permission.resource(), conditionKeys)) {
+                Denial denial = authorizer.denial(
+                        context.caller(), permission.permission(), permission.resource(), conditionKeys);
                 throw new S3ErrorException(
-                        S3ErrorCode.ACCESS_DENIED, "Access Denied: " + access.denial(), denial.asCause());
+                        S3ErrorCode.ACCESS_DENIED, "Access Denied: " + permission.denial(), denial.asCause());
             }
         }
     }
@@ -131,12 +131,12 @@ public final class S3RequestAuthorizer {
         S3RequestContext context = request.context();
         AuthorizationRequest authorization = new AuthorizationRequest(
                 context.caller(),
-                context.operation().permission().requirement(AppPolicyAction.BUCKET_WRITE, false),
+                context.operation().permission().requirement(ShortAction.BUCKET_WRITE, false),
                 new Resource.OfBucket(request.bucket()),
                 tagKeys.and(RequestConditionKeys.of(context)));
         refuseIfDenied(authorization);
         AuthorizationRequest replacement = authorization.withRequirement(
-                S3Operation.PUT_BUCKET_TAGGING.permission().requirement(AppPolicyAction.BUCKET_WRITE, false));
+                S3Operation.PUT_BUCKET_TAGGING.permission().requirement(ShortAction.BUCKET_WRITE, false));
         AuthorizationResult result = authorizer.explain(replacement);
         if (result.isExplicitDenial()) {
             throw authorizer.denial(replacement, result).toError();
@@ -152,7 +152,7 @@ public final class S3RequestAuthorizer {
         S3RequestContext sent = request.context();
         S3RequestContext context = sent.withHeaders(
                 sent.headers().withoutPrefix("x-amz-object-lock-").with(lockHeaders));
-        refuseIfDenied(authorizationRequest(context, AppPolicyAction.OBJECT_WRITE, request.resource())
+        refuseIfDenied(authorizationRequest(context, ShortAction.OBJECT_WRITE, request.resource())
                 .withObject(new ObjectLookupState.Absent(), RequestConditionKeys.of(context)));
         return context;
     }
@@ -161,7 +161,7 @@ public final class S3RequestAuthorizer {
     public boolean mayReplacePolicy(S3RequestContext context, Bucket bucket) {
         return authorizer.allows(
                 context.caller(),
-                S3Operation.PUT_BUCKET_POLICY.permission().requirement(AppPolicyAction.BUCKET_WRITE, false),
+                S3Operation.PUT_BUCKET_POLICY.permission().requirement(ShortAction.BUCKET_WRITE, false),
                 new Resource.OfBucket(bucket),
                 RequestConditionKeys.of(context));
     }
@@ -170,7 +170,7 @@ public final class S3RequestAuthorizer {
     public boolean mayListAllBuckets(S3RequestContext context) {
         return authorizer.allows(
                 context.caller(),
-                RequiredPermission.of(AppPolicyAction.BUCKET_LIST),
+                RequiredPermission.of(ShortAction.BUCKET_LIST),
                 new Resource.Account(),
                 RequestConditionKeys.of(context));
     }
@@ -190,11 +190,11 @@ public final class S3RequestAuthorizer {
     }
 
     private boolean mayUse(S3RequestContext context, Bucket bucket, RequestConditionKeys conditionKeys) {
-        return context.caller() instanceof Caller.App app
-                && (authorizer.callerPoliciesAllow(app, LIST_BUCKET, new Resource.OfPrefix(bucket, ""), conditionKeys)
+        return context.caller() instanceof Caller.User user
+                && (authorizer.callerPoliciesAllow(user, LIST_BUCKET, new Resource.OfPrefix(bucket, ""), conditionKeys)
                         || authorizer.callerPoliciesAllow(
-                                app,
-                                RequiredPermission.of(AppPolicyAction.BUCKET_READ),
+                                user,
+                                RequiredPermission.of(ShortAction.BUCKET_READ),
                                 new Resource.OfBucket(bucket),
                                 conditionKeys));
     }
@@ -202,7 +202,7 @@ public final class S3RequestAuthorizer {
     private boolean isListed(S3RequestContext context, Bucket bucket, RequestConditionKeys conditionKeys) {
         return authorizer.allows(
                 context.caller(),
-                RequiredPermission.of(AppPolicyAction.BUCKET_LIST),
+                RequiredPermission.of(ShortAction.BUCKET_LIST),
                 new Resource.OfBucket(bucket),
                 conditionKeys);
     }
@@ -213,11 +213,11 @@ public final class S3RequestAuthorizer {
         confirmAdditional(request, found);
     }
 
-    /** Decides about the {@link AdditionalRequiredPermissions} after the object was looked up. */
+    /** Decides about the {@link AdditionalPermissions} after the object was looked up. */
     public void confirmAdditional(S3Request.OfObject request, ObjectVersion found) {
         S3RequestContext context = request.context();
         for (RequiredPermission permission :
-                AdditionalRequiredPermissions.of(context, request.bucket(), hasVersionId(context))) {
+                AdditionalPermissions.of(context, request.bucket(), hasVersionId(context))) {
             requester(request).confirm(permission, request.bucket(), found);
         }
     }
@@ -250,7 +250,7 @@ public final class S3RequestAuthorizer {
     }
 
     /** If the caller may not do this with any key of the bucket, the body is not read. */
-    private void requireAllowedForSomeKey(S3Request request, AppPolicyAction action) {
+    private void requireAllowedForSomeKey(S3Request request, ShortAction action) {
         if (request instanceof S3Request.OfBucket bucketRequest) {
             OperationPermission permission = bucketRequest.context().operation().permission();
             CachedConditionKeys conditionKeys = authorizer.conditionKeysOf(
@@ -275,7 +275,7 @@ public final class S3RequestAuthorizer {
     }
 
     private static AuthorizationRequest authorizationRequest(
-            S3RequestContext context, AppPolicyAction action, Resource resource) {
+            S3RequestContext context, ShortAction action, Resource resource) {
         RequiredPermission requirement = context.operation().permission().requirement(action, hasVersionId(context));
         return new AuthorizationRequest(context.caller(), requirement, resource, RequestConditionKeys.of(context));
     }
@@ -315,8 +315,8 @@ public final class S3RequestAuthorizer {
         }
 
         @Override
-        public @Nullable AppId id() {
-            return context.caller() instanceof Caller.App app ? app.id() : null;
+        public @Nullable UserId id() {
+            return context.caller() instanceof Caller.User user ? user.id() : null;
         }
 
         @Override

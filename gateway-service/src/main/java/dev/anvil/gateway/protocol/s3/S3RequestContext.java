@@ -62,10 +62,10 @@ public record S3RequestContext(
                         .isPresent();
     }
 
-    /** Returns the calling app, or throws for anonymous callers. */
-    public Caller.App app() {
+    /** Returns the calling user, or throws for anonymous callers. */
+    public Caller.User user() {
         return switch (caller) {
-            case Caller.App app -> app;
+            case Caller.User user -> user;
             case Caller.Anonymous _ -> throw new S3ErrorException(S3ErrorCode.ACCESS_DENIED);
         };
     }

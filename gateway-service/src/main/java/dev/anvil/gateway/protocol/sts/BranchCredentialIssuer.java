@@ -2,12 +2,12 @@ package dev.anvil.gateway.protocol.sts;
 
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.protocol.query.AwsQueryException;
-import dev.anvil.gateway.security.auth.AppPolicyAction;
 import dev.anvil.gateway.security.auth.Caller;
-import dev.anvil.gateway.security.auth.RequiredHistoryPermission;
+import dev.anvil.gateway.security.auth.HistoryPermission;
 import dev.anvil.gateway.security.auth.RequiredPermission;
 import dev.anvil.gateway.security.auth.Resource;
 import dev.anvil.gateway.security.auth.SessionTokenCodec;
+import dev.anvil.gateway.security.auth.ShortAction;
 import dev.anvil.gateway.security.auth.StsSession;
 import dev.anvil.model.AdminRole;
 import dev.anvil.model.BucketId;
@@ -45,7 +45,7 @@ public final class BranchCredentialIssuer {
     }
 
     /** Returns what the caller must be allowed to do in a branch that does not exist yet. */
-    public static List<RequiredHistoryPermission> permissions(Bucket base, BucketName name) {
+    public static List<HistoryPermission> permissions(Bucket base, BucketName name) {
         Bucket branch = new Bucket(
                 BucketId.create(),
                 name,
@@ -57,21 +57,20 @@ public final class BranchCredentialIssuer {
                 Map.of());
         Resource keys = new Resource.OfAllKeys(branch, "");
         return List.of(
-                new RequiredHistoryPermission(
-                        RequiredPermission.of(AppPolicyAction.OBJECT_LIST), new Resource.OfPrefix(branch, "")),
-                new RequiredHistoryPermission(RequiredPermission.of(AppPolicyAction.OBJECT_READ), keys),
-                new RequiredHistoryPermission(RequiredPermission.of(AppPolicyAction.OBJECT_WRITE), keys),
-                new RequiredHistoryPermission(RequiredPermission.of(AppPolicyAction.OBJECT_DELETE), keys),
-                new RequiredHistoryPermission(
-                        RequiredPermission.of(AppPolicyAction.BUCKET_READ), new Resource.OfBucket(branch)));
+                new HistoryPermission(
+                        RequiredPermission.of(ShortAction.OBJECT_LIST), new Resource.OfPrefix(branch, "")),
+                new HistoryPermission(RequiredPermission.of(ShortAction.OBJECT_READ), keys),
+                new HistoryPermission(RequiredPermission.of(ShortAction.OBJECT_WRITE), keys),
+                new HistoryPermission(RequiredPermission.of(ShortAction.OBJECT_DELETE), keys),
+                new HistoryPermission(RequiredPermission.of(ShortAction.BUCKET_READ), new Resource.OfBucket(branch)));
     }
 
     /** Throws before the branch is created if its token would be too long. */
-    public void requirePossible(Caller.App caller, Bucket base) {
+    public void requirePossible(Caller.User caller, Bucket base) {
         issue(caller, base, base.created());
     }
 
-    public Credentials issue(Caller.App caller, Bucket branch, Instant expires) {
+    public Credentials issue(Caller.User caller, Bucket branch, Instant expires) {
         try {
             CredentialIssuer.IssuedCredentials issued = issuer.issue((accessKeyId, secret, now) -> {
                 StsSession parent = caller.session() == null

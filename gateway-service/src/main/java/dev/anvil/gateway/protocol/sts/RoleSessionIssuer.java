@@ -51,7 +51,7 @@ final class RoleSessionIssuer {
     }
 
     /** Executes {@code AssumeRole}. */
-    Consumer<XmlWriter> assume(Caller.App caller, AwsQueryRequest request) {
+    Consumer<XmlWriter> assume(Caller.User caller, AwsQueryRequest request) {
         if (caller.permissions().accessKeyPolicy() != null) {
             // The policy would not limit the session of the role, which could change users and policies, for example.
             throw AwsQueryException.accessDenied("User: " + caller.arn() + " is not authorized to perform: sts:"

@@ -2,7 +2,7 @@ package dev.anvil.gateway.protocol.sts;
 
 import dev.anvil.gateway.protocol.query.AwsQueryApi;
 import dev.anvil.gateway.protocol.query.AwsQueryRequest;
-import dev.anvil.gateway.security.identityprovider.IdentityProviderRegistry;
+import dev.anvil.gateway.security.identityprovider.SignInMethods;
 import dev.anvil.gateway.security.identityprovider.SignInProviderSettings;
 import dev.anvil.s3.xml.XmlWriter;
 import java.util.List;
@@ -15,9 +15,9 @@ import org.springframework.stereotype.Component;
 final class SignInOptionsApi implements AwsQueryApi {
     private static final String LIST = "ListSignInProviders";
 
-    private final IdentityProviderRegistry methods;
+    private final SignInMethods methods;
 
-    SignInOptionsApi(IdentityProviderRegistry methods) {
+    SignInOptionsApi(SignInMethods methods) {
         this.methods = methods;
     }
 

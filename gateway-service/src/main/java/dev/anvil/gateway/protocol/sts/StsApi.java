@@ -5,10 +5,10 @@ import dev.anvil.gateway.protocol.query.AwsQueryApi;
 import dev.anvil.gateway.protocol.query.AwsQueryException;
 import dev.anvil.gateway.protocol.query.AwsQueryRequest;
 import dev.anvil.gateway.security.auth.Caller;
-import dev.anvil.gateway.security.identityprovider.IdentityProviderRegistry;
 import dev.anvil.gateway.security.identityprovider.InvalidWebIdentityException;
 import dev.anvil.gateway.security.identityprovider.LdapIdentity;
 import dev.anvil.gateway.security.identityprovider.LdapSignInException;
+import dev.anvil.gateway.security.identityprovider.SignInMethods;
 import dev.anvil.gateway.security.identityprovider.SignInRoleResolver;
 import dev.anvil.gateway.security.identityprovider.WebIdentity;
 import dev.anvil.gateway.security.identityprovider.WebIdentityVerifier;
@@ -41,14 +41,14 @@ final class StsApi implements AwsQueryApi {
     private final UserSessionIssuer users;
     private final WebIdentityVerifier webIdentities;
     private final SignInRoleResolver signInRoles;
-    private final IdentityProviderRegistry signInMethods;
+    private final SignInMethods signInMethods;
 
     StsApi(
             RoleSessionIssuer roles,
             UserSessionIssuer users,
             WebIdentityVerifier webIdentities,
             SignInRoleResolver signInRoles,
-            IdentityProviderRegistry signInMethods) {
+            SignInMethods signInMethods) {
         this.roles = roles;
         this.users = users;
         this.webIdentities = webIdentities;
@@ -90,7 +90,7 @@ final class StsApi implements AwsQueryApi {
         if (request.action().equals(WITH_LDAP)) {
             return assumeRoleWithLdap(request);
         }
-        if (!(request.caller() instanceof Caller.App caller)) {
+        if (!(request.caller() instanceof Caller.User caller)) {
             throw AwsQueryException.accessDenied("The request must be signed.");
         }
         return switch (request.action()) {
@@ -103,7 +103,7 @@ final class StsApi implements AwsQueryApi {
         };
     }
 
-    private static Consumer<XmlWriter> callerIdentity(Caller.App caller) {
+    private static Consumer<XmlWriter> callerIdentity(Caller.User caller) {
         return xml -> xml.element("Arn", caller.arn())
                 .element("UserId", caller.userId())
                 .element("Account", caller.tenant().accountId());

@@ -48,7 +48,7 @@ final class UserSessionIssuer {
     }
 
     /** Executes {@code GetSessionToken}. */
-    Consumer<XmlWriter> sessionToken(Caller.App caller, AwsQueryRequest request) {
+    Consumer<XmlWriter> sessionToken(Caller.User caller, AwsQueryRequest request) {
         requirePermanentKey(caller, "GetSessionToken");
         Duration duration = RoleSessionRequest.duration(
                 RoleSessionRequest.duration(request),
@@ -62,7 +62,7 @@ final class UserSessionIssuer {
      * make one up. An ARN in an account of this installation is never such a placeholder, and neither is
      * a text that ends with the name of one of the caller's roles.
      */
-    boolean isWithoutRole(Caller.App caller, AwsQueryRequest request) {
+    boolean isWithoutRole(Caller.User caller, AwsQueryRequest request) {
         String role = request.parameter("RoleArn").orElse("");
         String ownAccount = caller.tenant().accountId();
         if (!ownAccount.isEmpty() && role.contains(ownAccount) || endsWithOwnRole(caller, role)) {
@@ -78,7 +78,7 @@ final class UserSessionIssuer {
                         && tenants.findByAccountId(account).isPresent());
     }
 
-    private boolean endsWithOwnRole(Caller.App caller, String role) {
+    private boolean endsWithOwnRole(Caller.User caller, String role) {
         String name = role.substring(role.lastIndexOf('/') + 1).strip();
         return ROLE_NAME.matcher(name).matches()
                 && catalogue
@@ -87,7 +87,7 @@ final class UserSessionIssuer {
     }
 
     /** Executes {@code AssumeRole} without a role. */
-    Consumer<XmlWriter> assumeWithoutRole(Caller.App caller, AwsQueryRequest request) {
+    Consumer<XmlWriter> assumeWithoutRole(Caller.User caller, AwsQueryRequest request) {
         requirePermanentKey(caller, "AssumeRole without a role");
         // Only conditions use these two. Tags and a source identity remain unread, so that they are refused.
         AwsQueryConditionKeys conditionKeys = new AwsQueryConditionKeys(request)
@@ -116,13 +116,13 @@ final class UserSessionIssuer {
     }
 
     /** A session could otherwise extend its time, or leave its policies behind. */
-    private static void requirePermanentKey(Caller.App caller, String call) {
+    private static void requirePermanentKey(Caller.User caller, String call) {
         if (caller.session() != null) {
             throw AwsQueryException.accessDenied("Cannot call " + call + " with session credentials");
         }
     }
 
-    private CredentialIssuer.IssuedCredentials issue(Caller.App caller, Duration duration, List<String> policies) {
+    private CredentialIssuer.IssuedCredentials issue(Caller.User caller, Duration duration, List<String> policies) {
         return credentials.issue((accessKeyId, secret, now) ->
                 StsSession.ofAccessKey(caller, accessKeyId, secret, now, now.plus(duration), policies));
     }

@@ -39,7 +39,7 @@ public record GatewayAccessLogEntry(
     public static String callerName(Caller caller) {
         return switch (caller) {
             case Caller.Anonymous _ -> "anonymous";
-            case Caller.App app -> app.tenant().name() + "/" + app.name();
+            case Caller.User user -> user.tenant().name() + "/" + user.name();
         };
     }
 

@@ -14,10 +14,10 @@ import java.util.function.LongSupplier;
 public final class SlowTransferDetector {
     /** The transfer that is furthest behind comes first. */
     public static final Comparator<SlowTransferDetector> SLOWEST_FIRST = Comparator.<SlowTransferDetector>comparingLong(
-                    transfer -> transfer.leftNanos(SlowTransferAbortThreshold.SIGNED))
-            .thenComparingLong(transfer -> transfer.leftNanos(SlowTransferAbortThreshold.OF_APP_WITH_MOST_PLACES));
+                    transfer -> transfer.leftNanos(AbortThreshold.SIGNED))
+            .thenComparingLong(transfer -> transfer.leftNanos(AbortThreshold.OF_USER_WITH_MOST_PLACES));
 
-    private static final SlowTransferAbortThreshold[] THRESHOLDS = SlowTransferAbortThreshold.values();
+    private static final AbortThreshold[] THRESHOLDS = AbortThreshold.values();
 
     /** The connection of the client. */
     @FunctionalInterface
@@ -94,11 +94,11 @@ public final class SlowTransferDetector {
         return minRate.bytesPerSecond() > 0 && leftNanos[THRESHOLDS.length] < 0;
     }
 
-    boolean isBelow(SlowTransferAbortThreshold threshold) {
+    boolean isBelow(AbortThreshold threshold) {
         return leftNanos(threshold) < 0;
     }
 
-    private synchronized long leftNanos(SlowTransferAbortThreshold threshold) {
+    private synchronized long leftNanos(AbortThreshold threshold) {
         countWait();
         return leftNanos[threshold.ordinal()];
     }

@@ -1,5 +1,5 @@
 /**
- * Admission of requests: the rate of each app, the number and speed of concurrent transfers, and quotas. Each gateway
+ * Admission of requests: the rate of each user, the number and speed of concurrent transfers, and quotas. Each gateway
  * counts separately.
  */
 @NullMarked

@@ -10,8 +10,8 @@ import dev.anvil.gateway.backend.catalogue.IamUser;
 import dev.anvil.gateway.backend.catalogue.PrincipalPolicies;
 import dev.anvil.gateway.backend.catalogue.Role;
 import dev.anvil.gateway.backend.catalogue.Tenant;
-import dev.anvil.model.AppId;
-import dev.anvil.model.AppPolicy;
+import dev.anvil.model.ShortPolicy;
+import dev.anvil.model.UserId;
 import dev.anvil.policy.EffectivePermissions;
 import dev.anvil.policy.MalformedPolicyException;
 import dev.anvil.policy.Policy;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * Looks up access keys, permanent and temporary ones, with the permissions of their owner. Policies are parsed once for
  * each cached credential, role and session.
  */
-public final class AccessKeyResolver implements AccessKeyLookup<Caller.App> {
+public final class AccessKeyResolver implements AccessKeyLookup<Caller.User> {
     private static final String TEMPORARY_PREFIX = "ASIA";
 
     private final CredentialLookup credentials;
@@ -43,7 +43,7 @@ public final class AccessKeyResolver implements AccessKeyLookup<Caller.App> {
      * Weak keys: an entry is removed when the credential that it was created from is no longer used. Soft values: the
      * garbage collector can remove them together with the keys.
      */
-    private final LoadingCache<Credential, Caller.App> users = Caffeine.newBuilder()
+    private final LoadingCache<Credential, Caller.User> users = Caffeine.newBuilder()
             .executor(Runnable::run)
             .weakKeys()
             .softValues()
@@ -63,7 +63,7 @@ public final class AccessKeyResolver implements AccessKeyLookup<Caller.App> {
             .build(SessionState::new);
 
     /** The owner of a session. It is valid until its source, the credential or role, is replaced. */
-    private record CachedOwner(Object source, Caller.App owner) {}
+    private record CachedOwner(Object source, Caller.User owner) {}
 
     private static final class SessionState {
         private final List<Policy> sessionPolicies;
@@ -85,7 +85,7 @@ public final class AccessKeyResolver implements AccessKeyLookup<Caller.App> {
     }
 
     @Override
-    public AccessKey<Caller.App> find(String accessKeyId, @Nullable String token) {
+    public AccessKey<Caller.User> find(String accessKeyId, @Nullable String token) {
         if (token != null && accessKeyId.startsWith(TEMPORARY_PREFIX)) {
             StsSession session = tokens.verify(token);
             if (!session.accessKeyId().equals(accessKeyId)) {
@@ -105,19 +105,19 @@ public final class AccessKeyResolver implements AccessKeyLookup<Caller.App> {
     }
 
     /** Returns the user that owns a permanent access key. */
-    public Caller.App ownerOf(Credential credential) {
+    public Caller.User ownerOf(Credential credential) {
         return users.get(credential);
     }
 
     /** Returns the user as a caller that has used this secret, which may be an older one during a rotation. */
-    public Caller.App ownerOf(Credential credential, String secret) {
-        Caller.App user = users.get(credential);
+    public Caller.User ownerOf(Credential credential, String secret) {
+        Caller.User user = users.get(credential);
         return secret.equals(credential.clientSecret()) ? user : user.withSecret(SecretFingerprint.of(secret));
     }
 
     /** Returns the user with only the permissions in these scopes, which an access token may have. */
-    public Caller.App withScopes(Caller.App user, List<AppPolicy> scopes) {
-        return new Caller.App(
+    public Caller.User withScopes(Caller.User user, List<ShortPolicy> scopes) {
+        return new Caller.User(
                 user.id(),
                 user.name(),
                 user.tenant(),
@@ -132,20 +132,20 @@ public final class AccessKeyResolver implements AccessKeyLookup<Caller.App> {
                 user.secret());
     }
 
-    private Caller.App ownerOf(StsSession session) {
+    private Caller.User ownerOf(StsSession session) {
         SessionState state = sessions.get(session);
         return session.roleId() == null ? userSession(session, state) : roleSession(session, state);
     }
 
     /** A session is valid only while the access key that requested it is enabled and accepts the same secret. */
-    private Caller.App userSession(StsSession session, SessionState state) {
+    private Caller.User userSession(StsSession session, SessionState state) {
         StsSession.Parent key = session.parent();
         if (key == null) {
             throw new S3ErrorException(S3ErrorCode.INVALID_TOKEN);
         }
         Credential parent = credentials
                 .find(key.accessKeyId())
-                .filter(found -> found.app().toString().equals(key.user()))
+                .filter(found -> found.user().toString().equals(key.user()))
                 .filter(Credential::enabled)
                 .orElseThrow(() -> new S3ErrorException(S3ErrorCode.INVALID_TOKEN));
         CachedOwner cached = state.cached;
@@ -154,10 +154,10 @@ public final class AccessKeyResolver implements AccessKeyLookup<Caller.App> {
                     .noneMatch(secret -> SecretFingerprint.of(secret).equals(key.secret()))) {
                 throw new S3ErrorException(S3ErrorCode.INVALID_TOKEN);
             }
-            Caller.App user = users.get(parent);
+            Caller.User user = users.get(parent);
             cached = new CachedOwner(
                     parent,
-                    new Caller.App(
+                    new Caller.User(
                             user.id(),
                             user.name(),
                             user.tenant(),
@@ -177,7 +177,7 @@ public final class AccessKeyResolver implements AccessKeyLookup<Caller.App> {
         return cached.owner();
     }
 
-    private Caller.App roleSession(StsSession session, SessionState state) {
+    private Caller.User roleSession(StsSession session, SessionState state) {
         Role role = Optional.ofNullable(session.roleId())
                 .flatMap(roles::find)
                 .orElseThrow(() -> new S3ErrorException(S3ErrorCode.INVALID_TOKEN));
@@ -186,8 +186,8 @@ public final class AccessKeyResolver implements AccessKeyLookup<Caller.App> {
             Tenant tenant = role.tenant();
             cached = new CachedOwner(
                     role,
-                    new Caller.App(
-                            new AppId(UUID.nameUUIDFromBytes(role.id().getBytes(StandardCharsets.UTF_8))),
+                    new Caller.User(
+                            new UserId(UUID.nameUUIDFromBytes(role.id().getBytes(StandardCharsets.UTF_8))),
                             role.name() + "/" + session.name(),
                             tenant,
                             session.accessKeyId(),
@@ -224,22 +224,22 @@ public final class AccessKeyResolver implements AccessKeyLookup<Caller.App> {
         return merged;
     }
 
-    private Caller.App loadUser(Credential credential) {
-        IamUser user = credential.user();
+    private Caller.User loadUser(Credential credential) {
+        IamUser iamUser = credential.iamUser();
         Tenant tenant = credential.tenant();
-        EffectivePermissions permissions = user.root() ? EffectivePermissions.ROOT : permissions(user.policies());
+        EffectivePermissions permissions = iamUser.root() ? EffectivePermissions.ROOT : permissions(iamUser.policies());
         String policy = credential.policy();
-        return new Caller.App(
-                credential.app(),
-                credential.appName(),
+        return new Caller.User(
+                credential.user(),
+                credential.userName(),
                 tenant,
                 credential.clientId(),
-                user.arn(),
-                user.userId(),
-                user.root(),
+                iamUser.arn(),
+                iamUser.userId(),
+                iamUser.root(),
                 policy == null ? permissions : permissions.withAccessKeyPolicy(parse("AccessKeyPolicy", policy)),
-                RequestPrincipal.user(tenant.accountNames(), credential.appName()),
-                user.tags(),
+                RequestPrincipal.user(tenant.accountNames(), credential.userName()),
+                iamUser.tags(),
                 null,
                 SecretFingerprint.of(credential.clientSecret()));
     }

@@ -2,7 +2,7 @@ package dev.anvil.gateway.security.auth;
 
 import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.catalogue.bucket.Bucket;
-import dev.anvil.gateway.backend.cache.ParsedBucketSettingsCache;
+import dev.anvil.gateway.backend.cache.ParsedSettings;
 import dev.anvil.gateway.security.acl.Acl;
 import dev.anvil.gateway.security.acl.AclPermission;
 import dev.anvil.model.BucketId;
@@ -33,10 +33,9 @@ public final class Authorizer {
     private static final DecisionReason NOT_PUBLIC =
             DecisionReason.of("the request has no signature, and the bucket does not allow this to everyone");
     private static final RequiredPermission DELETE_POLICY =
-            RequiredPermission.of(AppPolicyAction.BUCKET_WRITE, "s3:DeleteBucketPolicy");
+            RequiredPermission.of(ShortAction.BUCKET_WRITE, "s3:DeleteBucketPolicy");
 
-    private final ParsedBucketSettingsCache<BucketAccessControl> accessControls =
-            new ParsedBucketSettingsCache<>(BucketAccessControl::of);
+    private final ParsedSettings<BucketAccessControl> accessControls = new ParsedSettings<>(BucketAccessControl::of);
 
     public AuthorizationDecision evaluate(AuthorizationRequest request) {
         return explain(request).decision();
@@ -52,32 +51,32 @@ public final class Authorizer {
         String action = request.requirement().policyAction();
         DecisionReason reason = result.reason();
         boolean implicit = reason.equals(PolicyResult.NO_MATCH.reason());
-        if (!(request.caller() instanceof Caller.App app)) {
+        if (!(request.caller() instanceof Caller.User user)) {
             return new Denial(action, request.resource(), implicit ? NOT_PUBLIC : reason, false);
         }
-        if (!isWithinTenant(app, request.resource())) {
+        if (!isWithinTenant(user, request.resource())) {
             return new Denial(action, request.resource(), reason, false);
         }
         if (implicit
-                && !app.permissions()
+                && !user.permissions()
                         .limitsAllow(policyRequest(request, CachedConditionKeys.of(request.conditionKeys())))) {
             return new Denial(action, request.resource(), PolicyResult.OUTSIDE_LIMITS.reason(), false);
         }
-        return new Denial(action, request.resource(), reason, implicit, lockOutAdvice(app, request, reason));
+        return new Denial(action, request.resource(), reason, implicit, lockOutAdvice(user, request, reason));
     }
 
     /**
      * Returns the way out for a caller who could delete the bucket policy if this policy did not deny it. Requests for
      * objects get none, because their error must not reveal whether the object exists.
      */
-    private @Nullable String lockOutAdvice(Caller.App app, AuthorizationRequest request, DecisionReason reason) {
+    private @Nullable String lockOutAdvice(Caller.User user, AuthorizationRequest request, DecisionReason reason) {
         Bucket bucket = bucketOf(request.resource());
         if (bucket == null || reason.kind() != PolicyKind.BUCKET || request.resource() instanceof Resource.OfObject) {
             return null;
         }
         Resource target = new Resource.OfBucket(bucket);
-        if (!callerPoliciesAllow(app, DELETE_POLICY, target, request.conditionKeys())
-                || allows(app, DELETE_POLICY, target, request.conditionKeys())) {
+        if (!callerPoliciesAllow(user, DELETE_POLICY, target, request.conditionKeys())
+                || allows(user, DELETE_POLICY, target, request.conditionKeys())) {
             return null;
         }
         return "The bucket policy denies this, and also its own deletion. A super-admin can delete it with"
@@ -91,7 +90,7 @@ public final class Authorizer {
                 caller,
                 requirement,
                 resource,
-                caller instanceof Caller.App app ? conditions(app, resource, conditionKeys) : conditionKeys);
+                caller instanceof Caller.User user ? conditions(user, resource, conditionKeys) : conditionKeys);
         AuthorizationResult result = explain(request);
         return denial(
                 request,
@@ -105,7 +104,7 @@ public final class Authorizer {
      * @param conditionKeys the condition keys of the request, without those of the caller
      */
     public static AuthorizationResult explain(
-            Caller.App caller, String action, String resource, ConditionContext conditionKeys) {
+            Caller.User caller, String action, String resource, ConditionContext conditionKeys) {
         return toResult(caller.permissions()
                 .evaluate(new PolicyRequest(
                         caller.principal(), action, resource, withCallerKeys(caller, conditionKeys))));
@@ -117,7 +116,7 @@ public final class Authorizer {
      * @param resource an ARN; with an asterisk at the end, the action must be allowed for some ARN with this prefix
      * @param conditionKeys the condition keys of the request, without those of the caller
      */
-    public static boolean allows(Caller.App caller, String action, String resource, ConditionContext conditionKeys) {
+    public static boolean allows(Caller.User caller, String action, String resource, ConditionContext conditionKeys) {
         boolean isPrefix = resource.endsWith("*");
         PolicyRequest policyRequest = new PolicyRequest(
                 caller.principal(),
@@ -129,7 +128,7 @@ public final class Authorizer {
     }
 
     /** Returns whether a policy denies the caller an action of another service, or its key or session excludes it. */
-    public static boolean denies(Caller.App caller, String action, String resource, ConditionContext conditionKeys) {
+    public static boolean denies(Caller.User caller, String action, String resource, ConditionContext conditionKeys) {
         PolicyRequest request =
                 new PolicyRequest(caller.principal(), action, resource, withCallerKeys(caller, conditionKeys));
         return caller.permissions().evaluate(request).decision() == PolicyDecision.DENIED;
@@ -171,17 +170,18 @@ public final class Authorizer {
      */
     public boolean allows(
             Caller caller, RequiredPermission requirement, Resource resource, ConditionContext conditionKeys) {
-        if (!(caller instanceof Caller.App app) || !isWithinTenant(app, resource)) {
+        if (!(caller instanceof Caller.User user) || !isWithinTenant(user, resource)) {
             return false;
         }
-        return evaluate(new AuthorizationRequest(app, requirement, resource, conditions(app, resource, conditionKeys)))
+        return evaluate(new AuthorizationRequest(
+                        user, requirement, resource, conditions(user, resource, conditionKeys)))
                 == AuthorizationDecision.ALLOWED;
     }
 
     /** Returns whether the caller has no credentials, or a policy that denies the action explicitly. */
     public static boolean isDenied(AuthorizationRequest request) {
-        return !(request.caller() instanceof Caller.App app)
-                || app.permissions()
+        return !(request.caller() instanceof Caller.User user)
+                || user.permissions()
                                 .evaluate(policyRequest(request, CachedConditionKeys.of(request.conditionKeys())))
                                 .decision()
                         == PolicyDecision.DENIED;
@@ -189,16 +189,16 @@ public final class Authorizer {
 
     /** Evaluates only the policies of the caller. */
     public boolean callerPoliciesAllow(
-            Caller.App app, RequiredPermission requirement, Resource resource, ConditionContext conditionKeys) {
-        return isWithinTenant(app, resource)
+            Caller.User user, RequiredPermission requirement, Resource resource, ConditionContext conditionKeys) {
+        return isWithinTenant(user, resource)
                 && evaluateCallerPolicies(new AuthorizationRequest(
-                                        app, requirement, resource, conditions(app, resource, conditionKeys)))
+                                        user, requirement, resource, conditions(user, resource, conditionKeys)))
                                 .decision()
                         == AuthorizationDecision.ALLOWED;
     }
 
-    private static ConditionContext conditions(Caller.App app, Resource resource, ConditionContext conditionKeys) {
-        ConditionContext allKeys = withCallerKeys(app, conditionKeys);
+    private static ConditionContext conditions(Caller.User user, Resource resource, ConditionContext conditionKeys) {
+        ConditionContext allKeys = withCallerKeys(user, conditionKeys);
         return switch (resource) {
             case Resource.OfPrefix listing ->
                 key -> key.equalsIgnoreCase("s3:prefix") ? List.of(listing.prefix()) : allKeys.of(key);
@@ -206,7 +206,7 @@ public final class Authorizer {
         };
     }
 
-    private static ConditionContext withCallerKeys(Caller.App caller, ConditionContext conditionKeys) {
+    private static ConditionContext withCallerKeys(Caller.User caller, ConditionContext conditionKeys) {
         ConditionContext callerKeys = new CallerConditionKeys(caller);
         return key -> {
             List<String> values = conditionKeys.of(key);
@@ -230,16 +230,17 @@ public final class Authorizer {
     }
 
     public static boolean isBucketOwner(Caller caller, Bucket bucket) {
-        return caller instanceof Caller.App app && bucket.isOwnedBy(app.tenant().id());
+        return caller instanceof Caller.User user
+                && bucket.isOwnedBy(user.tenant().id());
     }
 
     private static boolean isRoot(Caller caller) {
-        return caller instanceof Caller.App app && app.root();
+        return caller instanceof Caller.User user && user.root();
     }
 
-    private static boolean isWithinTenant(Caller.App app, Resource resource) {
+    private static boolean isWithinTenant(Caller.User user, Resource resource) {
         Bucket bucket = bucketOf(resource);
-        return bucket == null || isBucketOwner(app, bucket);
+        return bucket == null || isBucketOwner(user, bucket);
     }
 
     static @Nullable Bucket bucketOf(Resource resource) {
@@ -273,15 +274,15 @@ public final class Authorizer {
     }
 
     private static AuthorizationResult evaluateCallerPolicies(AuthorizationRequest request) {
-        return request.caller() instanceof Caller.App app
-                ? toResult(app.permissions()
+        return request.caller() instanceof Caller.User user
+                ? toResult(user.permissions()
                         .evaluate(policyRequest(request, CachedConditionKeys.of(request.conditionKeys()))))
                 : AuthorizationResult.NO_PERMISSION;
     }
 
     private static PolicyRequest policyRequest(AuthorizationRequest request, CachedConditionKeys conditionKeys) {
         return new PolicyRequest(
-                request.caller() instanceof Caller.App app ? app.principal() : RequestPrincipal.ANONYMOUS,
+                request.caller() instanceof Caller.User user ? user.principal() : RequestPrincipal.ANONYMOUS,
                 request.requirement().policyAction(),
                 arnOf(request.resource()),
                 switch (request.resource()) {
@@ -304,7 +305,7 @@ public final class Authorizer {
         RequiredPermission requirement = request.requirement();
         boolean sameAccount = isBucketOwner(request.caller(), bucket);
         EffectivePermissions permissions =
-                request.caller() instanceof Caller.App app ? app.permissions() : EffectivePermissions.NONE;
+                request.caller() instanceof Caller.User user ? user.permissions() : EffectivePermissions.NONE;
         if (requirement.dependsOnObject()
                 && request.object() instanceof ObjectLookupState.NotLookedUp
                 && (accessControl.policy().dependsOnObjectOrBody() || permissions.dependsOnObjectOrBody())) {
@@ -335,7 +336,7 @@ public final class Authorizer {
         if (sameAccount && callerAllowed) {
             return evaluateForBucketOwner(request, accessControl, bucket, callerResult.reason());
         }
-        boolean otherAccountWithoutPolicy = request.caller() instanceof Caller.App && !sameAccount && !callerAllowed;
+        boolean otherAccountWithoutPolicy = request.caller() instanceof Caller.User && !sameAccount && !callerAllowed;
         AuthorizationResult aclResult = otherAccountWithoutPolicy || accessControl.ignoresAcls()
                 ? AuthorizationResult.NO_PERMISSION
                 : evaluateAcls(request, accessControl, sameAccount);
@@ -395,7 +396,7 @@ public final class Authorizer {
     }
 
     private static @Nullable String canonicalId(Caller caller) {
-        return caller instanceof Caller.App app ? app.tenant().canonicalId() : null;
+        return caller instanceof Caller.User user ? user.tenant().canonicalId() : null;
     }
 
     /** Adds the condition keys for the id and the tags of a bucket. */

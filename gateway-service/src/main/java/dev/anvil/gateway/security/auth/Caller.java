@@ -2,7 +2,7 @@ package dev.anvil.gateway.security.auth;
 
 import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.gateway.backend.catalogue.Tenant;
-import dev.anvil.model.AppId;
+import dev.anvil.model.UserId;
 import dev.anvil.policy.EffectivePermissions;
 import dev.anvil.policy.RequestPrincipal;
 import java.util.List;
@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The caller of a request. */
 public sealed interface Caller {
-    static Caller orAnonymous(@Nullable App signer) {
+    static Caller orAnonymous(@Nullable User signer) {
         return signer == null ? new Anonymous() : signer;
     }
 
@@ -39,8 +39,8 @@ public sealed interface Caller {
      * @param session the session, if the credentials are temporary
      * @param secret the secret that authenticated the caller, if it is one of a permanent access key
      */
-    record App(
-            AppId id,
+    record User(
+            UserId id,
             String name,
             Tenant tenant,
             String accessKeyId,
@@ -53,12 +53,12 @@ public sealed interface Caller {
             @Nullable StsSession session,
             @Nullable SecretFingerprint secret)
             implements Caller {
-        public App {
+        public User {
             tags = List.copyOf(tags);
         }
 
-        App withSecret(SecretFingerprint other) {
-            return new App(
+        User withSecret(SecretFingerprint other) {
+            return new User(
                     id, name, tenant, accessKeyId, arn, userId, root, permissions, principal, tags, session, other);
         }
 

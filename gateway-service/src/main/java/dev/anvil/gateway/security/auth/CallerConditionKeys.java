@@ -16,21 +16,21 @@ public record CallerConditionKeys(Caller caller) implements ConditionContext {
     @Override
     public List<String> of(String key) {
         String name = key.toLowerCase(Locale.ROOT);
-        if (!(caller instanceof Caller.App app)) {
+        if (!(caller instanceof Caller.User user)) {
             return name.equals("aws:principaltype") ? List.of("Anonymous") : List.of();
         }
         if (name.startsWith(PRINCIPAL_TAG_PREFIX)) {
-            return Tag.valuesOf(app.tags(), key.substring(PRINCIPAL_TAG_PREFIX.length()));
+            return Tag.valuesOf(user.tags(), key.substring(PRINCIPAL_TAG_PREFIX.length()));
         }
         return switch (name) {
-            case "aws:principaltype" -> List.of(app.root() ? "Account" : isRole(app) ? "AssumedRole" : "User");
-            case "aws:username" -> isRole(app) ? List.of() : List.of(app.name());
-            case "aws:userid" -> List.of(app.userId());
-            case "aws:principalaccount" -> List.copyOf(app.principal().accountNames());
-            case "aws:principalarn" -> principalArns(app);
+            case "aws:principaltype" -> List.of(user.root() ? "Account" : isRole(user) ? "AssumedRole" : "User");
+            case "aws:username" -> isRole(user) ? List.of() : List.of(user.name());
+            case "aws:userid" -> List.of(user.userId());
+            case "aws:principalaccount" -> List.copyOf(user.principal().accountNames());
+            case "aws:principalarn" -> principalArns(user);
             // Whether the credentials are temporary, as in Ceph.
-            case "sts:authentication" -> List.of(Boolean.toString(app.session() != null));
-            default -> sessionValues(app.session(), name, key);
+            case "sts:authentication" -> List.of(Boolean.toString(user.session() != null));
+            default -> sessionValues(user.session(), name, key);
         };
     }
 
@@ -60,16 +60,16 @@ public record CallerConditionKeys(Caller caller) implements ConditionContext {
                 .toList();
     }
 
-    private static boolean isRole(Caller.App app) {
-        return app.principal().role() != null;
+    private static boolean isRole(Caller.User user) {
+        return user.principal().role() != null;
     }
 
     /** For a session this is the ARN of its role. Policies may also contain the name of the tenant. */
-    private static List<String> principalArns(Caller.App app) {
-        String suffix = isRole(app) ? ":role/" + app.principal().role() : ":user/" + app.name();
+    private static List<String> principalArns(Caller.User user) {
+        String suffix = isRole(user) ? ":role/" + user.principal().role() : ":user/" + user.name();
         List<String> arns = new ArrayList<>();
-        arns.add(isRole(app) ? "arn:aws:iam::" + app.tenant().accountId() + suffix : app.arn());
-        arns.add("arn:aws:iam::" + app.tenant().name() + suffix);
+        arns.add(isRole(user) ? "arn:aws:iam::" + user.tenant().accountId() + suffix : user.arn());
+        arns.add("arn:aws:iam::" + user.tenant().name() + suffix);
         return arns;
     }
 

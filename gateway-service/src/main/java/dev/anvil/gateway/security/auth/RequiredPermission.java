@@ -5,14 +5,14 @@ import java.util.Set;
 /**
  * The permission that an operation needs, in each of the three policy systems.
  *
- * @param action the action in policies of apps
+ * @param action the action in policies of users
  * @param policyAction the action in bucket policies, such as {@code s3:GetObject}
  * @param acl the permission in access control lists
  * @param dependsOnObject whether the operation checks again after looking up the object; conditions that depend on the
  * object wait until then
  */
 public record RequiredPermission(
-        AppPolicyAction action, String policyAction, RequiredAclPermission acl, boolean dependsOnObject) {
+        ShortAction action, String policyAction, RequiredAclPermission acl, boolean dependsOnObject) {
     private static final Set<String> BUCKET_POLICY_ACTIONS =
             Set.of("s3:GetBucketPolicy", "s3:PutBucketPolicy", "s3:DeleteBucketPolicy");
 
@@ -22,8 +22,8 @@ public record RequiredPermission(
         }
     }
 
-    /** For APIs that use only the policies of apps. */
-    public static RequiredPermission of(AppPolicyAction action) {
+    /** For APIs that use only the policies of users. */
+    public static RequiredPermission of(ShortAction action) {
         String policyAction = switch (action) {
             case BUCKET_CREATE -> "s3:CreateBucket";
             case BUCKET_READ -> "s3:GetBucketLocation";
@@ -48,11 +48,11 @@ public record RequiredPermission(
     }
 
     /** For reading or deleting the version that a request names, which bucket policies can deny separately. */
-    public static RequiredPermission ofVersion(AppPolicyAction action) {
+    public static RequiredPermission ofVersion(ShortAction action) {
         return of(action, of(action).policyAction() + "Version");
     }
 
-    public static RequiredPermission of(AppPolicyAction action, String policyAction) {
+    public static RequiredPermission of(ShortAction action, String policyAction) {
         return new RequiredPermission(action, policyAction, RequiredAclPermission.NONE, false);
     }
 

@@ -2,7 +2,7 @@ package dev.anvil.gateway.security.auth;
 
 import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.model.AdminRole;
-import dev.anvil.model.AppId;
+import dev.anvil.model.UserId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -49,7 +49,7 @@ public record StsSession(
      * @param secret the secret that requested the session
      */
     public record Parent(String accessKeyId, String user, SecretFingerprint secret) {
-        public static Parent of(String accessKeyId, AppId user, SecretFingerprint secret) {
+        public static Parent of(String accessKeyId, UserId user, SecretFingerprint secret) {
             return new Parent(accessKeyId, user.toString(), secret);
         }
     }
@@ -69,7 +69,7 @@ public record StsSession(
 
     /** Returns a session with the permissions of a permanent access key, within the policies if there are any. */
     public static StsSession ofAccessKey(
-            Caller.App caller,
+            Caller.User caller,
             String accessKeyId,
             String secret,
             Instant issued,

@@ -19,20 +19,20 @@ import org.springframework.stereotype.Component;
 @Component
 final class IdentityProviderChecker implements ProviderDiagnostics {
     private final SingleSignOnSettings settings;
-    private final IdentityProviderRegistry methods;
-    private final IdentityProviderHttpClient documents;
+    private final SignInMethods methods;
+    private final IdentityProviderHttpClient http;
     private final AccountOidcProviderSource accountProviders;
     private final RoleSource roles;
 
     IdentityProviderChecker(
             SingleSignOnSettings settings,
-            IdentityProviderRegistry methods,
-            IdentityProviderHttpClient documents,
+            SignInMethods methods,
+            IdentityProviderHttpClient http,
             AccountOidcProviderSource accountProviders,
             RoleSource roles) {
         this.settings = settings;
         this.methods = methods;
-        this.documents = documents;
+        this.http = http;
         this.accountProviders = accountProviders;
         this.roles = roles;
     }
@@ -77,10 +77,7 @@ final class IdentityProviderChecker implements ProviderDiagnostics {
 
     private List<String> problemsWithKeys(String issuer) {
         try {
-            return new OidcDiscoveryKeySource(issuer, documents)
-                            .read()
-                            .getKeys()
-                            .isEmpty()
+            return new OidcDiscoveryKeySource(issuer, http).read().getKeys().isEmpty()
                     ? List.of("it publishes no keys")
                     : List.of();
         } catch (IOException | ParseException | IllegalArgumentException e) {

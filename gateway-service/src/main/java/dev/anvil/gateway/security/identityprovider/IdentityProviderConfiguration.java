@@ -26,7 +26,7 @@ class IdentityProviderConfiguration {
     IdentityProviderHttpClient providerDocuments(
             SingleSignOnSettings settings,
             TrustedAuthorities authorities,
-            IdentityProviderRegistry methods,
+            SignInMethods methods,
             LocalAddressFilter addresses) {
         return new IdentityProviderHttpClient(
                 authorities,
@@ -38,30 +38,27 @@ class IdentityProviderConfiguration {
     @Bean
     WebIdentityVerifier webIdentityVerifier(
             AccountOidcProviderSource providers,
-            IdentityProviderHttpClient documents,
+            IdentityProviderHttpClient http,
             SingleSignOnSettings settings,
             InstantSource clock) {
         return new WebIdentityVerifier(
-                providers,
-                new TokenSignatureVerifier(documents, MIN_KEY_REFRESH_INTERVAL),
-                settings.anyAudience(),
-                clock);
+                providers, new TokenSignatureVerifier(http, MIN_KEY_REFRESH_INTERVAL), settings.anyAudience(), clock);
     }
 
     @Bean
-    SignInRoleResolver signInRoleResolver(IdentityProviderRegistry methods) {
+    SignInRoleResolver signInRoleResolver(SignInMethods methods) {
         return new SignInRoleResolver(methods::providers);
     }
 
     @Bean
-    IdentityProviderRegistry signInMethods(
+    SignInMethods signInMethods(
             SingleSignOnSettings settings,
             StoredSettingCache stored,
             TrustedAuthorities authorities,
             LocalAddressFilter addresses) {
         // A change of the settings does not allow further attempts.
         PasswordAttemptLimit attempts = new PasswordAttemptLimit(Ticker.systemTicker());
-        return new IdentityProviderRegistry(
+        return new SignInMethods(
                 settings,
                 stored,
                 ldap -> new LdapDirectory(
@@ -74,11 +71,11 @@ class IdentityProviderConfiguration {
 
     @Bean
     StoredSettingSchema<?> openIdSettingType() {
-        return IdentityProviderRegistry.OPENID;
+        return SignInMethods.OPENID;
     }
 
     @Bean
-    StoredSettingSchema<?> ldapSettingType(IdentityProviderRegistry methods) {
+    StoredSettingSchema<?> ldapSettingType(SignInMethods methods) {
         return methods.ldapType();
     }
 }

@@ -18,12 +18,12 @@ final class OidcDiscoveryKeySource implements JWKSetSource<SecurityContext> {
     private static final Logger LOG = LoggerFactory.getLogger(OidcDiscoveryKeySource.class);
 
     private final String issuer;
-    private final IdentityProviderHttpClient documents;
+    private final IdentityProviderHttpClient http;
     private volatile boolean available;
 
-    OidcDiscoveryKeySource(String issuer, IdentityProviderHttpClient documents) {
+    OidcDiscoveryKeySource(String issuer, IdentityProviderHttpClient http) {
         this.issuer = issuer;
-        this.documents = documents;
+        this.http = http;
     }
 
     /** Whether the last attempt to read the keys succeeded. */
@@ -46,13 +46,13 @@ final class OidcDiscoveryKeySource implements JWKSetSource<SecurityContext> {
     }
 
     JWKSet read() throws IOException, ParseException {
-        return JoseParser.keys(documents.get(issuer, keysUrl()));
+        return JoseParser.keys(http.get(issuer, keysUrl()));
     }
 
     private URI keysUrl() throws IOException, ParseException {
         String base = issuer.endsWith("/") ? issuer : issuer + "/";
         URI discovery = URI.create(base + ".well-known/openid-configuration");
-        Map<String, Object> configuration = JSONObjectUtils.parse(documents.get(issuer, discovery));
+        Map<String, Object> configuration = JSONObjectUtils.parse(http.get(issuer, discovery));
         if (!issuer.equals(configuration.get("issuer"))) {
             throw new IOException(discovery + " belongs to the issuer " + configuration.get("issuer"));
         }

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 final class TokenSignatureVerifier {
     /**
      * The number of requests that may wait for the providers of an account. Each occupies a place in
-     * {@code FairRequestMemoryLimiter}, and any account can have providers that do not
+     * {@code Admission}, and any account can have providers that do not
      * answer.
      */
     static final int MAX_PER_ACCOUNT = Math.max(32, 2 * Runtime.getRuntime().availableProcessors());
@@ -43,7 +43,7 @@ final class TokenSignatureVerifier {
     /** How long cached keys are used while the provider is unavailable. */
     private static final Duration MAX_OUTAGE = Duration.ofHours(1);
 
-    private final IdentityProviderHttpClient documents;
+    private final IdentityProviderHttpClient http;
     private final Duration minRefreshInterval;
     private final Cache<String, Provider> providers =
             Caffeine.newBuilder().maximumSize(MAX_PROVIDERS).build();
@@ -91,8 +91,8 @@ final class TokenSignatureVerifier {
         }
     }
 
-    TokenSignatureVerifier(IdentityProviderHttpClient documents, Duration minRefreshInterval) {
-        this.documents = documents;
+    TokenSignatureVerifier(IdentityProviderHttpClient http, Duration minRefreshInterval) {
+        this.http = http;
         this.minRefreshInterval = minRefreshInterval;
     }
 
@@ -131,7 +131,7 @@ final class TokenSignatureVerifier {
     }
 
     private Provider createProvider(String issuer) {
-        OidcDiscoveryKeySource keys = new OidcDiscoveryKeySource(issuer, documents);
+        OidcDiscoveryKeySource keys = new OidcDiscoveryKeySource(issuer, http);
         JWKSetBasedJWKSource<SecurityContext> cachedKeys =
                 (JWKSetBasedJWKSource<SecurityContext>) JWKSourceBuilder.create(keys)
                         .cache(

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 class RedisCacheIT {
     private static final Duration FRESH = Duration.ofMillis(600);
     private static final byte[] KEY = "0123456789abcdef0123456789abcdef".getBytes(StandardCharsets.US_ASCII);
-    private static final String APP = "AKIASHAREDAPP";
+    private static final String USER = "AKIASHAREDAPP";
 
     private final AtomicInteger queries = new AtomicInteger();
     private volatile String storedSecret = "secret-one";
@@ -61,14 +61,14 @@ class RedisCacheIT {
 
     @Test
     void gatewaysShareEntries() throws Exception {
-        find(one, APP);
+        find(one, USER);
         await().until(() -> {
             int before = queries();
-            find(two, APP);
+            find(two, USER);
             return queries() == before;
         });
         storedSecret = "secret-two";
-        await().until(() -> find(two, APP).equals("secret-two"));
+        await().until(() -> find(two, USER).equals("secret-two"));
         assertThat(find(one, "ANOTHER")).isEqualTo("secret-two");
     }
 
@@ -81,7 +81,7 @@ class RedisCacheIT {
                 linkOfOne.close();
             }
             await().until(() -> {
-                find(one, APP);
+                find(one, USER);
                 return meters.get("anvil.cache.lookups")
                                 .tags("cache", "shared", "result", result)
                                 .functionCounter()
@@ -94,22 +94,22 @@ class RedisCacheIT {
     @Test
     void entriesExpire() throws Exception {
         for (int round = 0; round < 5; round++) {
-            find(one, APP);
+            find(one, USER);
 
             storedSecret = "secret-" + round;
             // Redis rounds to milliseconds. A slower machine can only make the entry older.
             sleep(FRESH.plusMillis(10));
-            assertThat(find(two, APP)).isEqualTo(storedSecret);
+            assertThat(find(two, USER)).isEqualTo(storedSecret);
         }
     }
 
     @Test
     void changedEntriesAreSkipped() {
         for (int round = 0; round < 20; round++) {
-            find(one, APP);
+            find(one, USER);
             storedSecret = "secret-after-" + round;
-            two.credentialChanged(APP);
-            assertThat(find(two, APP)).isEqualTo(storedSecret);
+            two.credentialChanged(USER);
+            assertThat(find(two, USER)).isEqualTo(storedSecret);
         }
         find(one, "ANOTHER");
         storedSecret = "everything";
@@ -141,7 +141,7 @@ class RedisCacheIT {
                         StandardCharsets.UTF_8))
                 .isEqualTo("old");
         // Uses the same connection, so it is executed afterwards.
-        find(one, APP);
+        find(one, USER);
         assertThat(find(two, "SLOW")).isEqualTo(storedSecret);
     }
 
@@ -162,13 +162,13 @@ class RedisCacheIT {
         try (RedisClient client = RedisClient.create(redis.url());
                 StatefulRedisConnection<byte[], byte[]> spy = client.connect(ByteArrayCodec.INSTANCE)) {
             await().until(() -> {
-                find(lasting, APP);
+                find(lasting, USER);
                 return !spy.sync().keys("*").isEmpty();
             });
             List<byte[]> names = spy.sync().keys("*");
             for (byte[] name : names) {
                 byte[] value = spy.sync().get(name);
-                assertThat(new String(name, StandardCharsets.ISO_8859_1)).doesNotContain(APP);
+                assertThat(new String(name, StandardCharsets.ISO_8859_1)).doesNotContain(USER);
                 if (value != null) {
                     assertThat(new String(value, StandardCharsets.ISO_8859_1)).doesNotContain("secret");
                     // Simulates a value that was not written by a gateway.
@@ -177,7 +177,7 @@ class RedisCacheIT {
                 }
             }
             int before = queries();
-            assertThat(find(two, APP)).isEqualTo(storedSecret);
+            assertThat(find(two, USER)).isEqualTo(storedSecret);
             assertThat(queries()).isEqualTo(before + 1);
         }
     }
@@ -199,7 +199,7 @@ class RedisCacheIT {
         long began = System.nanoTime();
         for (int i = 0; i < 200; i++) {
             int before = queries();
-            assertThat(find(one, APP)).isEqualTo(storedSecret);
+            assertThat(find(one, USER)).isEqualTo(storedSecret);
             assertThat(queries()).isEqualTo(before + 1);
         }
         // It would take twice as long if each look-up waited for Redis.
@@ -209,15 +209,15 @@ class RedisCacheIT {
 
     private void awaitSharedEntries() {
         await().until(() -> {
-            find(one, APP);
+            find(one, USER);
             int before = queries();
-            find(two, APP);
+            find(two, USER);
             return queries() == before;
         });
     }
 
-    private String find(RedisCache gateway, String app) {
-        return new String(gateway.find(Kind.CREDENTIAL, app, this::ask), StandardCharsets.UTF_8);
+    private String find(RedisCache gateway, String user) {
+        return new String(gateway.find(Kind.CREDENTIAL, user, this::ask), StandardCharsets.UTF_8);
     }
 
     private byte[] ask() {

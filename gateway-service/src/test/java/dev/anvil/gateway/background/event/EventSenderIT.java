@@ -129,13 +129,13 @@ class EventSenderIT {
                 new StoredSetting("webhook/stored", Map.of("url", url.replace("//", "//user:password@")));
         WebhookRegistry webhooks =
                 new WebhookRegistry(settings.webhooks(), new StoredSettingCache(() -> List.of(stored), () -> 0));
-        try (WebhookClient http = new WebhookClient(
+        try (WebhookClient client = new WebhookClient(
                 settings, LocalAddressFilter.allowing(allowedHosts, SystemDefaultDnsResolver.INSTANCE))) {
             new EventSender(
                             queue,
                             new EventRecordWriter(new RegionName("us-east-1")),
                             webhooks,
-                            http,
+                            client,
                             new SimpleMeterRegistry())
                     .run();
             return queue.reports().poll(30, TimeUnit.SECONDS);

@@ -91,7 +91,7 @@ class ReplicatorTest {
     @Test
     void warningNamesTheBucketWhoseOtherStoreCannotBeUsed() throws Exception {
         try (MemoryGateway gateway = new MemoryGateway();
-                ReplicationTargetS3Clients clients = new ReplicationTargetS3Clients(
+                TargetClients clients = new TargetClients(
                         new TrustedAuthorities("ANVIL_REPLICATION_CA", ""), SystemDefaultDnsResolver.INSTANCE)) {
             gateway.send("PUT", "/photos");
             gateway.send("PUT", "/photos/cat.jpg", "content");
@@ -131,7 +131,7 @@ class ReplicatorTest {
     }
 
     @Test
-    void storeThatDoesNotAnswerOccupiesOnlyItsOwnSlots() {
+    void storeThatDoesNotAnswerOccupiesOnlyItsOwnPlaces() {
         UnreplicatedVersion version = new UnreplicatedVersion(
                 BucketId.create(),
                 new ObjectKey("a"),
@@ -145,12 +145,12 @@ class ReplicatorTest {
                 1,
                 "silent");
         Queue queue = new Queue(version);
-        ReplicationSlots slots = new ReplicationSlots(queue, 2);
-        slots.lease(16, Duration.ZERO);
-        slots.lease(16, Duration.ZERO);
-        slots.release(version);
-        slots.lease(16, Duration.ZERO);
-        slots.lease(16, Duration.ZERO);
+        ReplicationPlaces places = new ReplicationPlaces(queue, 2);
+        places.lease(16, Duration.ZERO);
+        places.lease(16, Duration.ZERO);
+        places.release(version);
+        places.lease(16, Duration.ZERO);
+        places.lease(16, Duration.ZERO);
         assertThat(queue.requests)
                 .containsExactly("2 without []", "1 without []", "1 without []", "2 without [silent]");
     }

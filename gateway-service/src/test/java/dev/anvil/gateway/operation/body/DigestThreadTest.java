@@ -26,7 +26,7 @@ class DigestThreadTest {
     @Test
     void failureReachesTheUploadAndReleasesTheBlock() throws Exception {
         CountDownLatch released = new CountDownLatch(1);
-        SharedDigestInputBuffer block = new SharedDigestInputBuffer(new byte[1], 1, _ -> released.countDown());
+        DigestBlock block = new DigestBlock(new byte[1], 1, _ -> released.countDown());
         DigestThread thread = DigestThread.start(new FailingDigest());
 
         thread.put(block);

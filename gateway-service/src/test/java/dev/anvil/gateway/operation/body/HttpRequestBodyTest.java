@@ -360,8 +360,8 @@ class HttpRequestBodyTest {
                 headers.toArray(String[]::new));
     }
 
-    private HttpRequestBody body(byte[] bytes, PayloadSigningMode verification, String... headers) {
-        return new HttpRequestBody(() -> new ByteArrayInputStream(bytes), headers(headers), verification, pool);
+    private HttpRequestBody body(byte[] bytes, PayloadSigningMode signingMode, String... headers) {
+        return new HttpRequestBody(() -> new ByteArrayInputStream(bytes), headers(headers), signingMode, pool);
     }
 
     private static RequestHeaders headers(String... fields) {

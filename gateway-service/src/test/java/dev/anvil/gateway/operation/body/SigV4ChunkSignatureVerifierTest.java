@@ -94,11 +94,11 @@ class SigV4ChunkSignatureVerifierTest {
     }
 
     private static HttpRequestBody body(SignedRequest request, String sent) {
-        PayloadSigningMode verification = AUTHENTICATOR.authenticate(request).payloadVerification();
+        PayloadSigningMode signingMode = AUTHENTICATOR.authenticate(request).signingMode();
         return new HttpRequestBody(
                 () -> new ByteArrayInputStream(sent.getBytes(StandardCharsets.US_ASCII)),
                 request.headers(),
-                verification,
+                signingMode,
                 new BodyBufferPool());
     }
 

@@ -26,7 +26,7 @@ final class DataKeyTest {
     private final long seed = Seed.value();
     private final Random random = new Random(seed);
     private final byte[] installation = bytes(32);
-    private final ObjectDataKeyFactory dataKeys = ObjectDataKeyFactory.of(installation);
+    private final DataKeyFactory dataKeys = DataKeyFactory.of(installation);
     private final DataKey key = new DataKey(bytes(32));
     private final BlobId blob = BlobId.create(Instant.now());
 
@@ -59,8 +59,8 @@ final class DataKeyTest {
         for (int length : new int[] {1, 100, 65_535, 65_536, 65_537, 131_072, 300_001}) {
             byte[] plain = bytes(length);
             byte[] sealed = encrypt(key, blob, plain);
-            assertThat(sealed).hasSize((int) EncryptedRangeCalculator.encryptedLength(length));
-            assertThat(EncryptedRangeCalculator.plainLength(sealed.length)).isEqualTo(length);
+            assertThat(sealed).hasSize((int) EncryptedRanges.encryptedLength(length));
+            assertThat(EncryptedRanges.plainLength(sealed.length)).isEqualTo(length);
             for (int i = 0; i < 50; i++) {
                 int from = random.nextInt(length);
                 int count = 1 + random.nextInt(length - from);
@@ -68,10 +68,9 @@ final class DataKeyTest {
                 assertThat(decrypt(key, blob, sealed, range))
                         .as("seed %s, %s of %s bytes", seed, range, length)
                         .isEqualTo(Arrays.copyOfRange(plain, from, from + count));
-                assertThat(EncryptedRangeCalculator.encryptedRange(range, sealed.length)
-                                .length())
-                        .isLessThanOrEqualTo((count / EncryptedRangeCalculator.PLAIN_BYTES + 2L)
-                                * EncryptedRangeCalculator.ENCRYPTED_BYTES);
+                assertThat(EncryptedRanges.encryptedRange(range, sealed.length).length())
+                        .isLessThanOrEqualTo(
+                                (count / EncryptedRanges.PLAIN_BYTES + 2L) * EncryptedRanges.ENCRYPTED_BYTES);
             }
         }
     }
@@ -97,14 +96,12 @@ final class DataKeyTest {
         assertThatThrownBy(() -> decrypt(key, blob, changed, all)).isInstanceOf(DamagedContentException.class);
 
         byte[] swapped = sealed.clone();
-        System.arraycopy(
-                sealed, 0, swapped, EncryptedRangeCalculator.ENCRYPTED_BYTES, EncryptedRangeCalculator.ENCRYPTED_BYTES);
-        System.arraycopy(
-                sealed, EncryptedRangeCalculator.ENCRYPTED_BYTES, swapped, 0, EncryptedRangeCalculator.ENCRYPTED_BYTES);
+        System.arraycopy(sealed, 0, swapped, EncryptedRanges.ENCRYPTED_BYTES, EncryptedRanges.ENCRYPTED_BYTES);
+        System.arraycopy(sealed, EncryptedRanges.ENCRYPTED_BYTES, swapped, 0, EncryptedRanges.ENCRYPTED_BYTES);
         assertThatThrownBy(() -> decrypt(key, blob, swapped, all)).isInstanceOf(DamagedContentException.class);
 
-        byte[] cut = Arrays.copyOf(sealed, 2 * EncryptedRangeCalculator.ENCRYPTED_BYTES);
-        assertThatThrownBy(() -> decrypt(key, blob, cut, ByteRange.whole(2L * EncryptedRangeCalculator.PLAIN_BYTES)))
+        byte[] cut = Arrays.copyOf(sealed, 2 * EncryptedRanges.ENCRYPTED_BYTES);
+        assertThatThrownBy(() -> decrypt(key, blob, cut, ByteRange.whole(2L * EncryptedRanges.PLAIN_BYTES)))
                 .isInstanceOf(DamagedContentException.class);
     }
 
@@ -120,19 +117,16 @@ final class DataKeyTest {
 
     @Test
     void wrappedKeyRequiresTheKeyOfTheInstallation() throws IOException {
-        NewObjectDataKey newKey = dataKeys.create();
+        NewDataKey newKey = dataKeys.create();
         Encryption.ServiceKey encryption = (Encryption.ServiceKey) newKey.encryption();
         byte[] sealed = encrypt(newKey.key(), blob, bytes(10));
         assertThat(decrypt(dataKeys.unwrap(encryption), blob, sealed, ByteRange.whole(10)))
                 .hasSize(10);
         byte[] changed = bytes(32);
         assertThat(decrypt(
-                        ObjectDataKeyFactory.of(changed, installation).unwrap(encryption),
-                        blob,
-                        sealed,
-                        ByteRange.whole(10)))
+                        DataKeyFactory.of(changed, installation).unwrap(encryption), blob, sealed, ByteRange.whole(10)))
                 .hasSize(10);
-        assertThatThrownBy(() -> ObjectDataKeyFactory.of(changed).unwrap(encryption))
+        assertThatThrownBy(() -> DataKeyFactory.of(changed).unwrap(encryption))
                 .isInstanceOf(IllegalStateException.class);
     }
 
@@ -140,13 +134,11 @@ final class DataKeyTest {
     void namedKeyIsBoundToItsTenantAndContext() {
         KmsKeyReference named = new KmsKeyReference(TenantId.create(), "billing");
         EncryptionContext context = new EncryptionContext("{\"a\":\"b\"}");
-        NewObjectDataKey newKey = dataKeys.create(named, context, false);
+        NewDataKey newKey = dataKeys.create(named, context, false);
         Encryption.NamedKey encryption = (Encryption.NamedKey) newKey.encryption();
         byte[] changed = bytes(32);
         assertThat(dataKeys.unwrap(encryption).bytes()).isEqualTo(newKey.key().bytes());
-        assertThat(ObjectDataKeyFactory.of(changed, installation)
-                        .unwrap(encryption)
-                        .bytes())
+        assertThat(DataKeyFactory.of(changed, installation).unwrap(encryption).bytes())
                 .isEqualTo(newKey.key().bytes());
         for (KmsKeyReference other : List.of(
                 new KmsKeyReference(named.owner(), "payroll"), new KmsKeyReference(TenantId.create(), "billing"))) {
@@ -157,14 +149,14 @@ final class DataKeyTest {
         assertThatThrownBy(() -> dataKeys.unwrap(
                         new Encryption.NamedKey(named, EncryptionContext.NONE, false, encryption.wrappedKey())))
                 .isInstanceOf(IllegalStateException.class);
-        assertThatThrownBy(() -> ObjectDataKeyFactory.of(changed).unwrap(encryption))
+        assertThatThrownBy(() -> DataKeyFactory.of(changed).unwrap(encryption))
                 .isInstanceOf(IllegalStateException.class);
     }
 
     @Test
     void verifiesTheCustomerKeyAndHidesTheMd5() {
         byte[] customerKey = bytes(32);
-        NewObjectDataKey newKey = dataKeys.create(customerKey);
+        NewDataKey newKey = dataKeys.create(customerKey);
         Encryption.CustomerKeyCheck encryption = (Encryption.CustomerKeyCheck) newKey.encryption();
         assertThat(dataKeys.matches(encryption, customerKey)).isTrue();
         assertThat(dataKeys.matches(encryption, bytes(32))).isFalse();

@@ -11,7 +11,7 @@ import dev.anvil.gateway.backend.catalogue.PrincipalPolicies;
 import dev.anvil.gateway.backend.catalogue.Tenant;
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.model.AdminRole;
-import dev.anvil.model.AppId;
+import dev.anvil.model.UserId;
 import io.grpc.Metadata;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.MetadataUtils;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class AllowedActionsTest {
-    private static final Tenant ACME = MemoryGateway.app("acme").tenant();
+    private static final Tenant ACME = MemoryGateway.user("acme").tenant();
     private static final String ARN = "arn:aws:iam::" + ACME.accountId() + ":user/";
     private static final String DEVELOPERS = """
         {"Statement": [
@@ -37,7 +37,7 @@ class AllowedActionsTest {
         api.credentials.put(
                 "EVE",
                 new Credential(
-                        AppId.create(),
+                        UserId.create(),
                         "eve",
                         "EVE",
                         "secret",

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.model.AdminRole;
-import dev.anvil.model.AppPolicy;
+import dev.anvil.model.ShortPolicy;
 import dev.anvil.policy.ConditionContext;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryMXBean;
@@ -17,9 +17,9 @@ import org.junit.jupiter.api.Test;
 class ApiCallerTest {
     private static final int CALLS = 40;
 
-    private static ApiCaller caller(List<AppPolicy> scopes) {
+    private static ApiCaller caller(List<ShortPolicy> scopes) {
         return new ApiCaller(
-                MemoryGateway.credential("acme", "ID", AdminRole.NONE, new AppPolicy("*", "*")),
+                MemoryGateway.credential("acme", "ID", AdminRole.NONE, new ShortPolicy("*", "*")),
                 "secret",
                 scopes,
                 MemoryGateway.accessKeys(_ -> Optional.empty()),
@@ -39,8 +39,8 @@ class ApiCallerTest {
 
     @Test
     void openCallsDoNotKeepThePoliciesOfTheirScopes() {
-        List<AppPolicy> scopes = IntStream.range(0, 100)
-                .mapToObj(i -> new AppPolicy("bucket:*", "b" + i))
+        List<ShortPolicy> scopes = IntStream.range(0, 100)
+                .mapToObj(i -> new ShortPolicy("bucket:*", "b" + i))
                 .toList();
         checkScopes(caller(scopes));
         long before = liveBytes();

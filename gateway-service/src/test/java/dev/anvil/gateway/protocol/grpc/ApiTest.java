@@ -50,11 +50,11 @@ import dev.anvil.gateway.backend.catalogue.Credential;
 import dev.anvil.gateway.backend.catalogue.Usage;
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.memory.Reply;
-import dev.anvil.gateway.security.admission.FairRequestMemoryLimiter;
+import dev.anvil.gateway.security.admission.Admission;
 import dev.anvil.gateway.security.admission.SlowTransferDetector;
 import dev.anvil.model.AdminRole;
-import dev.anvil.model.AppId;
-import dev.anvil.model.AppPolicy;
+import dev.anvil.model.ShortPolicy;
+import dev.anvil.model.UserId;
 import dev.anvil.testkit.Seed;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
@@ -83,12 +83,12 @@ final class ApiTest {
     private final MemoryApi api = new MemoryApi();
     private final MemoryGateway gateway = api.gateway;
     private final Map<String, Credential> credentials = api.credentials;
-    private final FairRequestMemoryLimiter admission = api.admission;
+    private final Admission admission = api.admission;
     private final ManagedChannel channel = api.channel;
 
     @BeforeEach
-    void makeApp() {
-        addApp("APPAPPAPPAPPAPPAPPAP", AdminRole.NONE, new AppPolicy("*", "*"));
+    void makeUser() {
+        addUser("APPAPPAPPAPPAPPAPPAP", AdminRole.NONE, new ShortPolicy("*", "*"));
     }
 
     @AfterEach
@@ -96,7 +96,7 @@ final class ApiTest {
         api.close();
     }
 
-    private void addApp(String clientId, AdminRole role, AppPolicy... grants) {
+    private void addUser(String clientId, AdminRole role, ShortPolicy... grants) {
         credentials.put(clientId, MemoryGateway.credential("acme", clientId, role, grants));
     }
 
@@ -193,7 +193,7 @@ final class ApiTest {
         assertThat(found.getBytes()).isEqualTo(5_000);
         assertThat(found.getPublic()).isFalse();
         assertThat(found.getAllowedActionsList()).contains("object:write", "bucket:delete");
-        addApp("READERREADERREADERRE", AdminRole.NONE, new AppPolicy("object:*", "photos/2026/*"));
+        addUser("READERREADERREADERRE", AdminRole.NONE, new ShortPolicy("object:*", "photos/2026/*"));
         assertThat(as(BucketServiceGrpc.newBlockingStub(channel), "READERREADERREADERRE")
                         .describeBucket(DescribeBucketRequest.newBuilder()
                                 .setBucketName("photos")
@@ -202,7 +202,7 @@ final class ApiTest {
                         .getAllowedActionsList())
                 .contains("object:write")
                 .doesNotContain("bucket:delete");
-        addApp("DOWNLOADDOWNLOADDOWN", AdminRole.NONE, new AppPolicy("object:read", "photos/*"));
+        addUser("DOWNLOADDOWNLOADDOWN", AdminRole.NONE, new ShortPolicy("object:read", "photos/*"));
         DescribeBucketResponse withoutList = as(BucketServiceGrpc.newBlockingStub(channel), "DOWNLOADDOWNLOADDOWN")
                 .describeBucket(DescribeBucketRequest.newBuilder()
                         .setBucketName("photos")
@@ -274,11 +274,9 @@ final class ApiTest {
         put("photos", "cat", new byte[12], 6, null).get(30, TimeUnit.SECONDS);
         GetObjectRequest.Builder cat =
                 GetObjectRequest.newBuilder().setBucketName("photos").setObjectKey("cat");
-        AppId other = AppId.create();
-        FairRequestMemoryLimiter.Place one =
-                admission.enter(other, admission.transfer(SlowTransferDetector.Connection.NONE));
-        FairRequestMemoryLimiter.Place two =
-                admission.enter(other, admission.transfer(SlowTransferDetector.Connection.NONE), 2);
+        UserId other = UserId.create();
+        Admission.Place one = admission.enter(other, admission.transfer(SlowTransferDetector.Connection.NONE));
+        Admission.Place two = admission.enter(other, admission.transfer(SlowTransferDetector.Connection.NONE), 2);
         assertThatThrownBy(() -> put("photos", "dog", new byte[12], 6, null).get(30, TimeUnit.SECONDS))
                 .hasMessageContaining("UNAVAILABLE");
         assertRefused(Status.Code.UNAVAILABLE, () -> get(cat));
@@ -292,12 +290,12 @@ final class ApiTest {
 
     @Test
     void aLargeResponseNeedsPlacesForItsSize() {
-        addApp("operator", AdminRole.READ_ONLY_VIEWER);
+        addUser("operator", AdminRole.READ_ONLY_VIEWER);
         var admin = as(AdminServiceGrpc.newBlockingStub(channel), "operator");
         ListRegionsRequest request = ListRegionsRequest.getDefaultInstance();
-        api.regionEndpoint = "x".repeat(FairRequestMemoryLimiter.RESPONSE_BYTES_PER_PLACE);
+        api.regionEndpoint = "x".repeat(Admission.RESPONSE_BYTES_PER_PLACE);
 
-        try (var _ = admission.enter(AppId.create(), admission.transfer(SlowTransferDetector.Connection.NONE), 2)) {
+        try (var _ = admission.enter(UserId.create(), admission.transfer(SlowTransferDetector.Connection.NONE), 2)) {
             assertRefused(Status.Code.UNAVAILABLE, () -> admin.listRegions(request));
         }
 
@@ -307,7 +305,7 @@ final class ApiTest {
 
     @Test
     void administratorsCannotSetLocalAddresses() {
-        addApp("operator", AdminRole.SUPER_ADMIN);
+        addUser("operator", AdminRole.SUPER_ADMIN);
         var admin = as(AdminServiceGrpc.newBlockingStub(channel), "operator");
         String url = "http://169.254.169.254";
         Function<String, PutSettingRequest> setting = field -> PutSettingRequest.newBuilder()
@@ -563,12 +561,16 @@ final class ApiTest {
 
     @Test
     void tenantListsOnlyItsOwnRequestsAndNeedsAPermission() {
-        addApp("READERREADERREADERRE", AdminRole.NONE, new AppPolicy("object:*", "*"), new AppPolicy("bucket:*", "*"));
+        addUser(
+                "READERREADERREADERRE",
+                AdminRole.NONE,
+                new ShortPolicy("object:*", "*"),
+                new ShortPolicy("bucket:*", "*"));
         var requests = RequestServiceGrpc.newBlockingStub(channel);
         ListRequestsRequest all = ListRequestsRequest.getDefaultInstance();
 
         assertThat(allowed(requests).listRequests(all).getRequests(0).getTenant())
-                .isEqualTo(MemoryGateway.app("acme").tenant().id().toString());
+                .isEqualTo(MemoryGateway.user("acme").tenant().id().toString());
         assertRefused(
                 Status.Code.PERMISSION_DENIED,
                 () -> as(requests, "READERREADERREADERRE").listRequests(all));
@@ -581,7 +583,7 @@ final class ApiTest {
     @Test
     void deniedCallIsKeptWithTheMissingPermission() {
         createBucket("photos");
-        addApp("READERREADERREADERRE", AdminRole.NONE, new AppPolicy("object:read", "*"));
+        addUser("READERREADERREADERRE", AdminRole.NONE, new ShortPolicy("object:read", "*"));
 
         assertRefused(
                 Status.Code.PERMISSION_DENIED,
@@ -599,8 +601,8 @@ final class ApiTest {
 
     @Test
     void onlySuperAdminsChangeTheUsersOfAnyTenant() {
-        addApp("VIEWERVIEWERVIEWERVI", AdminRole.READ_ONLY_VIEWER);
-        addApp("ADMINADMINADMINADMIN", AdminRole.SUPER_ADMIN);
+        addUser("VIEWERVIEWERVIEWERVI", AdminRole.READ_ONLY_VIEWER);
+        addUser("ADMINADMINADMINADMIN", AdminRole.SUPER_ADMIN);
         var admin = AdminServiceGrpc.newBlockingStub(channel);
         CallIamRequest list = CallIamRequest.newBuilder()
                 .setTenant("other")
@@ -621,14 +623,14 @@ final class ApiTest {
     void callerFindsTheFoldersThatItsPoliciesName() {
         createBucket("photos");
         createBucket("inbox");
-        addApp(
+        addUser(
                 "CARLACARLACARLACARLA",
                 AdminRole.NONE,
-                new AppPolicy("object:*", "photos/carla/*"),
-                new AppPolicy("object:*", "photos/carla/2026/*"),
-                new AppPolicy("object:write", "inbox/*"),
-                new AppPolicy("object:read", "photos/unlisted/*"),
-                new AppPolicy("object:*", "missing/*"));
+                new ShortPolicy("object:*", "photos/carla/*"),
+                new ShortPolicy("object:*", "photos/carla/2026/*"),
+                new ShortPolicy("object:write", "inbox/*"),
+                new ShortPolicy("object:read", "photos/unlisted/*"),
+                new ShortPolicy("object:*", "missing/*"));
 
         assertThat(as(BucketServiceGrpc.newBlockingStub(channel), "CARLACARLACARLACARLA")
                         .listAllowedFolders(ListAllowedFoldersRequest.getDefaultInstance())
@@ -639,8 +641,8 @@ final class ApiTest {
 
     @Test
     void administrationRequiresARoleAndATokenWithoutScopes() {
-        addApp("ADMINADMINADMINADMIN", AdminRole.SUPER_ADMIN);
-        addApp("VIEWERVIEWERVIEWERVI", AdminRole.READ_ONLY_VIEWER);
+        addUser("ADMINADMINADMINADMIN", AdminRole.SUPER_ADMIN);
+        addUser("VIEWERVIEWERVIEWERVI", AdminRole.READ_ONLY_VIEWER);
         var admin = AdminServiceGrpc.newBlockingStub(channel);
         ListRegionsRequest look = ListRegionsRequest.getDefaultInstance();
         assertThat(as(admin, "ADMINADMINADMINADMIN").listRegions(look).getRegionsCount())

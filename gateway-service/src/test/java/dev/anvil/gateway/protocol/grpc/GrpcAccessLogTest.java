@@ -19,7 +19,7 @@ import dev.anvil.api.v1.PutObjectResponse;
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.security.accesslog.AccessLines;
 import dev.anvil.model.AdminRole;
-import dev.anvil.model.AppPolicy;
+import dev.anvil.model.ShortPolicy;
 import dev.anvil.runtime.request.RequestIdContext;
 import io.grpc.Metadata;
 import io.grpc.StatusRuntimeException;
@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 
 /** The access log contains the request id that the client received, whichever threads served the call. */
 class GrpcAccessLogTest {
-    private static final String APP = "LOGGEDLOGGEDLOGGEDLO";
+    private static final String USER = "LOGGEDLOGGEDLOGGEDLO";
     private static final Metadata.Key<String> ID =
             Metadata.Key.of("anvil-request-id", Metadata.ASCII_STRING_MARSHALLER);
 
@@ -46,7 +46,7 @@ class GrpcAccessLogTest {
 
     @BeforeEach
     void makeBucket() {
-        api.credentials.put(APP, MemoryGateway.credential("acme", APP, AdminRole.NONE, new AppPolicy("*", "*")));
+        api.credentials.put(USER, MemoryGateway.credential("acme", USER, AdminRole.NONE, new ShortPolicy("*", "*")));
         var _ = with(BucketServiceGrpc.newBlockingStub(api.channel))
                 .createBucket(
                         CreateBucketRequest.newBuilder().setBucketName("photos").build());
@@ -144,7 +144,7 @@ class GrpcAccessLogTest {
                 "Bearer "
                         + AuthServiceGrpc.newBlockingStub(api.channel)
                                 .getAccessToken(GetAccessTokenRequest.newBuilder()
-                                        .setClientId(APP)
+                                        .setClientId(USER)
                                         .setClientSecret("secret")
                                         .build())
                                 .getAccessToken());

@@ -12,8 +12,8 @@ import dev.anvil.catalogue.bucket.NewBucket;
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.security.auth.Caller;
 import dev.anvil.model.AdminRole;
-import dev.anvil.model.AppPolicy;
 import dev.anvil.model.BucketName;
+import dev.anvil.model.ShortPolicy;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
@@ -35,8 +35,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Calls every method of the public API with the credentials of another tenant, whose app has all permissions in its own
- * tenant. The methods are taken from the contract, so new ones are tested automatically.
+ * Calls every method of the public API with the credentials of another tenant, whose user has all permissions in its
+ * own tenant. The methods are taken from the contract, so new ones are tested automatically.
  */
 final class IsolationTest {
     private static final String BUCKET = "secrets-of-acme";
@@ -57,16 +57,16 @@ final class IsolationTest {
     private final MemoryApi api = new MemoryApi();
 
     IsolationTest() {
-        Caller.App owner = MemoryGateway.app("acme", new AppPolicy("*", "*"));
+        Caller.User owner = MemoryGateway.user("acme", new ShortPolicy("*", "*"));
         api.gateway.buckets.create(
                 new NewBucket(new BucketName(BUCKET), owner.tenant().id(), MemoryGateway.REGION, Map.of()), "acme");
-        addAppOfAnotherTenant("OTHER", AdminRole.NONE);
-        addAppOfAnotherTenant("VIEWER", AdminRole.READ_ONLY_VIEWER);
+        addUserOfAnotherTenant("OTHER", AdminRole.NONE);
+        addUserOfAnotherTenant("VIEWER", AdminRole.READ_ONLY_VIEWER);
     }
 
-    private void addAppOfAnotherTenant(String clientId, AdminRole role) {
+    private void addUserOfAnotherTenant(String clientId, AdminRole role) {
         api.credentials.put(
-                clientId, MemoryGateway.credential("other-tenant", clientId, role, new AppPolicy("*", "*")));
+                clientId, MemoryGateway.credential("other-tenant", clientId, role, new ShortPolicy("*", "*")));
     }
 
     @AfterEach

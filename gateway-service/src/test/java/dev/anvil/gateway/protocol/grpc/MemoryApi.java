@@ -6,8 +6,8 @@ import dev.anvil.admin.v1.ListRegionsResponse;
 import dev.anvil.admin.v1.Region;
 import dev.anvil.admin.v1.Tenant;
 import dev.anvil.api.v1.ListRequestsResponse;
-import dev.anvil.gateway.backend.cache.CatalogueChangeListeners;
 import dev.anvil.gateway.backend.cache.CredentialLookup;
+import dev.anvil.gateway.backend.cache.InvalidationListeners;
 import dev.anvil.gateway.backend.catalogue.Credential;
 import dev.anvil.gateway.backend.catalogue.IdentityCatalogue;
 import dev.anvil.gateway.backend.catalogue.PrincipalPolicies;
@@ -26,9 +26,9 @@ import dev.anvil.gateway.operation.object.ObjectPut;
 import dev.anvil.gateway.protocol.http.ClientAddressResolver;
 import dev.anvil.gateway.protocol.iam.PolicySimulator;
 import dev.anvil.gateway.protocol.s3.bucket.BucketSettingsCheck;
-import dev.anvil.gateway.security.admission.AppRateLimiter;
-import dev.anvil.gateway.security.admission.FairRequestMemoryLimiter;
+import dev.anvil.gateway.security.admission.Admission;
 import dev.anvil.gateway.security.admission.MinRate;
+import dev.anvil.gateway.security.admission.UserRateLimiter;
 import dev.anvil.gateway.security.auth.Authorizer;
 import dev.anvil.gateway.security.identityprovider.IdentityProviderStatus;
 import dev.anvil.gateway.security.identityprovider.ProviderDiagnostics;
@@ -80,9 +80,9 @@ final class MemoryApi implements AutoCloseable {
     final MeterRegistry meters = new SimpleMeterRegistry();
     final MemoryGateway gateway = new MemoryGateway();
     final Map<String, Credential> credentials = new HashMap<>();
-    final JwtAccessTokenCodec tokens =
-            new JwtAccessTokenCodec(() -> List.of(AccessTokenSigningKey.of("0123456789abcdef")), gateway.clock);
-    final FairRequestMemoryLimiter admission = new FairRequestMemoryLimiter(3, Duration.ofMillis(50), MinRate.NONE);
+    final AccessTokenCodec tokens =
+            new AccessTokenCodec(() -> List.of(AccessTokenSigningKey.of("0123456789abcdef")), gateway.clock);
+    final Admission admission = new Admission(3, Duration.ofMillis(50), MinRate.NONE);
     final RecordedActions identities = new RecordedActions();
     final KeptRequests recent = new KeptRequests();
     volatile String regionEndpoint = "";
@@ -133,12 +133,12 @@ final class MemoryApi implements AutoCloseable {
         AuthorizingBucketLookup buckets =
                 new AuthorizingBucketLookup(gateway.buckets, authorizer, MemoryGateway.REGION);
         StaleBucketRetry retry = gateway.part(StaleBucketRetry.class);
-        CatalogueChangeListeners changes = new CatalogueChangeListeners(List.of());
+        InvalidationListeners listeners = new InvalidationListeners(List.of());
         LocalAddressFilter addresses = LocalAddressFilter.allowing(Set.of(), SystemDefaultDnsResolver.INSTANCE);
         server = started(InProcessServerBuilder.forName("api-" + System.identityHashCode(this))
                 .addService(new AccessTokenGrpcService(tokens, directory, MemoryGateway.accessKeys(directory)))
                 .addService(new BucketGrpcService(
-                        gateway.buckets, buckets, authorizer, changes, gateway.usage, MemoryGateway.REGION))
+                        gateway.buckets, buckets, authorizer, listeners, gateway.usage, MemoryGateway.REGION))
                 .addService(PutObjectRequestMarshaller.in(new ObjectGrpcService(
                                 buckets,
                                 gateway.part(ObjectPut.class),
@@ -161,7 +161,7 @@ final class MemoryApi implements AutoCloseable {
                                 ClusterSecret.of("the secret of the cluster"),
                                 gateway.clock),
                         new StorageNodeClients(() -> ClusterView.EMPTY, _ -> metadataChannel),
-                        changes,
+                        listeners,
                         new PolicyExplainer(
                                 directory,
                                 MemoryGateway.accessKeys(directory),
@@ -174,7 +174,7 @@ final class MemoryApi implements AutoCloseable {
                                 new AdminBackendClients(metadataChannel, Optional::empty, _ -> metadataChannel),
                                 gateway.buckets,
                                 gateway.part(BucketSettingsCheck.class),
-                                changes,
+                                listeners,
                                 new LockedDataGuard(
                                         new AdminBackendClients(metadataChannel, Optional::empty, _ -> metadataChannel),
                                         ClusterSecret.of("the secret of the cluster"),
@@ -195,7 +195,7 @@ final class MemoryApi implements AutoCloseable {
                         tokens,
                         directory,
                         MemoryGateway.accessKeys(directory),
-                        new AppRateLimiter(0, System::nanoTime),
+                        new UserRateLimiter(0, System::nanoTime),
                         new ClientAddressResolver(List.of()),
                         gateway.clock))
                 .intercept(new LoopbackAddress())

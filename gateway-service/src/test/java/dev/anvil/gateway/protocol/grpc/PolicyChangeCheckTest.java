@@ -11,7 +11,7 @@ import dev.anvil.gateway.backend.catalogue.IamUser;
 import dev.anvil.gateway.backend.catalogue.PrincipalPolicies;
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.model.AdminRole;
-import dev.anvil.model.AppPolicy;
+import dev.anvil.model.ShortPolicy;
 import dev.anvil.policy.ConditionContext;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.util.List;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class PolicyChangeCheckTest {
-    private static ApiCaller caller(AdminRole role, AppPolicy... grants) {
+    private static ApiCaller caller(AdminRole role, ShortPolicy... grants) {
         return new ApiCaller(
                 MemoryGateway.credential("acme", "ID", role, grants),
                 "secret",
@@ -59,9 +59,11 @@ class PolicyChangeCheckTest {
     }
 
     @Test
-    void appGrantsOnlyPermissionsThatItHas() {
+    void userGrantsOnlyPermissionsThatItHas() {
         ApiCaller caller = caller(
-                AdminRole.NONE, new AppPolicy("policy:grant", "photos/*"), new AppPolicy("object:*", "photos/2026/*"));
+                AdminRole.NONE,
+                new ShortPolicy("policy:grant", "photos/*"),
+                new ShortPolicy("object:*", "photos/2026/*"));
         allowed(caller, request("acme", "object:read", "photos/2026/*"));
         allowed(caller, request("acme", "object:*", "photos/2026/may/*"));
         denied(caller, request("acme", "object:read", "photos/*"));
@@ -71,7 +73,7 @@ class PolicyChangeCheckTest {
     }
 
     @Test
-    void boundariesAndDenialsLimitWhatAppsGrant() {
+    void boundariesAndDenialsLimitWhatUsersGrant() {
         String photos = statement("Allow", "s3:*", "arn:aws:s3:::photos/*");
         ApiCaller bounded = caller(new PrincipalPolicies(List.of(), photos), null);
         allowed(bounded, request("acme", "object:read", "photos/*"));
@@ -92,18 +94,18 @@ class PolicyChangeCheckTest {
         denied(caller(PrincipalPolicies.NONE, statement("Allow", "*", "*")), request);
     }
 
-    /** Returns an app with all permissions, except for what these policies restrict. */
+    /** Returns a user with all permissions, except for what these policies restrict. */
     private static ApiCaller caller(PrincipalPolicies policies, @Nullable String keyPolicy) {
-        Credential app = MemoryGateway.credential("acme", "ID", AdminRole.NONE, new AppPolicy("*", "*"));
+        Credential user = MemoryGateway.credential("acme", "ID", AdminRole.NONE, new ShortPolicy("*", "*"));
         return new ApiCaller(
                 new Credential(
-                        app.app(),
-                        app.appName(),
-                        app.clientId(),
+                        user.user(),
+                        user.userName(),
+                        user.clientId(),
                         "secret",
-                        app.tenant(),
-                        app.grants(),
-                        app.adminRole(),
+                        user.tenant(),
+                        user.grants(),
+                        user.adminRole(),
                         true,
                         null,
                         List.of(),
@@ -122,7 +124,7 @@ class PolicyChangeCheckTest {
 
     @Test
     void refusesGrantsToOtherTenants() {
-        denied(caller(AdminRole.NONE, new AppPolicy("*", "*")), request("another", "object:read", "photos/*"));
-        denied(caller(AdminRole.NONE, new AppPolicy("object:*", "*")), request("acme", "object:read", "photos/*"));
+        denied(caller(AdminRole.NONE, new ShortPolicy("*", "*")), request("another", "object:read", "photos/*"));
+        denied(caller(AdminRole.NONE, new ShortPolicy("object:*", "*")), request("acme", "object:read", "photos/*"));
     }
 }

@@ -11,7 +11,7 @@ import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.protocol.iam.PolicySimulator;
 import dev.anvil.gateway.security.auth.Authorizer;
 import dev.anvil.model.AdminRole;
-import dev.anvil.model.AppPolicy;
+import dev.anvil.model.ShortPolicy;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -28,9 +28,9 @@ class PolicyExplainerTest {
             "acme",
             "KEY",
             AdminRole.NONE,
-            new AppPolicy("object:read", "photos/*"),
-            new AppPolicy("object:list", "photos/2026/*"),
-            new AppPolicy("policy:grant", "photos/*"));
+            new ShortPolicy("object:read", "photos/*"),
+            new ShortPolicy("object:list", "photos/2026/*"),
+            new ShortPolicy("policy:grant", "photos/*"));
     private final PolicyExplainer explainer = new PolicyExplainer(
             id -> Optional.of(credential).filter(known -> known.clientId().equals(id)),
             MemoryGateway.accessKeys(_ -> Optional.empty()),
@@ -53,7 +53,7 @@ class PolicyExplainerTest {
     }
 
     @Test
-    void disabledAppsAreDenied() {
+    void disabledUsersAreDenied() {
         App disabled = WEB.toBuilder().setClientId("OTHER").build();
         TestPolicyResponse response = explainer.test(disabled, policy("object:read", "photos/cat"));
         assertThat(response.getAllowed()).isFalse();

@@ -18,11 +18,11 @@ import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.backend.catalogue.Usage;
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.memory.Reply;
-import dev.anvil.gateway.protocol.s3.ServiceFailureToS3ErrorConverter;
+import dev.anvil.gateway.protocol.s3.ServiceFailureConverter;
 import dev.anvil.model.AdminRole;
-import dev.anvil.model.AppPolicy;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.Quota;
+import dev.anvil.model.ShortPolicy;
 import dev.anvil.model.VersionId;
 import dev.anvil.runtime.failure.GrpcStatusConverter;
 import dev.anvil.s3.error.S3ErrorCode;
@@ -297,7 +297,7 @@ final class SameRulesTest {
             call.call();
             return DONE;
         } catch (StatusException e) {
-            return ServiceFailureToS3ErrorConverter.translate(
+            return ServiceFailureConverter.translate(
                             GrpcStatusConverter.fromStatus(e.getStatus().asRuntimeException(e.getTrailers())))
                     .code()
                     .code();
@@ -322,7 +322,7 @@ final class SameRulesTest {
 
     private ObjectServiceGrpc.ObjectServiceBlockingV2Stub signIn() {
         String key = "APPAPPAPPAPPAPPAPPAP";
-        api.credentials.put(key, MemoryGateway.credential("acme", key, AdminRole.NONE, new AppPolicy("*", "*")));
+        api.credentials.put(key, MemoryGateway.credential("acme", key, AdminRole.NONE, new ShortPolicy("*", "*")));
         String token = AuthServiceGrpc.newBlockingStub(api.channel)
                 .getAccessToken(GetAccessTokenRequest.newBuilder()
                         .setClientId(key)

@@ -16,7 +16,7 @@ import dev.anvil.gateway.security.auth.SecretFingerprint;
 import dev.anvil.gateway.security.auth.SessionTokenCodec;
 import dev.anvil.gateway.security.auth.StsSession;
 import dev.anvil.model.AdminRole;
-import dev.anvil.model.AppPolicy;
+import dev.anvil.model.ShortPolicy;
 import io.grpc.Metadata;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.MetadataUtils;
@@ -45,7 +45,7 @@ class TemporaryCredentialsTest {
                 "temporary-secret",
                 now,
                 now.plusSeconds(900),
-                StsSession.Parent.of(PARENT, parent.app(), SecretFingerprint.of(parent.clientSecret())),
+                StsSession.Parent.of(PARENT, parent.user(), SecretFingerprint.of(parent.clientSecret())),
                 null,
                 "",
                 List.of(),
@@ -87,7 +87,7 @@ class TemporaryCredentialsTest {
     @Test
     void sessionHasThePermissionsOfItsUserUntilTheUserIsDeleted() {
         api.credentials.put(
-                PARENT, MemoryGateway.credential("acme", PARENT, AdminRole.SUPER_ADMIN, new AppPolicy("*", "*")));
+                PARENT, MemoryGateway.credential("acme", PARENT, AdminRole.SUPER_ADMIN, new ShortPolicy("*", "*")));
         String token = accessToken("temporary-secret", sessionToken(AdminRole.NONE));
         assertThat(buckets(token)).isZero();
 
@@ -99,7 +99,7 @@ class TemporaryCredentialsTest {
 
     @Test
     void accessTokenEndsWithTheSecretThatRequestedIt() {
-        Credential key = MemoryGateway.credential("acme", PARENT, AdminRole.NONE, new AppPolicy("*", "*"));
+        Credential key = MemoryGateway.credential("acme", PARENT, AdminRole.NONE, new ShortPolicy("*", "*"));
         api.credentials.put(PARENT, withNewSecret(key, List.of(new Credential.RetiringSecret("old", Instant.MAX))));
         String ofOld = accessTokenOfParent("old");
         String ofNew = accessTokenOfParent("new");
@@ -121,8 +121,8 @@ class TemporaryCredentialsTest {
 
     private static Credential withNewSecret(Credential key, List<Credential.RetiringSecret> retiring) {
         return new Credential(
-                key.app(),
-                key.appName(),
+                key.user(),
+                key.userName(),
                 PARENT,
                 "new",
                 key.tenant(),
@@ -131,14 +131,14 @@ class TemporaryCredentialsTest {
                 true,
                 null,
                 retiring,
-                key.user(),
+                key.iamUser(),
                 null);
     }
 
     /** Users choose the ids of their access keys, so one could get a token for the id of a future user. */
     @Test
     void accessTokenDoesNotPassToTheNextOwnerOfItsClientId() {
-        AppPolicy all = new AppPolicy("*", "*");
+        ShortPolicy all = new ShortPolicy("*", "*");
         api.credentials.put("carol", MemoryGateway.credential("acme", "carol", AdminRole.NONE, all));
         String token = AuthServiceGrpc.newBlockingStub(api.channel)
                 .getAccessToken(GetAccessTokenRequest.newBuilder()

@@ -36,8 +36,8 @@ class AdmissionIT {
     @BeforeAll
     static void start() {
         gateway = TestGateway.start("--anvil.gateway.max-requests=" + PLACES);
-        Credential app = gateway.store().addApp("ANVILPLACESACCESSKEY", "secret", "*|*");
-        gateway.store().addBucket("public", app.tenant().id(), Map.of("policy", """
+        Credential user = gateway.store().addUser("ANVILPLACESACCESSKEY", "secret", "*|*");
+        gateway.store().addBucket("public", user.tenant().id(), Map.of("policy", """
                 {"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Principal": "*", "Action": "s3:*",
                 "Resource": ["arn:aws:s3:::public", "arn:aws:s3:::public/*"]}]}"""));
     }

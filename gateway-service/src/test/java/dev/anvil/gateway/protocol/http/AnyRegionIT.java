@@ -49,8 +49,8 @@ class AnyRegionIT {
     @BeforeAll
     static void start() {
         gateway = TestGateway.startIn(RegionName.DEFAULT);
-        Credential app = gateway.store().addApp(KEY, SECRET, "*|*");
-        gateway.store().addBucket("photos", app.tenant().id(), Map.of(), RegionName.DEFAULT);
+        Credential user = gateway.store().addUser(KEY, SECRET, "*|*");
+        gateway.store().addBucket("photos", user.tenant().id(), Map.of(), RegionName.DEFAULT);
     }
 
     @AfterEach

@@ -25,8 +25,8 @@ class FirstByteIT {
     void timeToFirstByteExcludesTheClientsReadTime() throws Exception {
         try (TestGateway gateway = TestGateway.start();
                 RawClient client = new RawClient(gateway.s3Port())) {
-            Credential app = gateway.store().addApp(KEY, SECRET, "*|*");
-            gateway.store().addBucket("photos", app.tenant().id());
+            Credential user = gateway.store().addUser(KEY, SECRET, "*|*");
+            gateway.store().addBucket("photos", user.tenant().id());
             client.send(RawClient.signed(
                     "PUT", "127.0.0.1", "/photos/large", KEY, SECRET, "Content-Length: " + LARGE + "\r\n"));
             client.send(new byte[LARGE]);

@@ -32,8 +32,8 @@ class FormIT {
     @BeforeAll
     static void start() {
         gateway = TestGateway.start();
-        Credential app = gateway.store().addApp(KEY, SECRET, "object:write|forms/foo*");
-        gateway.store().addBucket("forms", app.tenant().id());
+        Credential user = gateway.store().addUser(KEY, SECRET, "object:write|forms/foo*");
+        gateway.store().addBucket("forms", user.tenant().id());
     }
 
     @AfterAll

@@ -47,15 +47,15 @@ class ForwardIT {
     private static TestGateway local;
     private static TestGateway remote;
     private static S3Client s3;
-    private static Credential app;
+    private static Credential user;
 
     @BeforeAll
     static void start() {
         local = TestGateway.start(SECRET);
         remote = TestGateway.startIn(REMOTE, SECRET);
-        app = local.store().addApp(KEY, KEY_SECRET, "*|*");
-        local.store().addBucket("remote-bucket", app.tenant().id(), Map.of(), REMOTE);
-        remote.store().addBucket("remote-bucket", app.tenant().id(), Map.of(), REMOTE);
+        user = local.store().addUser(KEY, KEY_SECRET, "*|*");
+        local.store().addBucket("remote-bucket", user.tenant().id(), Map.of(), REMOTE);
+        remote.store().addBucket("remote-bucket", user.tenant().id(), Map.of(), REMOTE);
         s3 = client(local, MemoryStore.REGION);
     }
 
@@ -78,7 +78,7 @@ class ForwardIT {
 
     @BeforeEach
     void connect() {
-        remote.store().add(app);
+        remote.store().add(user);
         local.store().regions.put(REMOTE, "http://127.0.0.1:" + remote.s3Port());
     }
 
@@ -200,8 +200,8 @@ class ForwardIT {
     @Test
     void forwardsRequestsForWebsites() throws Exception {
         Map<String, String> settings = WebsiteIT.publicSite("remote-site");
-        local.store().addBucket("remote-site", app.tenant().id(), settings, REMOTE);
-        remote.store().addBucket("remote-site", app.tenant().id(), settings, REMOTE);
+        local.store().addBucket("remote-site", user.tenant().id(), settings, REMOTE);
+        remote.store().addBucket("remote-site", user.tenant().id(), settings, REMOTE);
         s3.putObject(b -> b.bucket("remote-site").key("index.html"), RequestBody.fromString("far away"));
         try (RawClient client = new RawClient(local.s3Port())) {
             String host = "\r\nHost: remote-site." + TestGateway.WEBSITE_DOMAIN + ":9000\r\n\r\n";
@@ -212,7 +212,7 @@ class ForwardIT {
 
     @Test
     void refusalArrivesBeforeTheBodyIsSent() throws Exception {
-        remote.store().forgetApps();
+        remote.store().forgetUsers();
         long read = remote.store().bodyBytesRead.get();
         try (RawClient client = new RawClient(local.s3Port())) {
             client.send(signed(
@@ -250,8 +250,8 @@ class ForwardIT {
     /** Each gateway believes that the bucket belongs to the other region. */
     @Test
     void requestsAreForwardedOnce() {
-        local.store().addBucket("circle", app.tenant().id(), Map.of(), REMOTE);
-        remote.store().addBucket("circle", app.tenant().id(), Map.of(), MemoryStore.REGION);
+        local.store().addBucket("circle", user.tenant().id(), Map.of(), REMOTE);
+        remote.store().addBucket("circle", user.tenant().id(), Map.of(), MemoryStore.REGION);
         remote.store().regions.put(MemoryStore.REGION, "http://127.0.0.1:" + local.s3Port());
         s3.putObject(b -> b.bucket("circle").key("once"), RequestBody.fromString("round"));
         assertThat(remote.store().object("circle", "once")).isNotNull();

@@ -46,8 +46,8 @@ class ForwardedHeadersIT {
     }
 
     private static int put(TestGateway gateway, String forwardedFor) throws Exception {
-        Credential app = gateway.store().addApp("ANVILTESTACCESSKEY00", "s".repeat(40), "*|*");
-        gateway.store().addBucket("photos", app.tenant().id(), Map.of("policy", ONLY_BY_TLS));
+        Credential user = gateway.store().addUser("ANVILTESTACCESSKEY00", "s".repeat(40), "*|*");
+        gateway.store().addBucket("photos", user.tenant().id(), Map.of("policy", ONLY_BY_TLS));
         try (HttpClient http = HttpClient.newHttpClient()) {
             return http.send(
                             HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + gateway.s3Port() + "/photos/cat"))

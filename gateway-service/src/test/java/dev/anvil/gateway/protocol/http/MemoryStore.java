@@ -20,12 +20,12 @@ import dev.anvil.gateway.protocol.s3.S3Request;
 import dev.anvil.gateway.protocol.s3.S3Response;
 import dev.anvil.gateway.security.identityprovider.AccountOidcProvider;
 import dev.anvil.model.AdminRole;
-import dev.anvil.model.AppId;
-import dev.anvil.model.AppPolicy;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.RegionName;
+import dev.anvil.model.ShortPolicy;
 import dev.anvil.model.TenantId;
+import dev.anvil.model.UserId;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
@@ -64,20 +64,20 @@ final class MemoryStore implements S3OperationProvider {
         credentials.put(credential.clientId(), credential);
     }
 
-    void forgetApps() {
+    void forgetUsers() {
         credentials.clear();
     }
 
-    Credential addApp(String accessKeyId, String secret, String... policies) {
+    Credential addUser(String accessKeyId, String secret, String... policies) {
         TenantId id = TenantId.create();
         Tenant tenant =
                 new Tenant(id, "tenant-" + accessKeyId, "Tenant", "t@example.org", canonicalId(id), "123456789012");
-        List<AppPolicy> grants = Arrays.stream(policies)
+        List<ShortPolicy> grants = Arrays.stream(policies)
                 .map(policy -> policy.split("\\|", 2))
-                .map(parts -> new AppPolicy(parts[0], parts[1]))
+                .map(parts -> new ShortPolicy(parts[0], parts[1]))
                 .toList();
         Credential credential = new Credential(
-                AppId.create(),
+                UserId.create(),
                 "app",
                 accessKeyId,
                 secret,
@@ -155,7 +155,7 @@ final class MemoryStore implements S3OperationProvider {
     }
 
     private S3Response listBuckets(S3Request.OfAccount request) {
-        var owner = request.context().app().tenant();
+        var owner = request.context().user().tenant();
         return S3Response.ok().xml(xml -> {
             xml.openRoot("ListAllMyBucketsResult").open("Buckets");
             buckets.values().stream()
@@ -169,7 +169,7 @@ final class MemoryStore implements S3OperationProvider {
     }
 
     private S3Response createBucket(S3Request.OfNewBucket request) {
-        addBucket(request.name().value(), request.context().app().tenant().id());
+        addBucket(request.name().value(), request.context().user().tenant().id());
         return S3Response.ok().header("Location", "/" + request.name());
     }
 

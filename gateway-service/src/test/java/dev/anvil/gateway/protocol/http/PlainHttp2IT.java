@@ -44,8 +44,8 @@ class PlainHttp2IT {
     @BeforeAll
     static void start() {
         gateway = TestGateway.start();
-        Credential app = gateway.store().addApp(KEY, SECRET, "*|*");
-        gateway.store().addBucket("photos", app.tenant().id());
+        Credential user = gateway.store().addUser(KEY, SECRET, "*|*");
+        gateway.store().addBucket("photos", user.tenant().id());
         presigner = S3Presigner.builder()
                 .endpointOverride(URI.create("http://127.0.0.1:" + gateway.apiPort()))
                 .region(Region.of("eu-test-1"))

@@ -39,12 +39,12 @@ class QueryIT {
     private static final String SECRET = "secretsecretsecretsecretsecretsecret0000";
     private static final String FORM = "application/x-www-form-urlencoded; charset=utf-8";
     private static TestGateway gateway;
-    private static Credential app;
+    private static Credential user;
 
     @BeforeAll
     static void start() {
         gateway = TestGateway.start();
-        app = gateway.store().addApp(KEY, SECRET, "*|*");
+        user = gateway.store().addUser(KEY, SECRET, "*|*");
     }
 
     @AfterAll
@@ -59,8 +59,8 @@ class QueryIT {
         assertThat(answer.body())
                 .contains(
                         "<GetCallerIdentityResponse xmlns=\"https://sts.amazonaws.com/doc/2011-06-15/\">",
-                        "<Arn>" + app.user().arn() + "</Arn>",
-                        "<Account>" + app.tenant().accountId() + "</Account>",
+                        "<Arn>" + user.iamUser().arn() + "</Arn>",
+                        "<Account>" + user.tenant().accountId() + "</Account>",
                         "<RequestId>");
     }
 
@@ -79,9 +79,9 @@ class QueryIT {
 
     @Test
     void sessionsOfARoleHaveItsPermissionsWithinTheSessionPolicy() throws Exception {
-        gateway.store().addBucket("photos", app.tenant().id());
-        gateway.store().roles.add("reader", app, "{'Effect':'Allow','Action':'s3:*','Resource':'*'}");
-        String arn = "arn:aws:iam::" + app.tenant().accountId() + ":role/reader";
+        gateway.store().addBucket("photos", user.tenant().id());
+        gateway.store().roles.add("reader", user, "{'Effect':'Allow','Action':'s3:*','Resource':'*'}");
+        String arn = "arn:aws:iam::" + user.tenant().accountId() + ":role/reader";
         String policy = "{'Statement':{'Effect':'Allow','Action':'s3:ListBucket','Resource':'*'}}".replace('\'', '"');
         HttpResponse<String> answer = signed(
                 "sts",
@@ -90,7 +90,7 @@ class QueryIT {
                         + encode(policy));
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
         assertThat(answer.body())
-                .contains("<Arn>arn:aws:sts::" + app.tenant().accountId() + ":assumed-role/reader/eve</Arn>");
+                .contains("<Arn>arn:aws:sts::" + user.tenant().accountId() + ":assumed-role/reader/eve</Arn>");
         try (S3Client s3 = S3Client.builder()
                 .endpointOverride(URI.create("http://127.0.0.1:" + gateway.s3Port()))
                 .region(Region.of("eu-test-1"))
@@ -130,7 +130,7 @@ class QueryIT {
                 .contains(
                         "<AssumeRoleResult>",
                         "<SessionToken>",
-                        "<Arn>" + app.user().arn() + "</Arn>");
+                        "<Arn>" + user.iamUser().arn() + "</Arn>");
     }
 
     /** Tags would change the conditions in the policies of the user. */
@@ -144,12 +144,12 @@ class QueryIT {
     /** The session would have more permissions than intended. */
     @Test
     void misspelledSessionPolicyIsRefused() throws Exception {
-        gateway.store().roles.add("limited", app, "{'Effect':'Allow','Action':'s3:*','Resource':'*'}");
+        gateway.store().roles.add("limited", user, "{'Effect':'Allow','Action':'s3:*','Resource':'*'}");
         HttpResponse<String> answer = signed(
                 "sts",
                 SECRET,
                 "Action=AssumeRole&RoleSessionName=eve&RoleArn="
-                        + encode("arn:aws:iam::" + app.tenant().accountId() + ":role/limited") + "&SessionPolicy="
+                        + encode("arn:aws:iam::" + user.tenant().accountId() + ":role/limited") + "&SessionPolicy="
                         + encode("{\"Statement\":[]}"));
         assertThat(answer.statusCode()).isEqualTo(400);
         assertThat(answer.body()).contains("<Code>ValidationError</Code>", "SessionPolicy");
@@ -157,13 +157,13 @@ class QueryIT {
 
     @Test
     void untrustedCallerGetsTheSameErrorAsForAMissingRole() throws Exception {
-        gateway.store().roles.add("other", gateway.store().addApp("ANOTHERTENANTSKEY000", SECRET), "");
+        gateway.store().roles.add("other", gateway.store().addUser("ANOTHERTENANTSKEY000", SECRET), "");
         for (String name : List.of("other", "missing")) {
             HttpResponse<String> answer = signed(
                     "sts",
                     SECRET,
                     "Action=AssumeRole&RoleSessionName=eve&RoleArn="
-                            + encode("arn:aws:iam::" + app.tenant().accountId() + ":role/" + name));
+                            + encode("arn:aws:iam::" + user.tenant().accountId() + ":role/" + name));
             assertThat(answer.statusCode()).isEqualTo(403);
             assertThat(answer.body())
                     .contains("<Code>AccessDenied</Code>", "is not authorized to perform: sts:AssumeRole");
@@ -195,7 +195,7 @@ class QueryIT {
     @Test
     void unsignedRequestsAreBounded() throws Exception {
         assertThat(post("a=1&".repeat(501)).statusCode()).isEqualTo(400);
-        assertThat(post("a".repeat(NonS3RequestAuthenticator.MAX_BYTES + 1)).statusCode())
+        assertThat(post("a".repeat(ApiAuthenticator.MAX_BYTES + 1)).statusCode())
                 .isEqualTo(400);
     }
 

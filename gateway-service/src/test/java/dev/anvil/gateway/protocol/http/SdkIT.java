@@ -46,8 +46,8 @@ class SdkIT {
     @BeforeAll
     static void start() {
         gateway = TestGateway.start();
-        Credential app = gateway.store().addApp(KEY, SECRET, "*|*");
-        gateway.store().addBucket("photos", app.tenant().id());
+        Credential user = gateway.store().addUser(KEY, SECRET, "*|*");
+        gateway.store().addBucket("photos", user.tenant().id());
         s3 = client(gateway.s3Port(), SECRET, "eu-test-1");
     }
 
@@ -224,7 +224,7 @@ class SdkIT {
 
     @Test
     void tenantsAreIsolated() {
-        Credential other = gateway.store().addApp("ANVILOTHERACCESSKEY0", SECRET, "*|*");
+        Credential other = gateway.store().addUser("ANVILOTHERACCESSKEY0", SECRET, "*|*");
         gateway.store().addBucket("others", other.tenant().id());
         assertRefused(() -> s3.listObjectsV2(request -> request.bucket("others")), 403, "AccessDenied");
         assertRefused(

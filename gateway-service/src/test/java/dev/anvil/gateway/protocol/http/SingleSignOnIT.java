@@ -42,7 +42,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 class SingleSignOnIT {
     private static final String ROLE_OF_STAFF = "staff-reader";
     private static final String ROLE_OF_ADMINISTRATORS = "administrators";
-    /** The ACCOUNT of all apps in {@link MemoryStore}. */
+    /** The ACCOUNT of all users in {@link MemoryStore}. */
     private static final String ACCOUNT = "123456789012";
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();
@@ -82,7 +82,7 @@ class SingleSignOnIT {
                                 "url", "ldap://127.0.0.1:" + directory.getListenPort(),
                                 "bind-dn", "uid={},dc=example",
                                 "roles", "cn=staff,dc=example=" + role)));
-        Credential owner = gateway.store().addApp("ANVILTESTACCESSKEY00", "s", "*|*");
+        Credential owner = gateway.store().addUser("ANVILTESTACCESSKEY00", "s", "*|*");
         gateway.store().addBucket("photos", owner.tenant().id());
         String name = issuer.url().substring("http://".length());
         String provider = "arn:aws:iam::" + ACCOUNT + ":oidc-provider/" + name;

@@ -40,8 +40,8 @@ class SlowClientsIT {
                 "--anvil.gateway.client-silence=5s",
                 "--anvil.gateway.max-connections=" + CONNECTIONS,
                 "--anvil.gateway.max-requests=" + REQUESTS);
-        Credential app = gateway.store().addApp(KEY, SECRET, "*|*");
-        gateway.store().addBucket("photos", app.tenant().id());
+        Credential user = gateway.store().addUser(KEY, SECRET, "*|*");
+        gateway.store().addBucket("photos", user.tenant().id());
     }
 
     @AfterAll

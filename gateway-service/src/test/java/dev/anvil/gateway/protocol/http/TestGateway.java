@@ -208,10 +208,14 @@ final class TestGateway implements AutoCloseable {
         Dispatcher dispatcher(
                 HandlerTable handlers,
                 BucketLookup buckets,
-                S3RequestAuthorizer access,
+                S3RequestAuthorizer authorizer,
                 ObjectProvider<RequestForwarder> forwarders) {
             return new Dispatcher(
-                    handlers, buckets, access, List.of(), forwarders.stream().toList());
+                    handlers,
+                    buckets,
+                    authorizer,
+                    List.of(),
+                    forwarders.stream().toList());
         }
 
         @Bean

@@ -58,9 +58,9 @@ class TlsIT {
         gateway = TestGateway.start(
                 "--ANVIL_TLS_CERTIFICATE=" + folder.resolve("certificate.pem"),
                 "--ANVIL_TLS_KEY=" + folder.resolve("key.pem"));
-        Credential app =
-                gateway.store().addApp("ANVILTLSACCESSKEY000", "secretsecretsecretsecretsecretsecret0000", "*|*");
-        gateway.store().addBucket("photos", app.tenant().id());
+        Credential user =
+                gateway.store().addUser("ANVILTLSACCESSKEY000", "secretsecretsecretsecretsecretsecret0000", "*|*");
+        gateway.store().addBucket("photos", user.tenant().id());
     }
 
     @AfterAll

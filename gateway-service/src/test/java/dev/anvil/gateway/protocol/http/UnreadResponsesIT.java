@@ -40,8 +40,8 @@ class UnreadResponsesIT {
     @BeforeAll
     static void start() {
         gateway = TestGateway.start("--anvil.gateway.client-silence=1s");
-        Credential app = gateway.store().addApp(KEY, SECRET, "*|*");
-        gateway.store().addBucket("photos", app.tenant().id());
+        Credential user = gateway.store().addUser(KEY, SECRET, "*|*");
+        gateway.store().addBucket("photos", user.tenant().id());
     }
 
     @AfterAll

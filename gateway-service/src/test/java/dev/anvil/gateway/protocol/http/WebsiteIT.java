@@ -24,14 +24,14 @@ class WebsiteIT {
     @BeforeAll
     static void start() throws IOException {
         gateway = TestGateway.start();
-        Credential app = gateway.store().addApp(KEY, SECRET, "*|*");
+        Credential user = gateway.store().addUser(KEY, SECRET, "*|*");
         Map<String, String> settings = new HashMap<>(publicSite("shop"));
         settings.put(
                 BucketSetting.CORS.documentName(),
                 "<CORSConfiguration><CORSRule><AllowedOrigin>*</AllowedOrigin><AllowedMethod>GET</AllowedMethod>"
                         + "</CORSRule></CORSConfiguration>");
-        gateway.store().addBucket("shop", app.tenant().id(), settings);
-        gateway.store().addBucket("private", app.tenant().id());
+        gateway.store().addBucket("shop", user.tenant().id(), settings);
+        gateway.store().addBucket("private", user.tenant().id());
         put("/shop/index.html", "welcome");
         put("/private/index.html", "secret");
     }

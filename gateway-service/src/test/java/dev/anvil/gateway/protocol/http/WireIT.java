@@ -44,9 +44,9 @@ class WireIT {
     @BeforeAll
     static void start() {
         gateway = TestGateway.start();
-        Credential app = gateway.store().addApp(KEY, SECRET, "*|*");
-        gateway.store().addApp(READER, SECRET, "object:read|*");
-        gateway.store().addBucket("photos", app.tenant().id());
+        Credential user = gateway.store().addUser(KEY, SECRET, "*|*");
+        gateway.store().addUser(READER, SECRET, "object:read|*");
+        gateway.store().addBucket("photos", user.tenant().id());
     }
 
     @AfterAll

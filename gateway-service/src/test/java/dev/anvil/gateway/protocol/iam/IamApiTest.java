@@ -3,8 +3,8 @@ package dev.anvil.gateway.protocol.iam;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.anvil.gateway.backend.cache.CatalogueChangeListener;
-import dev.anvil.gateway.backend.cache.CatalogueChangeListeners;
+import dev.anvil.gateway.backend.cache.InvalidationListener;
+import dev.anvil.gateway.backend.cache.InvalidationListeners;
 import dev.anvil.gateway.backend.catalogue.Credential;
 import dev.anvil.gateway.backend.catalogue.IamUser;
 import dev.anvil.gateway.backend.catalogue.IdentityCatalogue;
@@ -23,11 +23,11 @@ import dev.anvil.gateway.security.auth.SecretFingerprint;
 import dev.anvil.gateway.security.auth.SessionTokenCodec;
 import dev.anvil.gateway.security.auth.StsSession;
 import dev.anvil.model.AdminRole;
-import dev.anvil.model.AppId;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.IamErrorCode;
 import dev.anvil.model.RegionName;
 import dev.anvil.model.TenantId;
+import dev.anvil.model.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class IamApiTest {
-    private static final Tenant ACCOUNT = MemoryGateway.app("acme").tenant();
+    private static final Tenant ACCOUNT = MemoryGateway.user("acme").tenant();
     private static final String ARN = "arn:aws:iam::" + ACCOUNT.accountId() + ":";
     private static final String S3 = allow("s3:*", "*");
     private static final String READ = allow("s3:GetObject", "arn:aws:s3:::photos/*");
@@ -70,7 +70,7 @@ class IamApiTest {
                     new Catalogue(),
                     keys,
                     new PolicySimulator(new Authorizer(), _ -> Optional.empty(), InstantSource.system())),
-            new CatalogueChangeListeners(List.of(new Changes())));
+            new InvalidationListeners(List.of(new Changes())));
 
     @Test
     void callersNeedAPermissionForTheResource() {
@@ -184,7 +184,7 @@ class IamApiTest {
                 "secret",
                 Instant.EPOCH,
                 Instant.parse("2100-01-01T00:00:00Z"),
-                StsSession.Parent.of("KEY", credential.app(), SecretFingerprint.of(credential.clientSecret())),
+                StsSession.Parent.of("KEY", credential.user(), SecretFingerprint.of(credential.clientSecret())),
                 null,
                 "",
                 List.of(),
@@ -464,7 +464,7 @@ class IamApiTest {
     private static Credential credential(
             @Nullable String keyPolicy, String name, @Nullable String boundary, String... policies) {
         return new Credential(
-                AppId.create(),
+                UserId.create(),
                 name,
                 "KEY",
                 "secret",
@@ -509,7 +509,7 @@ class IamApiTest {
         return error == null ? "" : error.code();
     }
 
-    private final class Changes implements CatalogueChangeListener {
+    private final class Changes implements InvalidationListener {
         @Override
         public void bucketChanged(BucketName bucket) {}
 

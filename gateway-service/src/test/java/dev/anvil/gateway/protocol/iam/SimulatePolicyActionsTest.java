@@ -14,10 +14,10 @@ import dev.anvil.gateway.protocol.s3.RequestOrigin;
 import dev.anvil.gateway.security.auth.AccessKeyResolver;
 import dev.anvil.gateway.security.auth.Authorizer;
 import dev.anvil.gateway.security.auth.Caller;
-import dev.anvil.model.AppPolicy;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.RegionName;
+import dev.anvil.model.ShortPolicy;
 import dev.anvil.model.TenantId;
 import dev.anvil.s3.xml.XmlElement;
 import dev.anvil.s3.xml.XmlReader;
@@ -34,7 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SimulatePolicyActionsTest {
-    private static final Caller.App ADMIN = MemoryGateway.app("acme", new AppPolicy("*", "*"));
+    private static final Caller.User ADMIN = MemoryGateway.user("acme", new ShortPolicy("*", "*"));
     private static final String ARN = "arn:aws:iam::" + ADMIN.tenant().accountId() + ":";
     private static final Instant NOW = Instant.parse("2026-12-01T00:00:00Z");
 
@@ -244,7 +244,7 @@ class SimulatePolicyActionsTest {
                                     List.of(
                                             new PrincipalPolicies.Named("readers", allow("s3:GetObject")),
                                             new PrincipalPolicies.Named(
-                                                    "removers", new AppPolicy("bucket:delete", "photos").document()),
+                                                    "removers", new ShortPolicy("bucket:delete", "photos").document()),
                                             new PrincipalPolicies.Named(
                                                     "arn:aws:iam::aws:policy/NoTags",
                                                     allow("s3:GetObjectTagging").replace("Allow", "Deny"))),

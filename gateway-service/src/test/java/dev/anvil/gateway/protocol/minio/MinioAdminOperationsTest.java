@@ -15,10 +15,10 @@ import dev.anvil.gateway.protocol.query.AwsQueryRequest;
 import dev.anvil.gateway.protocol.s3.RequestOrigin;
 import dev.anvil.gateway.protocol.s3.S3Response;
 import dev.anvil.model.AdminRole;
-import dev.anvil.model.AppPolicy;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
 import dev.anvil.model.RegionName;
+import dev.anvil.model.ShortPolicy;
 import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.membership.DriveView;
 import dev.anvil.runtime.membership.NodeRole;
@@ -107,7 +107,7 @@ class MinioAdminOperationsTest {
 
     /** Returns the body of the response, or the code of the error. */
     private String call(String operation, String query, byte[] body) throws IOException {
-        Credential credential = MemoryGateway.credential("acme", "KEY", role, new AppPolicy("*", "*"));
+        Credential credential = MemoryGateway.credential("acme", "KEY", role, new ShortPolicy("*", "*"));
         return call(api(credential), credential, operation, query, body);
     }
 
@@ -177,8 +177,8 @@ class MinioAdminOperationsTest {
         PrincipalPolicies policies =
                 new PrincipalPolicies(List.of(new PrincipalPolicies.Named("own", document(statement))), null);
         return new Credential(
-                key.app(),
-                key.appName(),
+                key.user(),
+                key.userName(),
                 "KEY",
                 SECRET,
                 key.tenant(),
@@ -187,7 +187,7 @@ class MinioAdminOperationsTest {
                 true,
                 null,
                 List.of(),
-                new IamUser("AIDA", key.user().arn(), false, policies, List.of()),
+                new IamUser("AIDA", key.iamUser().arn(), false, policies, List.of()),
                 keyPolicy);
     }
 

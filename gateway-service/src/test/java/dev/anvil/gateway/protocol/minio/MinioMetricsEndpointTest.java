@@ -7,7 +7,7 @@ import dev.anvil.gateway.backend.catalogue.Credential;
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.protocol.s3.S3Response;
 import dev.anvil.model.AdminRole;
-import dev.anvil.model.AppPolicy;
+import dev.anvil.model.ShortPolicy;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
@@ -27,7 +27,7 @@ class MinioMetricsEndpointTest {
 
     private final Map<String, Credential> credentials = Map.of(
             "VIEWER", MemoryGateway.credential("acme", "VIEWER", AdminRole.READ_ONLY_VIEWER),
-            "USER", MemoryGateway.credential("acme", "USER", AdminRole.NONE, new AppPolicy("*", "*")));
+            "USER", MemoryGateway.credential("acme", "USER", AdminRole.NONE, new ShortPolicy("*", "*")));
 
     private final MinioMetricsEndpoint endpoint = new MinioMetricsEndpoint(
             id -> Optional.ofNullable(credentials.get(id)),

@@ -6,7 +6,7 @@ import com.sun.management.ThreadMXBean;
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.memory.Reply;
 import dev.anvil.gateway.security.auth.Caller;
-import dev.anvil.model.AppPolicy;
+import dev.anvil.model.ShortPolicy;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
@@ -147,7 +147,7 @@ final class HostileDocumentsTest {
         assertThat(gateway.send("GET", "/photos/cat").status()).isEqualTo(200);
         assertThat(send("POST", "/photos?delete", "no document", "", 0, "").code())
                 .isEqualTo("AccessDenied");
-        gateway.as(MemoryGateway.app("globex", new AppPolicy("*", "*")));
+        gateway.as(MemoryGateway.user("globex", new ShortPolicy("*", "*")));
         assertThat(send("POST", "/photos?delete", "no document", "", 0, "").code())
                 .isEqualTo("AccessDenied");
     }

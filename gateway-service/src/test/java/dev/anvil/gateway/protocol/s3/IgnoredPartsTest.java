@@ -226,7 +226,7 @@ final class IgnoredPartsTest {
                 .isEqualTo("AccessDenied");
         assertThat(postWithField(
                                 "x-amz-expected-bucket-owner",
-                                MemoryGateway.app("acme").tenant().canonicalId())
+                                MemoryGateway.user("acme").tenant().canonicalId())
                         .code())
                 .isEmpty();
     }

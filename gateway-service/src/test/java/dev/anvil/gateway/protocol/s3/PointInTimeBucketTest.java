@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.memory.Reply;
 import dev.anvil.gateway.security.auth.Caller;
-import dev.anvil.model.AppPolicy;
+import dev.anvil.model.ShortPolicy;
 import dev.anvil.s3.http.Method;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -45,8 +45,8 @@ class PointInTimeBucketTest {
         }
         for (Caller caller : new Caller[] {
             new Caller.Anonymous(),
-            MemoryGateway.app("globex", new AppPolicy("*", "*")),
-            MemoryGateway.app("acme", new AppPolicy("object:read", "*"), new AppPolicy("object:list", "*"))
+            MemoryGateway.user("globex", new ShortPolicy("*", "*")),
+            MemoryGateway.user("acme", new ShortPolicy("object:read", "*"), new ShortPolicy("object:list", "*"))
         }) {
             gateway.as(caller);
             assertThat(perform(operation).code()).isIn("AccessDenied", "MethodNotAllowed");
@@ -67,7 +67,8 @@ class PointInTimeBucketTest {
         assertThat(gateway.send("PUT", "/photos/copy", "x-amz-copy-source", "photos--at-daily/secret")
                         .code())
                 .isEqualTo("AccessDenied");
-        gateway.as(MemoryGateway.app("acme", new AppPolicy("object:read", "*"), new AppPolicy("object:write", "*")));
+        gateway.as(
+                MemoryGateway.user("acme", new ShortPolicy("object:read", "*"), new ShortPolicy("object:write", "*")));
         assertThat(gateway.send("PUT", "/photos/copy", "x-amz-copy-source", "photos--at-daily/cat")
                         .text())
                 .contains("s3:GetObjectHistory");

@@ -45,7 +45,7 @@ final class ValidRequests implements AutoCloseable {
 
     /** Replaces the placeholders of an example. */
     String withIds(String document) {
-        return document.replace("$OWNER", MemoryGateway.app("acme").tenant().canonicalId())
+        return document.replace("$OWNER", MemoryGateway.user("acme").tenant().canonicalId())
                 .replace("$PART", part);
     }
 
@@ -108,7 +108,7 @@ final class ValidRequests implements AutoCloseable {
     }
 
     private static String acl() {
-        String owner = MemoryGateway.app("acme").tenant().canonicalId();
+        String owner = MemoryGateway.user("acme").tenant().canonicalId();
         String type = " xmlns:xsi=\"http://www.w3.org/2001/XMLSchema-instance\" xsi:type=";
         return "<AccessControlPolicy><Owner><ID>" + owner + "</ID></Owner><AccessControlList><Grant><Grantee" + type
                 + "\"Group\"><URI>http://acs.amazonaws.com/groups/global/AllUsers</URI></Grantee>"
@@ -283,6 +283,6 @@ final class ValidRequests implements AutoCloseable {
                 "/v20180820/tags/arn:aws:s3:::photos" + query,
                 body,
                 S3ControlCall.ACCOUNT_HEADER,
-                MemoryGateway.app("acme").tenant().accountId());
+                MemoryGateway.user("acme").tenant().accountId());
     }
 }

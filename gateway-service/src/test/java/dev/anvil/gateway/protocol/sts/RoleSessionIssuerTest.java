@@ -20,7 +20,7 @@ import dev.anvil.gateway.security.auth.CallerConditionKeys;
 import dev.anvil.gateway.security.auth.SessionTokenCodec;
 import dev.anvil.gateway.security.auth.StsSession;
 import dev.anvil.model.AdminRole;
-import dev.anvil.model.AppPolicy;
+import dev.anvil.model.ShortPolicy;
 import dev.anvil.s3.xml.XmlWriter;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -41,9 +41,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RoleSessionIssuerTest {
     private static final Instant NOW = Instant.parse("2026-11-20T10:00:00Z");
     private static final Credential EVE =
-            MemoryGateway.credential("acme", "KEY", AdminRole.NONE, new AppPolicy("object:read", "*"));
+            MemoryGateway.credential("acme", "KEY", AdminRole.NONE, new ShortPolicy("object:read", "*"));
     private static final String ACCOUNT = EVE.tenant().accountId();
-    private static final String TRUSTED = "'Principal':{'AWS':'" + EVE.user().arn() + "'},'Action':'sts:AssumeRole'";
+    private static final String TRUSTED = "'Principal':{'AWS':'" + EVE.iamUser().arn() + "'},'Action':'sts:AssumeRole'";
 
     private final Map<String, Role> roles = new HashMap<>();
     private final SessionTokenCodec tokens =
@@ -100,11 +100,11 @@ class RoleSessionIssuerTest {
                 parameters);
     }
 
-    private Caller.App assume(Caller.App caller, String role, String... more) {
+    private Caller.User assume(Caller.User caller, String role, String... more) {
         return started(sessions.assume(caller, request(caller, role, more)));
     }
 
-    private Caller.App started(Consumer<XmlWriter> result) {
+    private Caller.User started(Consumer<XmlWriter> result) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         XmlWriter xml = new XmlWriter(out).open("Result");
         result.accept(xml);
@@ -129,10 +129,10 @@ class RoleSessionIssuerTest {
     @Test
     void trustPolicyCanRequireAnExternalId() {
         addRole("partner", TRUSTED + ",'Condition':{'StringEquals':{'sts:ExternalId':'42'}}");
-        Caller.App eve = keys.ownerOf(EVE);
+        Caller.User eve = keys.ownerOf(EVE);
         assertRefused("AccessDenied", () -> assume(eve, "partner"));
         assertRefused("AccessDenied", () -> assume(eve, "partner", "ExternalId", "43"));
-        Caller.App session = assume(eve, "partner", "ExternalId", "42");
+        Caller.User session = assume(eve, "partner", "ExternalId", "42");
         assertThat(session.arn()).isEqualTo("arn:aws:sts::" + ACCOUNT + ":assumed-role/partner/eve");
         assertThat(session.userId()).isEqualTo("partner:eve");
     }
@@ -141,9 +141,10 @@ class RoleSessionIssuerTest {
     void usersOfATrustedAccountNeedPermissionToAssumeARole() {
         addRole("internal", "'Principal':{'AWS':'" + ACCOUNT + "'},'Action':'sts:AssumeRole'");
         assertRefused("AccessDenied", () -> assume(keys.ownerOf(EVE), "internal"));
-        Caller.App administrator = MemoryGateway.app("acme", new AppPolicy("*", "*"));
+        Caller.User administrator = MemoryGateway.user("acme", new ShortPolicy("*", "*"));
         assertThat(assume(administrator, "internal").principal().role()).isEqualTo("internal");
-        assertRefused("AccessDenied", () -> assume(MemoryGateway.app("globex", new AppPolicy("*", "*")), "internal"));
+        assertRefused(
+                "AccessDenied", () -> assume(MemoryGateway.user("globex", new ShortPolicy("*", "*")), "internal"));
     }
 
     /** The policy of the access key would not limit the session of the role. */
@@ -154,8 +155,8 @@ class RoleSessionIssuerTest {
         String policy = "{\"Statement\":{\"Effect\":\"Allow\",\"Action\":\"%s\",\"Resource\":\"%s\"}}"
                 .formatted(action, resource);
         Credential limited = new Credential(
-                EVE.app(),
-                EVE.appName(),
+                EVE.user(),
+                EVE.userName(),
                 EVE.clientId(),
                 EVE.clientSecret(),
                 EVE.tenant(),
@@ -164,7 +165,7 @@ class RoleSessionIssuerTest {
                 true,
                 null,
                 List.of(),
-                EVE.user(),
+                EVE.iamUser(),
                 policy);
         assertRefused("AccessDenied", () -> assume(keys.ownerOf(limited), "trusting"));
         assertThat(assume(keys.ownerOf(EVE), "trusting").name()).isEqualTo("trusting/eve");
@@ -177,7 +178,7 @@ class RoleSessionIssuerTest {
         String policy = "{\"Statement\":{\"Effect\":\"Allow\",\"Action\":\"*\",\"Resource\":\"*\"}}";
         StsSession session =
                 StsSession.ofAccessKey(keys.ownerOf(EVE), "ASIA", "secret", NOW, NOW.plusSeconds(900), List.of(policy));
-        Caller.App limited =
+        Caller.User limited =
                 keys.find("ASIA", tokens.issue(session).orElseThrow()).owner();
         assertRefused("AccessDenied", () -> assume(limited, "trusting"));
     }
@@ -192,11 +193,11 @@ class RoleSessionIssuerTest {
             "Tags.member.2.Key", "shift", "Tags.member.2.Value", "night",
             "TransitiveTagKeys.member.1", "shift"
         };
-        Caller.App eve = keys.ownerOf(EVE);
+        Caller.User eve = keys.ownerOf(EVE);
         assertRefused("AccessDenied", () -> assume(eve, "plain", tags));
-        Caller.App tagged = assume(eve, "tagged", tags);
+        Caller.User tagged = assume(eve, "tagged", tags);
         assertThat(new CallerConditionKeys(tagged).of("aws:PrincipalTag/team")).containsExactly("red");
-        Caller.App next = assume(tagged, "next");
+        Caller.User next = assume(tagged, "next");
         assertThat(new CallerConditionKeys(next).of("aws:PrincipalTag/team")).containsExactly("blue");
         assertThat(new CallerConditionKeys(next).of("aws:PrincipalTag/shift")).containsExactly("night");
         assertRefused(
@@ -234,7 +235,7 @@ class RoleSessionIssuerTest {
                         + "'Condition':{'StringLike':{'ci.example.org:sub':'repo:acme/*'}}");
         assertRefused("AccessDenied", () -> federated("provider", "repo:globex/web"));
         assertRefused("AccessDenied", () -> federated("another", "repo:acme/web"));
-        Caller.App session = federated("provider", "repo:acme/web");
+        Caller.User session = federated("provider", "repo:acme/web");
         assertThat(new CallerConditionKeys(session).of("ci.example.org:sub")).containsExactly("repo:acme/web");
         assertThat(new CallerConditionKeys(session).of("jwt:sub")).containsExactly("repo:acme/web");
         assertThat(new CallerConditionKeys(session).of("jwt:azp")).containsExactly("runner");
@@ -245,18 +246,18 @@ class RoleSessionIssuerTest {
     void administratorsLoseTheirAdminRoleInLimitedAndFurtherSessions() {
         addRole("deploy", "'Principal':{'Federated':'provider'},'Action':'sts:AssumeRoleWithWebIdentity'");
         addRole("next", "'Principal':{'AWS':'" + arn("deploy") + "'},'Action':'sts:AssumeRole'");
-        Caller.App session = federated("provider", "alice");
+        Caller.User session = federated("provider", "alice");
         assertThat(adminRole(session)).isEqualTo(AdminRole.SUPER_ADMIN);
         assertThat(adminRole(assume(session, "next"))).isEqualTo(AdminRole.NONE);
         String policy = "{\"Statement\":{\"Effect\":\"Allow\",\"Action\":\"s3:*\",\"Resource\":\"*\"}}";
         assertThat(adminRole(federated("provider", "alice", "Policy", policy))).isEqualTo(AdminRole.NONE);
     }
 
-    private static AdminRole adminRole(Caller.App caller) {
+    private static AdminRole adminRole(Caller.User caller) {
         return Objects.requireNonNull(caller.session()).adminRole();
     }
 
-    private Caller.App federated(String provider, String subject, String... more) {
+    private Caller.User federated(String provider, String subject, String... more) {
         AwsQueryRequest signed = request(new Caller.Anonymous(), "deploy", more);
         AwsQueryRequest request = new AwsQueryRequest(
                 signed.requestId(),

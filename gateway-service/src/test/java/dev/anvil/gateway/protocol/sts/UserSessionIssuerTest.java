@@ -20,8 +20,8 @@ import dev.anvil.gateway.security.auth.Caller;
 import dev.anvil.gateway.security.auth.SessionTokenCodec;
 import dev.anvil.gateway.security.auth.StsSession;
 import dev.anvil.model.AdminRole;
-import dev.anvil.model.AppId;
 import dev.anvil.model.TenantId;
+import dev.anvil.model.UserId;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.xml.XmlWriter;
 import java.io.ByteArrayOutputStream;
@@ -42,8 +42,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class UserSessionIssuerTest {
     private static final Instant NOW = Instant.parse("2026-11-20T10:00:00Z");
-    private static final Tenant ACME = MemoryGateway.app("acme").tenant();
-    private static final AppId EVE = AppId.create();
+    private static final Tenant ACME = MemoryGateway.user("acme").tenant();
+    private static final UserId EVE = UserId.create();
     private static final String ALL = allow("*");
     private static final String DENIES_ASSUME_ROLE = """
             {"Statement":[{"Effect":"Allow","Action":"*","Resource":"*"},
@@ -84,7 +84,7 @@ class UserSessionIssuerTest {
     })
     void arnsInAccountsOfTheInstallationAreNoPlaceholders(String arn, boolean placeholder) {
         String role = arn.replace("OWN", ACME.accountId())
-                .replace("OTHER", MemoryGateway.app("globex").tenant().accountId());
+                .replace("OTHER", MemoryGateway.user("globex").tenant().accountId());
         assertThat(sessions.isWithoutRole(user(), request(user(), Map.of("RoleArn", role))))
                 .isEqualTo(placeholder);
     }
@@ -119,7 +119,7 @@ class UserSessionIssuerTest {
         for (Optional<Credential> later : List.of(
                 Optional.of(key(EVE, false, ALL, null)),
                 Optional.<Credential>empty(),
-                Optional.of(key(AppId.create(), true, ALL, null)))) {
+                Optional.of(key(UserId.create(), true, ALL, null)))) {
             stored = later;
             assertThatThrownBy(() -> owner(session)).isInstanceOf(S3ErrorException.class);
         }
@@ -145,14 +145,14 @@ class UserSessionIssuerTest {
     }
 
     private static Credential withSecrets(String secret, List<Credential.RetiringSecret> retiring) {
-        IamUser user = key(EVE, true, ALL, null).user();
+        IamUser iamUser = key(EVE, true, ALL, null).iamUser();
         return new Credential(
-                EVE, "eve", "KEY", secret, ACME, List.of(), AdminRole.NONE, true, null, retiring, user, null);
+                EVE, "eve", "KEY", secret, ACME, List.of(), AdminRole.NONE, true, null, retiring, iamUser, null);
     }
 
     @Test
     void sessionCannotStartAnother() {
-        Caller.App session = owner(assume(user(), Map.of()));
+        Caller.User session = owner(assume(user(), Map.of()));
         assertRefused("AccessDenied", () -> assume(session, Map.of()));
         assertRefused("AccessDenied", () -> sessions.sessionToken(session, request(session, Map.of())));
     }
@@ -190,7 +190,7 @@ class UserSessionIssuerTest {
         return "{\"Statement\":{\"Effect\":\"Allow\",\"Action\":\"" + action + "\",\"Resource\":\"*\"}}";
     }
 
-    private static Credential key(AppId user, boolean enabled, String userPolicy, @Nullable String keyPolicy) {
+    private static Credential key(UserId user, boolean enabled, String userPolicy, @Nullable String keyPolicy) {
         PrincipalPolicies policies =
                 new PrincipalPolicies(List.of(new PrincipalPolicies.Named("own", userPolicy)), null);
         return new Credential(
@@ -208,7 +208,7 @@ class UserSessionIssuerTest {
                 keyPolicy);
     }
 
-    private Caller.App user() {
+    private Caller.User user() {
         return keys.ownerOf(stored.orElseThrow());
     }
 
@@ -218,7 +218,7 @@ class UserSessionIssuerTest {
     }
 
     /** Returns the response. */
-    private String assume(Caller.App caller, Map<String, String> parameters) {
+    private String assume(Caller.User caller, Map<String, String> parameters) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         XmlWriter xml = new XmlWriter(out).open("Result");
         sessions.assumeWithoutRole(caller, request(caller, parameters)).accept(xml);
@@ -230,7 +230,7 @@ class UserSessionIssuerTest {
         return Objects.requireNonNull(owner(assume(user(), parameters)).session());
     }
 
-    private Caller.App owner(String response) {
+    private Caller.User owner(String response) {
         return keys.find(between(response, "AccessKeyId"), between(response, "SessionToken"))
                 .owner();
     }

@@ -9,13 +9,13 @@ import dev.anvil.gateway.backend.catalogue.PrincipalPolicies;
 import dev.anvil.gateway.backend.catalogue.Tenant;
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.model.AdminRole;
-import dev.anvil.model.AppId;
-import dev.anvil.model.AppPolicy;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.RegionName;
+import dev.anvil.model.ShortPolicy;
 import dev.anvil.model.TenantId;
+import dev.anvil.model.UserId;
 import dev.anvil.policy.ConditionContext;
 import java.time.Instant;
 import java.util.Arrays;
@@ -49,8 +49,7 @@ class AuthorizerTest {
     })
     void policyAllowsAnObject(String policy, boolean allowed) {
         Resource object = new Resource.OfObject(BUCKET, new ObjectKey("2026/a.jpg"));
-        assertThat(allows(app(OURS, policy), AppPolicyAction.OBJECT_READ, object))
-                .isEqualTo(allowed);
+        assertThat(allows(user(OURS, policy), ShortAction.OBJECT_READ, object)).isEqualTo(allowed);
     }
 
     @ParameterizedTest
@@ -63,22 +62,22 @@ class AuthorizerTest {
         "object:list|photos/2026/*, '', false",
     })
     void policyAllowsListingAPrefix(String policy, String prefix, boolean allowed) {
-        assertThat(allows(app(OURS, policy), AppPolicyAction.OBJECT_LIST, new Resource.OfPrefix(BUCKET, prefix)))
+        assertThat(allows(user(OURS, policy), ShortAction.OBJECT_LIST, new Resource.OfPrefix(BUCKET, prefix)))
                 .isEqualTo(allowed);
     }
 
     @Test
     void deniesWithoutAPolicy() {
-        assertThat(allows(app(OURS), AppPolicyAction.BUCKET_LIST, new Resource.Account()))
+        assertThat(allows(user(OURS), ShortAction.BUCKET_LIST, new Resource.Account()))
                 .isFalse();
-        assertThat(allows(new Caller.Anonymous(), AppPolicyAction.OBJECT_READ, new Resource.OfBucket(BUCKET)))
+        assertThat(allows(new Caller.Anonymous(), ShortAction.OBJECT_READ, new Resource.OfBucket(BUCKET)))
                 .isFalse();
     }
 
     @Test
-    void policiesOfAppsDoNotApplyToOtherTenants() {
-        Caller.App otherTenant = app(TenantId.create(), "*|*");
-        for (AppPolicyAction action : AppPolicyAction.values()) {
+    void policiesOfUsersDoNotApplyToOtherTenants() {
+        Caller.User otherTenant = user(TenantId.create(), "*|*");
+        for (ShortAction action : ShortAction.values()) {
             assertThat(allows(otherTenant, action, new Resource.OfBucket(BUCKET)))
                     .isFalse();
             assertThat(allows(otherTenant, action, new Resource.OfPrefix(BUCKET, "")))
@@ -101,14 +100,14 @@ class AuthorizerTest {
         "object:delete|photos, false",
     })
     void someKeyCouldBeAllowed(String policy, boolean allowed) {
-        assertThat(allows(app(OURS, policy), AppPolicyAction.OBJECT_DELETE, new Resource.OfSomeKey(BUCKET)))
+        assertThat(allows(user(OURS, policy), ShortAction.OBJECT_DELETE, new Resource.OfSomeKey(BUCKET)))
                 .isEqualTo(allowed);
     }
 
-    private static Caller.App app(TenantId tenant, String... policies) {
+    private static Caller.User user(TenantId tenant, String... policies) {
         return MemoryGateway.accessKeys(_ -> Optional.empty())
                 .ownerOf(new Credential(
-                        AppId.create(),
+                        UserId.create(),
                         "app",
                         "KEY",
                         "secret",
@@ -134,9 +133,9 @@ class AuthorizerTest {
         return tenant.toString().replace("-", "").repeat(2);
     }
 
-    private static AppPolicy grant(String policy) {
+    private static ShortPolicy grant(String policy) {
         int bar = policy.indexOf('|');
-        return new AppPolicy(policy.substring(0, bar), policy.substring(bar + 1));
+        return new ShortPolicy(policy.substring(0, bar), policy.substring(bar + 1));
     }
 
     private static Bucket bucket(String name, TenantId tenant) {
@@ -151,7 +150,7 @@ class AuthorizerTest {
                 Map.of());
     }
 
-    private boolean allows(Caller caller, AppPolicyAction action, Resource resource) {
+    private boolean allows(Caller caller, ShortAction action, Resource resource) {
         return authorizer.allows(caller, RequiredPermission.of(action), resource, ConditionContext.NONE);
     }
 }

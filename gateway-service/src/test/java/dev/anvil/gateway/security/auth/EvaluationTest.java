@@ -14,11 +14,11 @@ import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.security.acl.CannedAcl;
 import dev.anvil.gateway.security.acl.Grantee;
 import dev.anvil.model.AdminRole;
-import dev.anvil.model.AppId;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.RegionName;
+import dev.anvil.model.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -33,8 +33,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The policy evaluation logic as AWS documents it, for reading an object of the account "acme". */
 class EvaluationTest {
-    private static final Tenant ACME = MemoryGateway.app("acme").tenant();
-    private static final Tenant GLOBEX = MemoryGateway.app("globex").tenant();
+    private static final Tenant ACME = MemoryGateway.user("acme").tenant();
+    private static final Tenant GLOBEX = MemoryGateway.user("globex").tenant();
     private static final String GET = "'Action':'s3:GetObject','Resource':'*'";
 
     private final Authorizer authorizer = new Authorizer();
@@ -105,7 +105,7 @@ class EvaluationTest {
         Grantee.User owner = new Grantee.User(bucket.ownerId(), bucket.ownerName());
         ObjectLookupState object = new ObjectLookupState.Present(CannedAcl.PUBLIC_READ.of(owner, owner));
         RequiredPermission requirement = new RequiredPermission(
-                AppPolicyAction.OBJECT_READ, "s3:GetObject", RequiredAclPermission.OBJECT_READ, true);
+                ShortAction.OBJECT_READ, "s3:GetObject", RequiredAclPermission.OBJECT_READ, true);
         for (String policy : List.of("+", "0")) {
             Credential credential = credential(ACME, documents(" ", " "), document(policy));
             assertThat(callers(credential))
@@ -140,7 +140,7 @@ class EvaluationTest {
     }
 
     /** Returns the user with this access key, and with temporary credentials that the key has requested. */
-    private static List<Caller.App> callers(Credential credential, String... sessionPolicies) {
+    private static List<Caller.User> callers(Credential credential, String... sessionPolicies) {
         SessionTokenCodec tokens =
                 new SessionTokenCodec(List.of("0123456789abcdef"), InstantSource.system(), LargeMemory.account());
         AccessKeyResolver keys = new AccessKeyResolver(_ -> Optional.of(credential), _ -> Optional.empty(), tokens);
@@ -153,7 +153,7 @@ class EvaluationTest {
 
     private static Credential credential(Tenant tenant, PrincipalPolicies policies, @Nullable String keyPolicy) {
         return new Credential(
-                AppId.create(),
+                UserId.create(),
                 "eve",
                 "KEY",
                 "secret",
@@ -207,7 +207,7 @@ class EvaluationTest {
     private AuthorizationDecision read(Caller caller, Bucket bucket) {
         return authorizer.evaluate(new AuthorizationRequest(
                 caller,
-                RequiredPermission.of(AppPolicyAction.OBJECT_READ),
+                RequiredPermission.of(ShortAction.OBJECT_READ),
                 new Resource.OfObject(bucket, new ObjectKey("cat")),
                 new CallerConditionKeys(caller)));
     }

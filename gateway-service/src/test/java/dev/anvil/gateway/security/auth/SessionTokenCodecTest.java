@@ -27,7 +27,7 @@ class SessionTokenCodecTest {
     /** Returns a session that the user with this access key has requested. */
     static StsSession userSession(Credential key, String... policies) {
         return session(
-                StsSession.Parent.of(key.clientId(), key.app(), SecretFingerprint.of(key.clientSecret())),
+                StsSession.Parent.of(key.clientId(), key.user(), SecretFingerprint.of(key.clientSecret())),
                 null,
                 List.of(policies));
     }

@@ -23,11 +23,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class IdentityProviderCheckerTest {
-    private static final Tenant ACCOUNT = MemoryGateway.app("acme").tenant();
+    private static final Tenant ACCOUNT = MemoryGateway.user("acme").tenant();
     private static final String ROLE = "arn:aws:iam::" + ACCOUNT.accountId() + ":role/admin";
 
     private final TrustedAuthorities authorities = new TrustedAuthorities("ANVIL_IDENTITY_CA", "");
-    private final IdentityProviderHttpClient documents = new IdentityProviderHttpClient(
+    private final IdentityProviderHttpClient http = new IdentityProviderHttpClient(
             authorities, Set.of("127.0.0.1"), _ -> false, SystemDefaultDnsResolver.INSTANCE);
     private final Map<String, AccountOidcProvider> accounts = new HashMap<>();
     private TestIssuer issuer;
@@ -42,7 +42,7 @@ class IdentityProviderCheckerTest {
     @AfterEach
     void stop() throws IOException {
         issuer.close();
-        documents.close();
+        http.close();
     }
 
     private IdentityProviderChecker check(String roles) {
@@ -53,7 +53,7 @@ class IdentityProviderCheckerTest {
         SingleSignOnSettings settings = new SingleSignOnSettings("", Set.of(), false, List.of(provider), none);
         return new IdentityProviderChecker(
                 settings,
-                new IdentityProviderRegistry(
+                new SignInMethods(
                         settings,
                         new StoredSettingCache(List::of, () -> 0),
                         ldap -> new LdapDirectory(
@@ -62,7 +62,7 @@ class IdentityProviderCheckerTest {
                                 Set.of(),
                                 SystemDefaultDnsResolver.INSTANCE,
                                 new PasswordAttemptLimit(Ticker.systemTicker()))),
-                documents,
+                http,
                 name -> Optional.ofNullable(accounts.get(name)),
                 new OneRole());
     }

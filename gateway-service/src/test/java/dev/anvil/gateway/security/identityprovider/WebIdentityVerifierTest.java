@@ -49,7 +49,7 @@ class WebIdentityVerifierTest {
     private static final String ACCOUNT = "123456789012";
     private static final Instant NOW = Instant.parse("2026-07-01T12:00:00Z");
 
-    private final IdentityProviderHttpClient documents =
+    private final IdentityProviderHttpClient http =
             documents(Set.of("127.0.0.1"), Set.of(), SystemDefaultDnsResolver.INSTANCE);
     private TestIssuer issuer;
     private String arn;
@@ -69,7 +69,7 @@ class WebIdentityVerifierTest {
     @AfterEach
     void stop() throws IOException {
         issuer.close();
-        documents.close();
+        http.close();
     }
 
     private WebIdentityVerifier verifier(Duration interval) {
@@ -77,7 +77,7 @@ class WebIdentityVerifierTest {
                 new AccountOidcProvider(arn, issuer.url(), List.of("anvil", "sts.amazonaws.com"));
         return new WebIdentityVerifier(
                 name -> name.equals(arn) ? Optional.of(provider) : Optional.empty(),
-                new TokenSignatureVerifier(documents, interval),
+                new TokenSignatureVerifier(http, interval),
                 false,
                 () -> NOW);
     }
@@ -155,10 +155,7 @@ class WebIdentityVerifierTest {
     void providerWithoutClientIdsAcceptsNoToken() {
         AccountOidcProvider provider = new AccountOidcProvider(arn, issuer.url(), List.of());
         WebIdentityVerifier verifier = new WebIdentityVerifier(
-                _ -> Optional.of(provider),
-                new TokenSignatureVerifier(documents, Duration.ofSeconds(30)),
-                false,
-                () -> NOW);
+                _ -> Optional.of(provider), new TokenSignatureVerifier(http, Duration.ofSeconds(30)), false, () -> NOW);
         assertRefused(verifier, issuer.sign(claims().build()), INVALID_TOKEN, "not among the client ids");
     }
 

@@ -6,7 +6,7 @@ import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardFailure;
 import dev.anvil.blob.ShardRead;
 import dev.anvil.blob.ShardUnitRange;
-import dev.anvil.model.CatalogueIdAndEpoch;
+import dev.anvil.model.CatalogueStamp;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
 import dev.anvil.runtime.message.UuidBytes;
@@ -40,7 +40,7 @@ final class DriveConnection {
     private final HostPort address;
     private final ManagedChannel channel;
     private final DriveMethodDescriptors methods;
-    private final Supplier<Optional<CatalogueIdAndEpoch>> catalogue;
+    private final Supplier<Optional<CatalogueStamp>> catalogue;
     private final DriveCircuitBreaker circuitBreaker;
     private final ReentrantLock lock = new ReentrantLock();
     private @Nullable DriveWriteStream stream;
@@ -51,7 +51,7 @@ final class DriveConnection {
             HostPort address,
             ManagedChannel channel,
             DriveMethodDescriptors methods,
-            Supplier<Optional<CatalogueIdAndEpoch>> catalogue) {
+            Supplier<Optional<CatalogueStamp>> catalogue) {
         this.drive = drive;
         this.address = address;
         this.channel = channel;
@@ -138,7 +138,7 @@ final class DriveConnection {
                 DeleteShardsRequest.Builder request = DeleteShardsRequest.newBuilder()
                         .setDriveId(drive.toString())
                         .setReason(message(reason))
-                        .setCatalogue(CatalogueIdAndEpochProtoConverter.message(catalogue.get()));
+                        .setCatalogue(StampProtoConverter.message(catalogue.get()));
                 for (ShardId shard : shards.subList(from, Math.min(shards.size(), from + MAX_DELETES))) {
                     request.addShardIds(UuidBytes.of(shard.value()));
                 }
@@ -149,7 +149,7 @@ final class DriveConnection {
                                 .deleteShards(request.build()));
             }
         } catch (StatusRuntimeException e) {
-            ShardException failure = GrpcShardExceptionFactory.of(drive, e.getStatus(), e.getTrailers());
+            ShardException failure = ShardExceptions.of(drive, e.getStatus(), e.getTrailers());
             if (failure.failure() == ShardFailure.UNREACHABLE) {
                 circuitBreaker.onUnreachable(failure);
             }

@@ -13,7 +13,7 @@ import io.grpc.MethodDescriptor;
  * copied, and units from the drive are used in place
  */
 record DriveMethodDescriptors(
-        MethodDescriptor<OutgoingShardWriteFrame, WriteAnswer> writeShards,
+        MethodDescriptor<OutgoingFrame, WriteAnswer> writeShards,
         MethodDescriptor<ReadShardRequest, IncomingShardUnit> readShard,
         boolean local) {
 
@@ -21,7 +21,7 @@ record DriveMethodDescriptors(
         var write = ShardServiceGrpc.getWriteShardsMethod();
         var read = ShardServiceGrpc.getReadShardMethod();
         return new DriveMethodDescriptors(
-                write.toBuilder(new OutgoingShardWriteFrameMarshaller(local), write.getResponseMarshaller())
+                write.toBuilder(new OutgoingFrameMarshaller(local), write.getResponseMarshaller())
                         .build(),
                 read.toBuilder(read.getRequestMarshaller(), new IncomingShardUnitMarshaller(buffers, local))
                         .build(),

@@ -3,7 +3,7 @@ package dev.anvil.blob.peer;
 import dev.anvil.blob.Patience;
 import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardFailure;
-import dev.anvil.model.CatalogueIdAndEpoch;
+import dev.anvil.model.CatalogueStamp;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
 import dev.anvil.storage.v1.WriteAnswer;
@@ -60,7 +60,7 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
     static final CallOptions OPTIONS = CallOptions.DEFAULT.withOnReadyThreshold(BUFFERED_BYTES);
 
     private final DriveId drive;
-    private final Optional<CatalogueIdAndEpoch> catalogue;
+    private final Optional<CatalogueStamp> catalogue;
     private final DriveCircuitBreaker circuitBreaker;
     private final boolean local;
     private final LongSupplier nanoClock;
@@ -74,7 +74,7 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
 
     private final Condition stateChanged = stateLock.newCondition();
 
-    private @Nullable ClientCall<OutgoingShardWriteFrame, WriteAnswer> call;
+    private @Nullable ClientCall<OutgoingFrame, WriteAnswer> call;
     private boolean firstFrame = true;
     private boolean reached;
     private int responsesInBatch;
@@ -97,7 +97,7 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
 
     DriveWriteStream(
             DriveId drive,
-            Optional<CatalogueIdAndEpoch> catalogue,
+            Optional<CatalogueStamp> catalogue,
             DriveCircuitBreaker circuitBreaker,
             boolean local,
             LongSupplier nanoClock) {
@@ -108,7 +108,7 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
         this.circuitBreaker = circuitBreaker;
     }
 
-    void start(ClientCall<OutgoingShardWriteFrame, WriteAnswer> newCall) {
+    void start(ClientCall<OutgoingFrame, WriteAnswer> newCall) {
         call = newCall;
         newCall.start(this, new Metadata());
         // Responses are small, so a second batch is always requested in advance.
@@ -219,7 +219,7 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
     }
 
     /** Sends a frame when the drive can accept it. */
-    void send(OutgoingShardWriteFrame frame, Duration timeout, Patience patience) {
+    void send(OutgoingFrame frame, Duration timeout, Patience patience) {
         boolean locked = false;
         try {
             locked = lockForSending(timeout, patience);
@@ -231,7 +231,7 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
             }
             int bytes = frame.unit() == null ? 0 : frame.unit().length();
             reserve(Math.max(bytes, MIN_FRAME_BYTES), timeout, patience);
-            send(firstFrame ? frame.with(new OutgoingShardWriteFrame.Opening(drive.toString(), catalogue)) : frame);
+            send(firstFrame ? frame.with(new OutgoingFrame.Opening(drive.toString(), catalogue)) : frame);
             firstFrame = false;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -243,7 +243,7 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
         }
     }
 
-    private void send(OutgoingShardWriteFrame frame) {
+    private void send(OutgoingFrame frame) {
         try {
             call().sendMessage(frame);
         } catch (IllegalStateException e) {
@@ -296,7 +296,7 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
         if (response.hasSealed()) {
             result.complete(null);
         } else {
-            ShardException failure = GrpcShardExceptionFactory.of(drive, response.getFailed());
+            ShardException failure = ShardExceptions.of(drive, response.getFailed());
             if (failure.failure() == ShardFailure.DRIVE_FAILED) {
                 circuitBreaker.onWriteRefused();
             }
@@ -307,7 +307,7 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
     @Override
     public void onClose(Status status, Metadata trailers) {
         // The drive drops open shards even if the stream ends without an error.
-        ShardException failure = GrpcShardExceptionFactory.of(drive, status, trailers);
+        ShardException failure = ShardExceptions.of(drive, status, trailers);
         closeReason = failure;
         boolean connectionBroke = reached && status.getCode() == Status.Code.UNAVAILABLE;
         // A connection that breaks after it worked says nothing about the next one. If it were counted, a short network
@@ -333,7 +333,7 @@ final class DriveWriteStream extends ClientCall.Listener<WriteAnswer> {
         }
     }
 
-    private ClientCall<OutgoingShardWriteFrame, WriteAnswer> call() {
+    private ClientCall<OutgoingFrame, WriteAnswer> call() {
         return Objects.requireNonNull(call, "the stream was not started");
     }
 }

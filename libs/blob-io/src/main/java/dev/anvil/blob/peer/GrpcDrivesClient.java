@@ -10,7 +10,7 @@ import dev.anvil.blob.ShardFailure;
 import dev.anvil.blob.ShardRead;
 import dev.anvil.blob.ShardUnitRange;
 import dev.anvil.blob.ShardWriter;
-import dev.anvil.model.CatalogueIdAndEpoch;
+import dev.anvil.model.CatalogueStamp;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
@@ -30,7 +30,7 @@ public final class GrpcDrivesClient implements DrivesClient, AutoCloseable {
     private final DriveMethodDescriptors remoteMethods;
     private final DriveMethodDescriptors localMethods;
     private final Duration writeTimeout;
-    private final Supplier<Optional<CatalogueIdAndEpoch>> catalogue;
+    private final Supplier<Optional<CatalogueStamp>> catalogue;
     private final Map<DriveId, DriveConnection> links = new ConcurrentHashMap<>();
     private final NodeProbes probes = new NodeProbes();
 
@@ -44,7 +44,7 @@ public final class GrpcDrivesClient implements DrivesClient, AutoCloseable {
             DriveAddresses addresses,
             BlobIoSettings settings,
             BufferPool buffers,
-            Supplier<Optional<CatalogueIdAndEpoch>> catalogue) {
+            Supplier<Optional<CatalogueStamp>> catalogue) {
         this.channels = channels;
         this.addresses = addresses;
         this.catalogue = catalogue;

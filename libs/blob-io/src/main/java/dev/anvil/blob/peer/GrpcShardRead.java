@@ -1,11 +1,11 @@
 package dev.anvil.blob.peer;
 
-import dev.anvil.blob.FetchedShardUnit;
+import dev.anvil.blob.FetchedUnit;
 import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardFailure;
 import dev.anvil.blob.ShardRead;
 import dev.anvil.blob.ShardUnitRange;
-import dev.anvil.model.CatalogueIdAndEpoch;
+import dev.anvil.model.CatalogueStamp;
 import dev.anvil.model.DriveId;
 import dev.anvil.runtime.message.UuidBytes;
 import dev.anvil.storage.v1.ReadShardRequest;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class GrpcShardRead extends ClientCall.Listener<IncomingShardUnit> implements ShardRead {
     private final DriveId drive;
     private final ShardUnitRange range;
-    private final Optional<CatalogueIdAndEpoch> catalogue;
+    private final Optional<CatalogueStamp> catalogue;
     private final Listener listener;
     private final DriveCircuitBreaker circuitBreaker;
     private @Nullable ClientCall<ReadShardRequest, IncomingShardUnit> call;
@@ -36,7 +36,7 @@ final class GrpcShardRead extends ClientCall.Listener<IncomingShardUnit> impleme
     GrpcShardRead(
             DriveId drive,
             ShardUnitRange range,
-            Optional<CatalogueIdAndEpoch> catalogue,
+            Optional<CatalogueStamp> catalogue,
             Listener listener,
             DriveCircuitBreaker circuitBreaker) {
         this.drive = drive;
@@ -55,7 +55,7 @@ final class GrpcShardRead extends ClientCall.Listener<IncomingShardUnit> impleme
                 .setShardId(UuidBytes.of(range.shard().shard().value()))
                 .setFirstStripe(range.firstStripe())
                 .setStripes(range.stripes())
-                .setCatalogue(CatalogueIdAndEpochProtoConverter.message(catalogue))
+                .setCatalogue(StampProtoConverter.message(catalogue))
                 .build());
         newCall.halfClose();
     }
@@ -95,14 +95,14 @@ final class GrpcShardRead extends ClientCall.Listener<IncomingShardUnit> impleme
             nextStripe++;
             finished = nextStripe == range.firstStripe() + range.stripes();
             complete = finished;
-            listener.onUnit(new FetchedShardUnit(unit.stripe(), unit.bytes()));
+            listener.onUnit(new FetchedUnit(unit.stripe(), unit.bytes()));
         }
     }
 
     @Override
     public void onClose(Status status, Metadata trailers) {
         if (status.getCode() == Status.Code.UNAVAILABLE && !reached) {
-            circuitBreaker.onUnreachable(GrpcShardExceptionFactory.of(drive, status, trailers));
+            circuitBreaker.onUnreachable(ShardExceptions.of(drive, status, trailers));
         } else if (status.isOk()) {
             circuitBreaker.onReached();
         }
@@ -113,7 +113,7 @@ final class GrpcShardRead extends ClientCall.Listener<IncomingShardUnit> impleme
                             ? new ShardException(
                                     ShardFailure.CORRUPT,
                                     "shard " + range.shard() + " ends before stripe " + nextStripe)
-                            : GrpcShardExceptionFactory.of(drive, status, trailers));
+                            : ShardExceptions.of(drive, status, trailers));
         }
     }
 

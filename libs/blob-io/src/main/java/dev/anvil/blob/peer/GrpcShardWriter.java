@@ -4,8 +4,8 @@ import dev.anvil.blob.Patience;
 import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardFailure;
 import dev.anvil.blob.ShardWriter;
-import dev.anvil.blob.peer.OutgoingShardWriteFrame.End;
-import dev.anvil.blob.peer.OutgoingShardWriteFrame.OutgoingUnit;
+import dev.anvil.blob.peer.OutgoingFrame.End;
+import dev.anvil.blob.peer.OutgoingFrame.OutgoingUnit;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.model.ShardId;
 import java.time.Duration;
@@ -35,17 +35,14 @@ final class GrpcShardWriter implements ShardWriter {
     @Override
     public void append(byte[] array, int offset, int count) {
         requireOpen();
-        stream.send(
-                new OutgoingShardWriteFrame(null, shard, unit(array, offset, count), new End.None()),
-                timeout,
-                patience);
+        stream.send(new OutgoingFrame(null, shard, unit(array, offset, count), new End.None()), timeout, patience);
     }
 
     @Override
     public CompletableFuture<Void> appendAndSeal(byte[] array, int offset, int count) {
         requireOpen();
         OutgoingUnit last = unit(array, offset, count);
-        stream.send(new OutgoingShardWriteFrame(null, shard, last, new End.Seal(units, length)), timeout, patience);
+        stream.send(new OutgoingFrame(null, shard, last, new End.Seal(units, length)), timeout, patience);
         sealing = true;
         return result;
     }
@@ -53,7 +50,7 @@ final class GrpcShardWriter implements ShardWriter {
     @Override
     public CompletableFuture<Void> seal() {
         requireOpen();
-        stream.send(new OutgoingShardWriteFrame(null, shard, null, new End.Seal(units, length)), timeout, patience);
+        stream.send(new OutgoingFrame(null, shard, null, new End.Seal(units, length)), timeout, patience);
         sealing = true;
         return result;
     }
@@ -88,8 +85,7 @@ final class GrpcShardWriter implements ShardWriter {
         // the shard after its timeout.
         Thread.startVirtualThread(() -> {
             try {
-                stream.send(
-                        new OutgoingShardWriteFrame(null, shard, null, new End.Abort()), timeout, Patience.unlimited());
+                stream.send(new OutgoingFrame(null, shard, null, new End.Abort()), timeout, Patience.unlimited());
             } catch (ShardException _) {
                 return;
             }

@@ -131,12 +131,12 @@ final class DriveWriteStreamTest {
         return call.sent;
     }
 
-    private static OutgoingShardWriteFrame frame(int bytes) {
-        return new OutgoingShardWriteFrame(
+    private static OutgoingFrame frame(int bytes) {
+        return new OutgoingFrame(
                 null,
                 ShardId.of(BlobId.create(Instant.now()), 0),
-                new OutgoingShardWriteFrame.OutgoingUnit(0, 0, new byte[bytes], 0, bytes),
-                new OutgoingShardWriteFrame.End.Seal(1, bytes));
+                new OutgoingFrame.OutgoingUnit(0, 0, new byte[bytes], 0, bytes),
+                new OutgoingFrame.End.Seal(1, bytes));
     }
 
     private DriveWriteStream stream() {
@@ -148,7 +148,7 @@ final class DriveWriteStreamTest {
     }
 
     /** Is busy after each frame, as a call in the same process. */
-    private static final class FakeCall extends ClientCall<OutgoingShardWriteFrame, WriteAnswer> {
+    private static final class FakeCall extends ClientCall<OutgoingFrame, WriteAnswer> {
         private boolean ready = true;
         private long requested;
         private int sent;
@@ -173,7 +173,7 @@ final class DriveWriteStreamTest {
         }
 
         @Override
-        public void sendMessage(OutgoingShardWriteFrame frame) {
+        public void sendMessage(OutgoingFrame frame) {
             sent++;
             ready = false;
         }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.anvil.blob.BlobIoFactory;
+import dev.anvil.blob.BlobIo;
 import dev.anvil.blob.BlobIoSettings;
 import dev.anvil.blob.BlobSink;
 import dev.anvil.blob.BufferPool;
@@ -16,19 +16,19 @@ import dev.anvil.blob.ShardFailure;
 import dev.anvil.blob.TooFewDrivesException;
 import dev.anvil.blob.TooFewShardsException;
 import dev.anvil.erasure.CodingKernelType;
-import dev.anvil.erasure.ErasureCoderFactory;
+import dev.anvil.erasure.ErasureCoding;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.ByteRange;
-import dev.anvil.model.CatalogueIdAndEpoch;
+import dev.anvil.model.CatalogueStamp;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.RedundancyScheme;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.ShardPlacement;
-import dev.anvil.runtime.channel.InProcessServerRegistry;
+import dev.anvil.runtime.channel.InProcessServers;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClusterSecret;
-import dev.anvil.runtime.credential.ClusterSecretProof;
+import dev.anvil.runtime.credential.ServiceCredential;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
@@ -69,7 +69,7 @@ import org.junit.jupiter.api.Timeout;
 final class GrpcDrivesClientIT {
     private static final RedundancyScheme FOUR_TWO = new RedundancyScheme(4, 2);
     private static final int MEBIBYTE = 1 << 20;
-    private static final CatalogueIdAndEpoch STAMP = new CatalogueIdAndEpoch(UUID.randomUUID(), 1);
+    private static final CatalogueStamp STAMP = new CatalogueStamp(UUID.randomUUID(), 1);
 
     private final List<DriveId> ids = new ArrayList<>();
     private final Map<DriveId, MemoryNode> nodes = new ConcurrentHashMap<>();
@@ -78,8 +78,8 @@ final class GrpcDrivesClientIT {
     private final BufferPool buffers = new BufferPool(32L << 20);
     private final GrpcDrivesClient drives = new GrpcDrivesClient(
             new ServiceChannelFactory(
-                    new ClusterSecretProof(ClusterSecret.of("a secret for this test only"), InstantSource.system()),
-                    new InProcessServerRegistry(),
+                    new ServiceCredential(ClusterSecret.of("a secret for this test only"), InstantSource.system()),
+                    new InProcessServers(),
                     Optional.empty()),
             new DriveAddresses() {
                 @Override
@@ -95,7 +95,7 @@ final class GrpcDrivesClientIT {
             BlobIoSettings.DEFAULT,
             buffers,
             () -> Optional.of(STAMP));
-    private final BlobIoFactory io = io(BlobIoSettings.DEFAULT);
+    private final BlobIo io = io(BlobIoSettings.DEFAULT);
     private final List<ShardDamage> damages = new ArrayList<>();
 
     @BeforeEach
@@ -373,8 +373,8 @@ final class GrpcDrivesClientIT {
         };
         try (GrpcDrivesClient seen = new GrpcDrivesClient(
                 new ServiceChannelFactory(
-                        new ClusterSecretProof(ClusterSecret.of("a secret for this test only"), InstantSource.system()),
-                        new InProcessServerRegistry(),
+                        new ServiceCredential(ClusterSecret.of("a secret for this test only"), InstantSource.system()),
+                        new InProcessServers(),
                         Optional.empty()),
                 withoutTheFirst,
                 BlobIoSettings.DEFAULT,
@@ -392,9 +392,9 @@ final class GrpcDrivesClientIT {
         return nodes.values().stream().mapToInt(node -> node.open.size()).sum();
     }
 
-    private BlobIoFactory io(BlobIoSettings settings) {
-        return new BlobIoFactory(
-                drives, ErasureCoderFactory.choose(CodingKernelType.AUTO), settings, buffers, InstantSource.system());
+    private BlobIo io(BlobIoSettings settings) {
+        return new BlobIo(
+                drives, ErasureCoding.choose(CodingKernelType.AUTO), settings, buffers, InstantSource.system());
     }
 
     private static void assertIsCompleteOnFourDrives(BlobLayout blob) {

@@ -2,7 +2,7 @@ package dev.anvil.blob.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.blob.FetchedShardUnit;
+import dev.anvil.blob.FetchedUnit;
 import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardFailure;
 import dev.anvil.blob.ShardRead;
@@ -32,7 +32,7 @@ final class GrpcShardReadTest {
             Optional.empty(),
             new ShardRead.Listener() {
                 @Override
-                public void onUnit(FetchedShardUnit unit) {
+                public void onUnit(FetchedUnit unit) {
                     throw new AssertionError("nothing was read");
                 }
 

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
 import dev.anvil.blob.BufferPool;
-import dev.anvil.blob.peer.OutgoingShardWriteFrame.End;
-import dev.anvil.blob.peer.OutgoingShardWriteFrame.OutgoingUnit;
-import dev.anvil.model.CatalogueIdAndEpoch;
+import dev.anvil.blob.peer.OutgoingFrame.End;
+import dev.anvil.blob.peer.OutgoingFrame.OutgoingUnit;
+import dev.anvil.model.CatalogueStamp;
 import dev.anvil.model.ShardId;
 import dev.anvil.runtime.message.UuidBytes;
 import dev.anvil.storage.v1.Abort;
@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 final class MarshallersTest {
     private static final ShardId SHARD = ShardId.create(Instant.parse("2026-01-01T00:00:00Z"));
 
-    private final OutgoingShardWriteFrameMarshaller frames = new OutgoingShardWriteFrameMarshaller(false);
+    private final OutgoingFrameMarshaller frames = new OutgoingFrameMarshaller(false);
     private final IncomingShardUnitMarshaller units = new IncomingShardUnitMarshaller(new BufferPool(1 << 20), false);
 
     @Test
@@ -60,20 +60,18 @@ final class MarshallersTest {
                 case 1 -> new End.Seal(random.nextInt(1 << 20), random.nextLong(1L << 60));
                 default -> new End.Abort();
             };
-            OutgoingShardWriteFrame frame =
-                    new OutgoingShardWriteFrame(random.nextBoolean() ? opening() : null, SHARD, unit, end);
+            OutgoingFrame frame = new OutgoingFrame(random.nextBoolean() ? opening() : null, SHARD, unit, end);
             assertThat(WriteFrame.parseFrom(drained(frame))).isEqualTo(expected(frame));
             assertThat(WriteFrame.parseFrom(frames.stream(frame).readAllBytes()))
                     .isEqualTo(expected(frame));
         }
     }
 
-    private static OutgoingShardWriteFrame.Opening opening() {
-        return new OutgoingShardWriteFrame.Opening(
-                "a drive", Optional.of(new CatalogueIdAndEpoch(UUID.randomUUID(), 5)));
+    private static OutgoingFrame.Opening opening() {
+        return new OutgoingFrame.Opening("a drive", Optional.of(new CatalogueStamp(UUID.randomUUID(), 5)));
     }
 
-    private byte[] drained(OutgoingShardWriteFrame frame) throws IOException {
+    private byte[] drained(OutgoingFrame frame) throws IOException {
         InputStream stream = frames.stream(frame);
         int known = stream.available();
         assertThat(stream).isInstanceOf(KnownLength.class);
@@ -83,14 +81,13 @@ final class MarshallersTest {
         return out.toByteArray();
     }
 
-    private static WriteFrame expected(OutgoingShardWriteFrame frame) {
+    private static WriteFrame expected(OutgoingFrame frame) {
         WriteFrame.Builder message =
                 WriteFrame.newBuilder().setShardId(UuidBytes.of(frame.shard().value()));
-        OutgoingShardWriteFrame.Opening opening = frame.opening();
+        OutgoingFrame.Opening opening = frame.opening();
         if (opening != null) {
             message.setDriveId(opening.drive());
-            opening.catalogue()
-                    .ifPresent(stamp -> message.setCatalogue(CatalogueIdAndEpochProtoConverter.message(stamp)));
+            opening.catalogue().ifPresent(stamp -> message.setCatalogue(StampProtoConverter.message(stamp)));
         }
         OutgoingUnit unit = frame.unit();
         if (unit != null) {

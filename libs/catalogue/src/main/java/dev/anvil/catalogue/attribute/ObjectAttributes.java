@@ -19,7 +19,7 @@ public record ObjectAttributes(
         Map<String, String> headers,
         Map<String, String> userMetadata,
         List<Tag> tags,
-        ObjectLockAndEncryption protection,
+        Protection protection,
         @Nullable String acl,
         AttributeChangeTimes times) {
     public static final ObjectAttributes NONE = of(Map.of(), Map.of(), List.of());
@@ -35,15 +35,14 @@ public record ObjectAttributes(
             Map<StoredHttpHeader, String> headers, Map<String, String> userMetadata, List<Tag> tags) {
         Map<String, String> stored = HashMap.newHashMap(headers.size());
         headers.forEach((header, value) -> stored.put(header.storedName(), value));
-        return new ObjectAttributes(
-                stored, userMetadata, tags, ObjectLockAndEncryption.NONE, null, AttributeChangeTimes.NONE);
+        return new ObjectAttributes(stored, userMetadata, tags, Protection.NONE, null, AttributeChangeTimes.NONE);
     }
 
     public @Nullable String header(StoredHttpHeader header) {
         return headers.get(header.storedName());
     }
 
-    public ObjectAttributes with(ObjectLockAndEncryption other) {
+    public ObjectAttributes with(Protection other) {
         return new ObjectAttributes(headers, userMetadata, tags, other, acl, times);
     }
 

@@ -39,18 +39,14 @@ public record LifecycleRules(List<LifecycleRule> rules) {
 
     /** Returns when a current version expires, by the rule that is due first. */
     public Optional<Due> currentVersionExpiration(
-            LifecycleDueTimeCalculator calendar,
-            String key,
-            long size,
-            Instant modified,
-            Supplier<Map<String, String>> tags) {
+            LifecycleCalendar calendar, String key, long size, Instant modified, Supplier<Map<String, String>> tags) {
         return enabledRules()
                 .flatMap(rule -> dueDate(calendar, rule, modified).stream()
                         .filter(_ -> rule.filter().matches(key, size, tags)))
                 .min(Comparator.comparing(Due::when));
     }
 
-    private static Optional<Due> dueDate(LifecycleDueTimeCalculator calendar, LifecycleRule rule, Instant modified) {
+    private static Optional<Due> dueDate(LifecycleCalendar calendar, LifecycleRule rule, Instant modified) {
         return switch (rule.expiration()) {
             case null -> Optional.empty();
             case Expiration.AfterDays after -> Optional.of(new Due(calendar.due(modified, after.days()), rule.id()));
@@ -60,7 +56,7 @@ public record LifecycleRules(List<LifecycleRule> rules) {
     }
 
     /** Returns whether a delete marker expires that is the only version of its object. */
-    public boolean isDeleteMarkerDue(LifecycleDueTimeCalculator calendar, String key, Instant modified, Instant now) {
+    public boolean isDeleteMarkerDue(LifecycleCalendar calendar, String key, Instant modified, Instant now) {
         return enabledRules()
                 .filter(rule -> key.startsWith(rule.filter().prefix()))
                 .anyMatch(rule -> rule.expiration() instanceof Expiration.ExpiredDeleteMarkers
@@ -76,7 +72,7 @@ public record LifecycleRules(List<LifecycleRule> rules) {
      * @param newer the number of newer noncurrent versions
      */
     public boolean isNoncurrentDue(
-            LifecycleDueTimeCalculator calendar,
+            LifecycleCalendar calendar,
             String key,
             long size,
             Instant since,
@@ -93,7 +89,7 @@ public record LifecycleRules(List<LifecycleRule> rules) {
     }
 
     /** Returns whether an incomplete multipart upload is aborted. */
-    public boolean isUploadDue(LifecycleDueTimeCalculator calendar, String key, Instant initiated, Instant now) {
+    public boolean isUploadDue(LifecycleCalendar calendar, String key, Instant initiated, Instant now) {
         return enabledRules().anyMatch(rule -> {
             Integer days = rule.abortAfterDays();
             return days != null

@@ -1,9 +1,9 @@
 package dev.anvil.catalogue.listing;
 
 import dev.anvil.catalogue.attribute.ObjectAttributes;
-import dev.anvil.model.AppId;
 import dev.anvil.model.Checksum;
 import dev.anvil.model.ObjectKey;
+import dev.anvil.model.UserId;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +12,7 @@ public record Upload(
         UploadId id,
         ObjectKey key,
         Instant initiated,
-        @Nullable AppId initiatedBy,
+        @Nullable UserId initiatedBy,
         ObjectAttributes attributes,
         Checksum.@Nullable Algorithm checksumAlgorithm,
         boolean fullObjectChecksum)

@@ -1,12 +1,12 @@
 package dev.anvil.catalogue.multipart;
 
-import dev.anvil.catalogue.ReplicaSourceVersion;
+import dev.anvil.catalogue.Original;
 import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
-import dev.anvil.model.AppId;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.Checksum;
 import dev.anvil.model.ObjectKey;
+import dev.anvil.model.UserId;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,8 +21,8 @@ public record NewUpload(
         ObjectAttributes attributes,
         Checksum.@Nullable Algorithm checksumAlgorithm,
         boolean fullObjectChecksum,
-        @Nullable AppId initiatedBy,
-        @Nullable ReplicaSourceVersion original,
+        @Nullable UserId initiatedBy,
+        @Nullable Original original,
         WritePreconditions preconditions) {
     /** An upload without conditions. */
     public NewUpload(
@@ -31,8 +31,8 @@ public record NewUpload(
             ObjectAttributes attributes,
             Checksum.@Nullable Algorithm checksumAlgorithm,
             boolean fullObjectChecksum,
-            @Nullable AppId initiatedBy,
-            @Nullable ReplicaSourceVersion original) {
+            @Nullable UserId initiatedBy,
+            @Nullable Original original) {
         this(
                 bucket,
                 key,

@@ -3,9 +3,9 @@ package dev.anvil.catalogue.peer;
 import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.attribute.AttributeChangeTimes;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
-import dev.anvil.catalogue.attribute.ObjectLockAndEncryption;
+import dev.anvil.catalogue.attribute.Protection;
 import dev.anvil.catalogue.attribute.Tag;
-import dev.anvil.model.AppId;
+import dev.anvil.model.UserId;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -18,8 +18,8 @@ public final class AttributeProtoConverter {
     static dev.anvil.metadata.v1.ObjectAttributes message(ObjectAttributes attributes) {
         var message = dev.anvil.metadata.v1.ObjectAttributes.newBuilder();
         ifPresent(attributes.acl(), message::setAcl);
-        if (!attributes.protection().equals(ObjectLockAndEncryption.NONE)) {
-            message.setProtection(LockAndEncryptionProtoConverter.message(attributes.protection()));
+        if (!attributes.protection().equals(Protection.NONE)) {
+            message.setProtection(ProtectionProtoConverter.message(attributes.protection()));
         }
         if (!attributes.times().equals(AttributeChangeTimes.NONE)) {
             message.setTimes(message(attributes.times()));
@@ -51,8 +51,8 @@ public final class AttributeProtoConverter {
                 validated(message.getUserMetadataMap()),
                 tags(message.getTagsList()),
                 message.hasProtection()
-                        ? LockAndEncryptionProtoConverter.protection(message.getProtection())
-                        : ObjectLockAndEncryption.NONE,
+                        ? ProtectionProtoConverter.protection(message.getProtection())
+                        : Protection.NONE,
                 PostgresTextValidator.orNull("the access control list", message.getAcl()),
                 message.hasTimes() ? times(message.getTimes()) : AttributeChangeTimes.NONE);
     }
@@ -105,9 +105,9 @@ public final class AttributeProtoConverter {
                 message.hasIfSize() ? message.getIfSize() : null);
     }
 
-    /** Returns null if the app is unknown. */
-    static @Nullable AppId app(String text) {
-        return text.isEmpty() ? null : AppId.parse(text);
+    /** Returns null if the user is unknown. */
+    static @Nullable UserId user(String text) {
+        return text.isEmpty() ? null : UserId.parse(text);
     }
 
     static <T> void ifPresent(@Nullable T value, Consumer<T> setter) {

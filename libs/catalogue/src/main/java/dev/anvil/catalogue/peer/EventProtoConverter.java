@@ -23,7 +23,7 @@ public final class EventProtoConverter {
                 .setEtag(event.etag())
                 .setOccurredMillis(event.occurred().toEpochMilli())
                 .setAttempts(event.attempts());
-        ifPresent(event.writtenBy(), app -> message.setWrittenBy(app.toString()));
+        ifPresent(event.writtenBy(), user -> message.setWrittenBy(user.toString()));
         return message.build();
     }
 
@@ -37,7 +37,7 @@ public final class EventProtoConverter {
                 new VersionId(message.getVersionId()),
                 message.getSize(),
                 message.getEtag(),
-                AttributeProtoConverter.app(message.getWrittenBy()),
+                AttributeProtoConverter.user(message.getWrittenBy()),
                 Instant.ofEpochMilli(message.getOccurredMillis()),
                 message.getAttempts());
     }

@@ -137,7 +137,7 @@ public final class GrpcObjectCatalogue implements ObjectCatalogue {
     @Override
     public VersionId changeObjectLock(
             BucketId bucket, ObjectKey key, @Nullable VersionId version, ObjectLockChange change) {
-        return update(bucket, key, version, request -> LockAndEncryptionProtoConverter.put(request, change));
+        return update(bucket, key, version, request -> ProtectionProtoConverter.put(request, change));
     }
 
     @Override

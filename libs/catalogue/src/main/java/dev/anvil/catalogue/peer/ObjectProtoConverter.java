@@ -14,7 +14,7 @@ import dev.anvil.catalogue.ObjectCopyCommit;
 import dev.anvil.catalogue.ObjectPart;
 import dev.anvil.catalogue.ObjectPartPage;
 import dev.anvil.catalogue.ObjectVersion;
-import dev.anvil.catalogue.ReplicaSourceVersion;
+import dev.anvil.catalogue.Original;
 import dev.anvil.catalogue.ResolvedVersion;
 import dev.anvil.catalogue.UncommittedContent;
 import dev.anvil.catalogue.VersionFingerprint;
@@ -53,12 +53,12 @@ public final class ObjectProtoConverter {
                 .setPreconditions(AttributeProtoConverter.message(commit.preconditions()));
         ifPresent(content.blob(), blob -> message.setBlob(BlobProtoConverter.message(blob)));
         ifPresent(content.sha256(), sha256 -> message.setSha256(ByteString.copyFrom(sha256.bytes())));
-        ifPresent(commit.writtenBy(), app -> message.setWrittenBy(app.toString()));
+        ifPresent(commit.writtenBy(), user -> message.setWrittenBy(user.toString()));
         ifPresent(commit.original(), original -> message.setOriginal(message(original)));
         return message.build();
     }
 
-    static dev.anvil.metadata.v1.OriginalVersion message(ReplicaSourceVersion original) {
+    static dev.anvil.metadata.v1.OriginalVersion message(Original original) {
         var message = dev.anvil.metadata.v1.OriginalVersion.newBuilder()
                 .setVersionId(original.id().value())
                 .setRestores(original.restores());
@@ -67,8 +67,8 @@ public final class ObjectProtoConverter {
         return message.build();
     }
 
-    static ReplicaSourceVersion original(dev.anvil.metadata.v1.OriginalVersion message) {
-        return new ReplicaSourceVersion(
+    static Original original(dev.anvil.metadata.v1.OriginalVersion message) {
+        return new Original(
                 new VersionId(message.getVersionId()),
                 message.hasModifiedMillis() ? PostgresTimestampValidator.instant(message.getModifiedMillis()) : null,
                 message.getRestores(),
@@ -88,7 +88,7 @@ public final class ObjectProtoConverter {
                         ChecksumProtoConverter.sha256(message.getSha256())),
                 AttributeProtoConverter.attributes(message.getAttributes()),
                 AttributeProtoConverter.preconditions(message.getPreconditions()),
-                AttributeProtoConverter.app(message.getWrittenBy()),
+                AttributeProtoConverter.user(message.getWrittenBy()),
                 message.hasOriginal() ? original(message.getOriginal()) : null);
     }
 
@@ -255,7 +255,7 @@ public final class ObjectProtoConverter {
         ifPresent(
                 copy.tags(),
                 tags -> message.setTags(TagSet.newBuilder().addAllTags(AttributeProtoConverter.messages(tags))));
-        ifPresent(copy.writtenBy(), app -> message.setWrittenBy(app.toString()));
+        ifPresent(copy.writtenBy(), user -> message.setWrittenBy(user.toString()));
         return message.build();
     }
 
@@ -275,7 +275,7 @@ public final class ObjectProtoConverter {
                         ? AttributeProtoConverter.tags(message.getTags().getTagsList())
                         : null,
                 AttributeProtoConverter.preconditions(message.getPreconditions()),
-                AttributeProtoConverter.app(message.getWrittenBy()));
+                AttributeProtoConverter.user(message.getWrittenBy()));
     }
 
     public static DescribePartsResponse message(ObjectPartPage page) {

@@ -47,7 +47,7 @@ public final class UploadProtoConverter {
         ifPresent(
                 upload.checksumAlgorithm(),
                 algorithm -> message.setChecksumAlgorithm(ChecksumProtoConverter.message(algorithm)));
-        ifPresent(upload.initiatedBy(), app -> message.setInitiatedBy(app.toString()));
+        ifPresent(upload.initiatedBy(), user -> message.setInitiatedBy(user.toString()));
         ifPresent(upload.original(), original -> message.setOriginal(ObjectProtoConverter.message(original)));
         return message.build();
     }
@@ -61,7 +61,7 @@ public final class UploadProtoConverter {
                         ? ChecksumProtoConverter.algorithm(message.getChecksumAlgorithm())
                         : null,
                 message.getChecksumFullObject(),
-                AttributeProtoConverter.app(message.getInitiatedBy()),
+                AttributeProtoConverter.user(message.getInitiatedBy()),
                 message.hasOriginal() ? ObjectProtoConverter.original(message.getOriginal()) : null,
                 AttributeProtoConverter.preconditions(message.getPreconditions()));
     }
@@ -73,7 +73,7 @@ public final class UploadProtoConverter {
                 .setInitiatedMillis(upload.initiated().toEpochMilli())
                 .setAttributes(AttributeProtoConverter.message(upload.attributes()))
                 .setChecksumFullObject(upload.fullObjectChecksum());
-        ifPresent(upload.initiatedBy(), app -> message.setInitiatedBy(app.toString()));
+        ifPresent(upload.initiatedBy(), user -> message.setInitiatedBy(user.toString()));
         ifPresent(
                 upload.checksumAlgorithm(),
                 algorithm -> message.setChecksumAlgorithm(ChecksumProtoConverter.message(algorithm)));
@@ -85,7 +85,7 @@ public final class UploadProtoConverter {
                 new UploadId(message.getUploadId()),
                 new ObjectKey(message.getKey()),
                 Instant.ofEpochMilli(message.getInitiatedMillis()),
-                AttributeProtoConverter.app(message.getInitiatedBy()),
+                AttributeProtoConverter.user(message.getInitiatedBy()),
                 AttributeProtoConverter.attributes(message.getAttributes()),
                 message.hasChecksumAlgorithm()
                         ? ChecksumProtoConverter.algorithm(message.getChecksumAlgorithm())
@@ -169,7 +169,7 @@ public final class UploadProtoConverter {
                 .setPreconditions(AttributeProtoConverter.message(completion.preconditions()))
                 .addAllChecksums(ChecksumProtoConverter.messages(completion.checksums()));
         completion.size().ifPresent(message::setSize);
-        ifPresent(completion.writtenBy(), app -> message.setWrittenBy(app.toString()));
+        ifPresent(completion.writtenBy(), user -> message.setWrittenBy(user.toString()));
         ifPresent(
                 completion.originalModified(), modified -> message.setOriginalModifiedMillis(modified.toEpochMilli()));
         return message.build();
@@ -185,7 +185,7 @@ public final class UploadProtoConverter {
                 AttributeProtoConverter.preconditions(message.getPreconditions()),
                 ChecksumProtoConverter.checksums(message.getChecksumsList()),
                 message.hasSize() ? OptionalLong.of(message.getSize()) : OptionalLong.empty(),
-                AttributeProtoConverter.app(message.getWrittenBy()),
+                AttributeProtoConverter.user(message.getWrittenBy()),
                 message.hasOriginalModifiedMillis()
                         ? PostgresTimestampValidator.instant(message.getOriginalModifiedMillis())
                         : null);

@@ -1,7 +1,7 @@
 package dev.anvil.catalogue.queue;
 
-import dev.anvil.model.AppId;
 import dev.anvil.model.ObjectKey;
+import dev.anvil.model.UserId;
 import dev.anvil.model.VersionId;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +23,7 @@ public record ObjectEvent(
         VersionId version,
         long size,
         String etag,
-        @Nullable AppId writtenBy,
+        @Nullable UserId writtenBy,
         Instant occurred,
         int attempts) {
     /** For log messages: the configuration may be long. */

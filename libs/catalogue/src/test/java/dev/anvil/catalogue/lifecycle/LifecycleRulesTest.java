@@ -26,46 +26,46 @@ final class LifecycleRulesTest {
 
     @Test
     void daysEndAtMidnightUtc() {
-        assertThat(LifecycleDueTimeCalculator.DEFAULT.due(MODIFIED, 1)).isEqualTo("2026-11-22T00:00:00Z");
-        assertThat(LifecycleDueTimeCalculator.DEFAULT.due(Instant.parse("2026-11-20T00:00:00Z"), 1))
+        assertThat(LifecycleCalendar.DEFAULT.due(MODIFIED, 1)).isEqualTo("2026-11-22T00:00:00Z");
+        assertThat(LifecycleCalendar.DEFAULT.due(Instant.parse("2026-11-20T00:00:00Z"), 1))
                 .isEqualTo("2026-11-21T00:00:00Z");
-        assertThat(new LifecycleDueTimeCalculator(Duration.ofSeconds(10)).due(MODIFIED, 2))
+        assertThat(new LifecycleCalendar(Duration.ofSeconds(10)).due(MODIFIED, 2))
                 .isEqualTo("2026-11-20T10:30:20Z");
     }
 
     @Test
     void earliestMatchingRuleApplies() {
         assertThat(RULES.currentVersionExpiration(
-                        LifecycleDueTimeCalculator.DEFAULT, "a/logs/x", 1, MODIFIED, () -> Map.of("keep", "no")))
+                        LifecycleCalendar.DEFAULT, "a/logs/x", 1, MODIFIED, () -> Map.of("keep", "no")))
                 .hasValue(new LifecycleRules.Due(Instant.parse("2026-11-24T00:00:00Z"), "logs"));
-        assertThat(RULES.currentVersionExpiration(LifecycleDueTimeCalculator.DEFAULT, "a/logs/x", 1, MODIFIED, Map::of))
+        assertThat(RULES.currentVersionExpiration(LifecycleCalendar.DEFAULT, "a/logs/x", 1, MODIFIED, Map::of))
                 .hasValue(new LifecycleRules.Due(Instant.parse("2030-01-01T00:00:00Z"), "old"));
-        assertThat(RULES.currentVersionExpiration(LifecycleDueTimeCalculator.DEFAULT, "b", 1, MODIFIED, Map::of))
+        assertThat(RULES.currentVersionExpiration(LifecycleCalendar.DEFAULT, "b", 1, MODIFIED, Map::of))
                 .isEmpty();
     }
 
     @Test
     void noncurrentVersionsExpireByAgeAndNumber() {
         Instant now = Instant.parse("2026-11-23T00:00:00Z");
-        assertThat(RULES.isNoncurrentDue(LifecycleDueTimeCalculator.DEFAULT, "a/x", 1, MODIFIED, 1, now, Map::of))
+        assertThat(RULES.isNoncurrentDue(LifecycleCalendar.DEFAULT, "a/x", 1, MODIFIED, 1, now, Map::of))
                 .isTrue();
-        assertThat(RULES.isNoncurrentDue(LifecycleDueTimeCalculator.DEFAULT, "a/x", 1, MODIFIED, 0, now, Map::of))
+        assertThat(RULES.isNoncurrentDue(LifecycleCalendar.DEFAULT, "a/x", 1, MODIFIED, 0, now, Map::of))
                 .isFalse();
         assertThat(RULES.isNoncurrentDue(
-                        LifecycleDueTimeCalculator.DEFAULT, "a/x", 1, MODIFIED, 1, now.minusSeconds(1), Map::of))
+                        LifecycleCalendar.DEFAULT, "a/x", 1, MODIFIED, 1, now.minusSeconds(1), Map::of))
                 .isFalse();
     }
 
     @Test
     void deleteMarkersAndUploadsExpire() {
         Instant now = Instant.parse("2026-11-22T00:00:00Z");
-        assertThat(RULES.isDeleteMarkerDue(LifecycleDueTimeCalculator.DEFAULT, "a/m1", MODIFIED, now))
+        assertThat(RULES.isDeleteMarkerDue(LifecycleCalendar.DEFAULT, "a/m1", MODIFIED, now))
                 .isTrue();
-        assertThat(RULES.isDeleteMarkerDue(LifecycleDueTimeCalculator.DEFAULT, "a/x", MODIFIED, now))
+        assertThat(RULES.isDeleteMarkerDue(LifecycleCalendar.DEFAULT, "a/x", MODIFIED, now))
                 .isFalse();
-        assertThat(RULES.isUploadDue(LifecycleDueTimeCalculator.DEFAULT, "a/x", MODIFIED, now))
+        assertThat(RULES.isUploadDue(LifecycleCalendar.DEFAULT, "a/x", MODIFIED, now))
                 .isTrue();
-        assertThat(RULES.isUploadDue(LifecycleDueTimeCalculator.DEFAULT, "a/x", MODIFIED, now.minusSeconds(1)))
+        assertThat(RULES.isUploadDue(LifecycleCalendar.DEFAULT, "a/x", MODIFIED, now.minusSeconds(1)))
                 .isFalse();
     }
 

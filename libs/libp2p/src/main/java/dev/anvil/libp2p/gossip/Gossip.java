@@ -39,7 +39,7 @@ public final class Gossip implements AutoCloseable {
     private final RouterThread thread = new RouterThread();
     private final OutboundStreams outbound;
     private final GossipRouter router;
-    private final InboundFrameByteBudget budget;
+    private final FrameBudget budget;
     private final Map<Topic, SubscriberQueue> subscriptions = new ConcurrentHashMap<>();
     private final Set<PeerId> admitted = ConcurrentHashMap.newKeySet();
     private final Map<PeerId, Set<ChannelHandlerContext>> inbound = new ConcurrentHashMap<>();
@@ -50,7 +50,7 @@ public final class Gossip implements AutoCloseable {
         this.host = host;
         this.settings = settings;
         this.sequence = new AtomicLong(TimeUnit.MILLISECONDS.toNanos(clock.millis()));
-        this.budget = new InboundFrameByteBudget(settings.limits().inboundBytes());
+        this.budget = new FrameBudget(settings.limits().inboundBytes());
         this.outbound = new OutboundStreams(
                 host,
                 PROTOCOLS,

@@ -36,7 +36,7 @@ final class GossipRouter {
     private final InstantSource clock;
     private final Peers peers;
     private final SeenMessages seen;
-    private final MessageCache history;
+    private final MessageCache cache;
     private final Mesh mesh;
     private final LazyGossip lazyGossip;
     private final Map<Topic, MessageValidator> validators = new HashMap<>();
@@ -58,9 +58,9 @@ final class GossipRouter {
         this.peers = new Peers(random);
         this.seen =
                 new SeenMessages(settings.limits().seenTime(), settings.limits().maxSeen());
-        this.history = new MessageCache(settings.limits());
+        this.cache = new MessageCache(settings.limits());
         this.mesh = new Mesh(peers, sender, counts);
-        this.lazyGossip = new LazyGossip(settings, peers, sender, counts, seen, history, random);
+        this.lazyGossip = new LazyGossip(settings, peers, sender, counts, seen, cache, random);
     }
 
     void connected(PeerId peer) {
@@ -118,7 +118,7 @@ final class GossipRouter {
     private void remember(PublishedMessage message) {
         MessageId id = MessageId.of(message);
         seen.add(id, clock.millis());
-        history.add(id, message);
+        cache.add(id, message);
     }
 
     void received(PeerId peer, Rpc rpc) {
@@ -260,7 +260,7 @@ final class GossipRouter {
             lazyGossip.announceMessages(topic, mesh.of(topic));
         }
         lazyGossip.heartbeat(now);
-        peers.states().forEach(state -> state.heartbeat(history));
+        peers.states().forEach(state -> state.heartbeat(cache));
     }
 
     Set<PeerId> meshOf(Topic topic) {
@@ -269,6 +269,6 @@ final class GossipRouter {
 
     /** Returns the size of the state that peers can cause, for tests of the limits. */
     long stateSize() {
-        return seen.size() + history.bytes() + mesh.backoffs();
+        return seen.size() + cache.bytes() + mesh.backoffs();
     }
 }

@@ -41,7 +41,7 @@ final class LazyGossip {
     private final RpcSender sender;
     private final GossipCounts counts;
     private final SeenMessages seen;
-    private final MessageCache history;
+    private final MessageCache cache;
     private final RandomGenerator random;
     private final Map<MessageId, Long> requested = new LinkedHashMap<>();
 
@@ -51,20 +51,20 @@ final class LazyGossip {
             RpcSender sender,
             GossipCounts counts,
             SeenMessages seen,
-            MessageCache history,
+            MessageCache cache,
             RandomGenerator random) {
         this.settings = settings;
         this.peers = peers;
         this.sender = sender;
         this.counts = counts;
         this.seen = seen;
-        this.history = history;
+        this.cache = cache;
         this.random = random;
     }
 
     /** Advertises messages to some of the subscribers outside the mesh. */
     void announceMessages(Topic topic, Set<PeerId> mesh) {
-        List<MessageId> ids = history.recent(topic);
+        List<MessageId> ids = cache.recent(topic);
         if (ids.isEmpty()) {
             return;
         }
@@ -131,7 +131,7 @@ final class LazyGossip {
             counts.count(GossipMetric.IWANT_RECEIVED);
             for (ByteString idBytes : list.getMessageIdsList()) {
                 MessageId id = new MessageId(idBytes);
-                PublishedMessage message = history.find(id).orElse(null);
+                PublishedMessage message = cache.find(id).orElse(null);
                 if (message == null || !state.acceptRequest(id)) {
                     continue;
                 }
@@ -150,7 +150,7 @@ final class LazyGossip {
     }
 
     void heartbeat(long nowMillis) {
-        history.shift();
+        cache.shift();
         Iterator<Long> times = requested.values().iterator();
         while (times.hasNext() && times.next() <= nowMillis - REQUEST_TIMEOUT_MILLIS) {
             times.remove();

@@ -89,10 +89,10 @@ final class PeerState {
         return blocked;
     }
 
-    void heartbeat(MessageCache history) {
+    void heartbeat(MessageCache cache) {
         ihaveLists = 0;
         acceptedIds = 0;
         requestedIds = 0;
-        retransmitted.keySet().removeIf(id -> history.find(id).isEmpty());
+        retransmitted.keySet().removeIf(id -> cache.find(id).isEmpty());
     }
 }

@@ -20,7 +20,7 @@ final class ThrottledFrameReader extends SimpleChannelInboundHandler<ByteBuf> {
     private static final Logger log = LoggerFactory.getLogger(ThrottledFrameReader.class);
 
     private final GossipLimits limits;
-    private final InboundFrameByteBudget budget;
+    private final FrameBudget budget;
     private final BiConsumer<byte[], Runnable> consumer;
     private final TokenBucket rate;
     /** Frames that arrived together with the protocol negotiation, before reading could be paused. */
@@ -32,10 +32,7 @@ final class ThrottledFrameReader extends SimpleChannelInboundHandler<ByteBuf> {
 
     /** @param consumer receives each frame, with a callback to run when it is processed */
     ThrottledFrameReader(
-            GossipLimits limits,
-            InboundFrameByteBudget budget,
-            boolean admitted,
-            BiConsumer<byte[], Runnable> consumer) {
+            GossipLimits limits, FrameBudget budget, boolean admitted, BiConsumer<byte[], Runnable> consumer) {
         this.limits = limits;
         this.budget = budget;
         this.admitted = admitted;

@@ -5,7 +5,7 @@ import dev.anvil.libp2p.hostkey.HostKey;
 import dev.anvil.libp2p.hostkey.PeerId;
 import dev.anvil.libp2p.identify.Identify;
 import dev.anvil.libp2p.ping.Ping;
-import dev.anvil.libp2p.tls.QuicSslContextProvider;
+import dev.anvil.libp2p.tls.QuicTls;
 import dev.anvil.libp2p.transport.Connection;
 import dev.anvil.libp2p.transport.ProtocolRegistry;
 import dev.anvil.libp2p.transport.QuicTransport;
@@ -64,7 +64,7 @@ public final class Host implements AutoCloseable {
         this.connections = new ConnectionTable(new DuplicateConnectionRule(key.peerId()));
         this.refusals = new RefusedPeers(clock);
         this.tracker = new ConnectionTracker(connections, refusals, events, settings.limits());
-        QuicSslContextProvider tls = new QuicSslContextProvider(key, CERTIFICATE_VALIDITY, clock);
+        QuicTls tls = new QuicTls(key, CERTIFICATE_VALIDITY, clock);
         this.transport = new QuicTransport(tls, settings.limits(), protocols, tracker);
         this.dialer = new Dialer(key.peerId(), transport, settings.limits(), connections, resolver);
         this.keepAlive = new KeepAlive(connections::all, settings.limits().idleTimeout());

@@ -33,17 +33,17 @@ final class ConnectionLifecycleHandler extends ChannelInboundHandlerAdapter {
     private final boolean dialed;
     private final QuicLimits limits;
     private final InstantSource clock;
-    private final ConnectionListener events;
+    private final ConnectionListener listener;
     private @Nullable ChannelHandlerContext context;
     private @Nullable Connection connection;
     private boolean lost;
     private String closeReason = "timed out or closed";
 
-    ConnectionLifecycleHandler(boolean dialed, QuicLimits limits, InstantSource clock, ConnectionListener events) {
+    ConnectionLifecycleHandler(boolean dialed, QuicLimits limits, InstantSource clock, ConnectionListener listener) {
         this.dialed = dialed;
         this.limits = limits;
         this.clock = clock;
-        this.events = events;
+        this.listener = listener;
     }
 
     /**
@@ -85,7 +85,7 @@ final class ConnectionLifecycleHandler extends ChannelInboundHandlerAdapter {
         connection = established;
         channel.attr(CONNECTION).set(established);
         channel.closeFuture().addListener(_ -> lost(channel.isTimedOut() ? "timed out" : closeReason));
-        events.established(established);
+        listener.established(established);
         context.fireChannelActive();
     }
 
@@ -95,7 +95,7 @@ final class ConnectionLifecycleHandler extends ChannelInboundHandlerAdapter {
             log.debug("{} closed: {}", context.channel().remoteAddress(), close);
             lost("closed by the peer: " + reason(close));
             if (connection == null) {
-                // The peer has given up the handshake, so its slot is released at once.
+                // The peer has given up the handshake, so its place is released at once.
                 context.close();
             }
         }
@@ -111,7 +111,7 @@ final class ConnectionLifecycleHandler extends ChannelInboundHandlerAdapter {
         Connection established = connection;
         if (established != null && !lost) {
             lost = true;
-            events.lost(established, reason);
+            listener.lost(established, reason);
         }
     }
 

@@ -11,44 +11,44 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Initializes an inbound connection, which needs a free slot before its handshake continues. */
+/** Initializes an inbound connection, which needs a free place before its handshake continues. */
 @Sharable
 final class InboundConnectionInitializer extends ChannelInitializer<QuicChannel> {
     private static final Logger log = LoggerFactory.getLogger(InboundConnectionInitializer.class);
 
-    private final InboundConnectionLimiter slots;
+    private final InboundConnectionLimiter limiter;
     private final Supplier<ConnectionLifecycleHandler> lifecycle;
 
-    InboundConnectionInitializer(InboundConnectionLimiter slots, Supplier<ConnectionLifecycleHandler> lifecycle) {
-        this.slots = slots;
+    InboundConnectionInitializer(InboundConnectionLimiter limiter, Supplier<ConnectionLifecycleHandler> lifecycle) {
+        this.limiter = limiter;
         this.lifecycle = lifecycle;
     }
 
     @Override
     protected void initChannel(QuicChannel channel) {
         InetAddress address = ((InetSocketAddress) channel.remoteSocketAddress()).getAddress();
-        if (!slots.tryAccept(address)) {
+        if (!limiter.tryAccept(address)) {
             log.debug("Connection limit reached; rejected a connection from {}", address);
             channel.close();
             return;
         }
-        HandshakePlace slot = new HandshakePlace(slots, address);
+        HandshakePlace place = new HandshakePlace(limiter, address);
         channel.closeFuture().addListener(closed -> {
-            slot.release();
-            slots.closed(address);
+            place.release();
+            limiter.closed(address);
         });
-        channel.pipeline().addLast(slot, lifecycle.get());
+        channel.pipeline().addLast(place, lifecycle.get());
     }
 
-    /** Releases the handshake slot when the handshake succeeds or fails. */
+    /** Releases the handshake place when the handshake succeeds or fails. */
     private static final class HandshakePlace extends ChannelInboundHandlerAdapter {
-        private final InboundConnectionLimiter slots;
+        private final InboundConnectionLimiter limiter;
         private final InetAddress address;
         private boolean released;
 
-        HandshakePlace(InboundConnectionLimiter slots, InetAddress address) {
+        HandshakePlace(InboundConnectionLimiter limiter, InetAddress address) {
             this.address = address;
-            this.slots = slots;
+            this.limiter = limiter;
         }
 
         @Override
@@ -60,7 +60,7 @@ final class InboundConnectionInitializer extends ChannelInitializer<QuicChannel>
         void release() {
             if (!released) {
                 released = true;
-                slots.handshakeOver(address);
+                limiter.handshakeOver(address);
             }
         }
     }

@@ -1,7 +1,7 @@
 package dev.anvil.libp2p.transport;
 
 import dev.anvil.libp2p.hostkey.PeerId;
-import dev.anvil.libp2p.tls.QuicSslContextProvider;
+import dev.anvil.libp2p.tls.QuicTls;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -38,23 +38,22 @@ public final class QuicTransport implements AutoCloseable {
     private static final int LINGER_MILLIS = 500;
     private static final int SHUTDOWN_MILLIS = 1000;
 
-    private final QuicSslContextProvider tls;
+    private final QuicTls tls;
     private final QuicLimits limits;
-    private final ConnectionListener events;
+    private final ConnectionListener listener;
     private final EventLoopGroup group = new MultiThreadIoEventLoopGroup(
             EVENT_LOOPS, new DefaultThreadFactory("libp2p-io", true), NioIoHandler.newFactory());
     private final ExecutorService handshakes = Executors.newVirtualThreadPerTaskExecutor();
-    private final InboundConnectionLimiter slots;
+    private final InboundConnectionLimiter limiter;
     private final QuicRetryTokens tokens;
     private final InboundStreamInitializer streams;
     private final Queue<Channel> listening = new ConcurrentLinkedQueue<>();
 
-    public QuicTransport(
-            QuicSslContextProvider tls, QuicLimits limits, ProtocolRegistry protocols, ConnectionListener events) {
+    public QuicTransport(QuicTls tls, QuicLimits limits, ProtocolRegistry protocols, ConnectionListener listener) {
         this.tls = tls;
         this.limits = limits;
-        this.events = events;
-        this.slots = new InboundConnectionLimiter(limits);
+        this.listener = listener;
+        this.limiter = new InboundConnectionLimiter(limits);
         this.tokens = new QuicRetryTokens(tls.clock());
         this.streams = new InboundStreamInitializer(protocols, limits.negotiationTimeout());
     }
@@ -64,7 +63,7 @@ public final class QuicTransport implements AutoCloseable {
         ChannelHandler codec = withLimits(new QuicServerCodecBuilder())
                 .sslEngineProvider(channel -> tls.server().newEngine(channel.alloc()))
                 .tokenHandler(tokens)
-                .handler(new InboundConnectionInitializer(slots, () -> lifecycle(false, events)))
+                .handler(new InboundConnectionInitializer(limiter, () -> lifecycle(false, listener)))
                 .streamHandler(streams)
                 .build();
         ChannelFuture bound = udp(address.getAddress(), codec).bind(address).awaitUninterruptibly();
@@ -95,7 +94,7 @@ public final class QuicTransport implements AutoCloseable {
     }
 
     private void connect(Channel socket, InetSocketAddress target, CompletableFuture<Connection> dialed) {
-        ConnectionLifecycleHandler lifecycle = lifecycle(true, new DialFutureCompleter(events, dialed));
+        ConnectionLifecycleHandler lifecycle = lifecycle(true, new DialFutureCompleter(listener, dialed));
         QuicChannel.newBootstrap(socket)
                 .remoteAddress(target)
                 .handler(lifecycle)
@@ -158,7 +157,7 @@ public final class QuicTransport implements AutoCloseable {
 
     /** Returns the number of inbound connections, including those whose handshake is not complete. */
     public int accepted() {
-        return slots.accepted();
+        return limiter.accepted();
     }
 
     /** Closes the sockets without notifying peers; close the connections first for that. */
@@ -170,17 +169,17 @@ public final class QuicTransport implements AutoCloseable {
     }
 
     /** Completes the future of a dial, after all other listeners have been notified. */
-    private record DialFutureCompleter(ConnectionListener events, CompletableFuture<Connection> dialed)
+    private record DialFutureCompleter(ConnectionListener listener, CompletableFuture<Connection> dialed)
             implements ConnectionListener {
         @Override
         public void established(Connection connection) {
-            events.established(connection);
+            listener.established(connection);
             dialed.complete(connection);
         }
 
         @Override
         public void lost(Connection connection, String reason) {
-            events.lost(connection, reason);
+            listener.lost(connection, reason);
         }
     }
 }

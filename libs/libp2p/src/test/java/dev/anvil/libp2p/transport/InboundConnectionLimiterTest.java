@@ -10,19 +10,19 @@ final class InboundConnectionLimiterTest {
     private static final InetAddress ONE = InetAddress.ofLiteral("192.0.2.1");
     private static final InetAddress OTHER = InetAddress.ofLiteral("192.0.2.2");
 
-    private final InboundConnectionLimiter slots = new InboundConnectionLimiter(
+    private final InboundConnectionLimiter limiter = new InboundConnectionLimiter(
             new QuicLimits(Duration.ofSeconds(1), Duration.ofSeconds(1), Duration.ofSeconds(1), 10, 10, 1, 4, 2, 3));
 
     @Test
     void connectionsPerAddressAreLimited() {
-        assertThat(slots.tryAccept(ONE)).isTrue();
-        assertThat(slots.tryAccept(ONE)).isTrue();
-        assertThat(slots.tryAccept(ONE)).isFalse();
-        assertThat(slots.tryAccept(OTHER)).isTrue();
-        slots.closed(ONE);
-        slots.handshakeOver(ONE);
-        slots.handshakeOver(ONE);
-        assertThat(slots.tryAccept(ONE)).isTrue();
+        assertThat(limiter.tryAccept(ONE)).isTrue();
+        assertThat(limiter.tryAccept(ONE)).isTrue();
+        assertThat(limiter.tryAccept(ONE)).isFalse();
+        assertThat(limiter.tryAccept(OTHER)).isTrue();
+        limiter.closed(ONE);
+        limiter.handshakeOver(ONE);
+        limiter.handshakeOver(ONE);
+        assertThat(limiter.tryAccept(ONE)).isTrue();
     }
 
     @Test
@@ -47,13 +47,13 @@ final class InboundConnectionLimiterTest {
 
     @Test
     void concurrentHandshakesAreLimited() {
-        slots.tryAccept(ONE);
-        slots.tryAccept(ONE);
-        slots.tryAccept(OTHER);
-        assertThat(slots.tryAccept(OTHER)).isFalse();
-        slots.handshakeOver(OTHER);
-        assertThat(slots.tryAccept(OTHER)).isTrue();
-        slots.handshakeOver(OTHER);
-        assertThat(slots.tryAccept(InetAddress.ofLiteral("192.0.2.3"))).isFalse();
+        limiter.tryAccept(ONE);
+        limiter.tryAccept(ONE);
+        limiter.tryAccept(OTHER);
+        assertThat(limiter.tryAccept(OTHER)).isFalse();
+        limiter.handshakeOver(OTHER);
+        assertThat(limiter.tryAccept(OTHER)).isTrue();
+        limiter.handshakeOver(OTHER);
+        assertThat(limiter.tryAccept(InetAddress.ofLiteral("192.0.2.3"))).isFalse();
     }
 }

@@ -16,11 +16,11 @@ final class Aggregate implements Expression {
 
     private final Function function;
     private final Expression argument;
-    private final PerRecordWorkLimit evaluationLimit;
+    private final WorkLimit evaluationLimit;
     private long count;
     private @Nullable Value result;
 
-    Aggregate(Function function, Expression argument, PerRecordWorkLimit evaluationLimit) {
+    Aggregate(Function function, Expression argument, WorkLimit evaluationLimit) {
         this.function = function;
         this.argument = argument;
         this.evaluationLimit = evaluationLimit;

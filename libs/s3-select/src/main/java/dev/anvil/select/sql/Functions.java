@@ -75,7 +75,7 @@ final class Functions {
         }
         String a = string(left);
         String b = string(right);
-        if (a.length() + b.length() > PerRecordWorkLimit.MAX_TEXT_CHARS) {
+        if (a.length() + b.length() > WorkLimit.MAX_TEXT_CHARS) {
             throw new S3ErrorException(S3ErrorCode.OVER_MAX_RECORD_SIZE);
         }
         return new Value.Text(a + b);

@@ -44,7 +44,7 @@ final class LikePattern {
         return new LikePattern(Arrays.copyOf(elements, count));
     }
 
-    boolean matches(String text, PerRecordWorkLimit evaluationLimit) {
+    boolean matches(String text, WorkLimit evaluationLimit) {
         int position = 0;
         int element = 0;
         int retryPosition = 0;

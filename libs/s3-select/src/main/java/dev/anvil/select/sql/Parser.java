@@ -43,7 +43,7 @@ final class Parser {
 
     private final Lexer lexer;
     private final Instant now;
-    private final PerRecordWorkLimit evaluationLimit = new PerRecordWorkLimit();
+    private final WorkLimit evaluationLimit = new WorkLimit();
     private final Map<String, BinaryOperator<Value>> sums =
             Map.of("+", Arithmetic.ADD::apply, "-", Arithmetic.SUBTRACT::apply, "||", this::concatenate);
     private final List<Attribute> attributes = new ArrayList<>();
@@ -72,10 +72,10 @@ final class Parser {
 
     /** A reference to a value in the record. It is resolved after the FROM clause, which defines the alias. */
     private static final class Attribute implements Expression {
-        private final PerRecordWorkLimit evaluationLimit;
+        private final WorkLimit evaluationLimit;
         private AttributePath path;
 
-        Attribute(AttributePath path, PerRecordWorkLimit evaluationLimit) {
+        Attribute(AttributePath path, WorkLimit evaluationLimit) {
             this.path = path;
             this.evaluationLimit = evaluationLimit;
         }

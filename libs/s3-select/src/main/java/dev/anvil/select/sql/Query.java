@@ -19,7 +19,7 @@ public final class Query {
 
     private static final Row NO_ROW = new Row() {
         @Override
-        public Value get(AttributePath path, PerRecordWorkLimit evaluationLimit) {
+        public Value get(AttributePath path, WorkLimit evaluationLimit) {
             return Value.Absent.MISSING;
         }
 
@@ -36,7 +36,7 @@ public final class Query {
     private final @Nullable Expression condition;
     private final List<Aggregate> aggregates;
     private final long maxResults;
-    private final PerRecordWorkLimit evaluationLimit;
+    private final WorkLimit evaluationLimit;
     private long results;
 
     Query(
@@ -45,7 +45,7 @@ public final class Query {
             @Nullable Expression condition,
             List<Aggregate> aggregates,
             long maxResults,
-            PerRecordWorkLimit evaluationLimit) {
+            WorkLimit evaluationLimit) {
         this.source = source;
         this.projections = projections;
         this.condition = condition;
@@ -97,7 +97,7 @@ public final class Query {
             Value value = projection.expression().evaluate(row);
             // Before the next one, because all of them are in memory.
             chars += value instanceof Value.Text text ? text.value().length() : 1;
-            if (chars > PerRecordWorkLimit.MAX_TEXT_CHARS) {
+            if (chars > WorkLimit.MAX_TEXT_CHARS) {
                 throw new S3ErrorException(S3ErrorCode.OVER_MAX_RECORD_SIZE);
             }
             columns.add(new Row.Column(projection.name(), value));

@@ -9,7 +9,7 @@ public interface Row {
      *
      * @param evaluationLimit counts the attributes that are searched
      */
-    Value get(AttributePath path, PerRecordWorkLimit evaluationLimit);
+    Value get(AttributePath path, WorkLimit evaluationLimit);
 
     /** Returns all columns, for {@code SELECT *}. */
     List<Column> columns();

@@ -24,7 +24,7 @@ final class SelectExpressionTest {
     private static Row row(Map<String, String> values) {
         return new Row() {
             @Override
-            public Value get(AttributePath path, PerRecordWorkLimit evaluationLimit) {
+            public Value get(AttributePath path, WorkLimit evaluationLimit) {
                 return path.steps().getFirst() instanceof AttributePath.Step.Name name
                                 && values.get(name.text()) != null
                         ? new Value.Text(values.get(name.text()))

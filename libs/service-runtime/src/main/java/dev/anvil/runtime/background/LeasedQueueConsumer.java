@@ -27,7 +27,7 @@ public final class LeasedQueueConsumer<I> implements BackgroundTask.Work {
     private final Duration collectDelay;
     private final IntFunction<List<I>> lease;
     private final Consumer<I> execution;
-    private final Semaphore slots;
+    private final Semaphore places;
     private final AtomicLong executed = new AtomicLong();
 
     /**
@@ -48,7 +48,7 @@ public final class LeasedQueueConsumer<I> implements BackgroundTask.Work {
         this.collectDelay = collectDelay;
         this.lease = lease;
         this.execution = execution;
-        this.slots = new Semaphore(concurrency);
+        this.places = new Semaphore(concurrency);
     }
 
     @Override
@@ -56,13 +56,13 @@ public final class LeasedQueueConsumer<I> implements BackgroundTask.Work {
         if (concurrency == 0) {
             return DISABLED;
         }
-        slots.acquire();
-        int free = 1 + slots.drainPermits();
+        places.acquire();
+        int free = 1 + places.drainPermits();
         List<I> leased = List.of();
         try {
             leased = lease.apply(free);
         } finally {
-            slots.release(free - leased.size());
+            places.release(free - leased.size());
         }
         leased.forEach(item -> Thread.ofVirtual().name(name).start(() -> execute(item)));
         return !leased.isEmpty() && leased.size() < free ? collectDelay : NO_PAUSE;
@@ -75,13 +75,13 @@ public final class LeasedQueueConsumer<I> implements BackgroundTask.Work {
         } catch (RuntimeException | Error e) {
             LOG.warn("Background task {} will repeat {}", name, item, e);
         } finally {
-            slots.release();
+            places.release();
         }
     }
 
     /** Waits until nothing is executed any more. Returns false after the timeout. Nothing is executed afterwards. */
     public boolean awaitEnd(Duration timeout) throws InterruptedException {
-        return slots.tryAcquire(concurrency, timeout.toMillis(), TimeUnit.MILLISECONDS);
+        return places.tryAcquire(concurrency, timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     @Override

@@ -1,7 +1,7 @@
 package dev.anvil.runtime.channel;
 
-import dev.anvil.runtime.credential.ClusterSecretProof;
 import dev.anvil.runtime.credential.CredentialClientInterceptor;
+import dev.anvil.runtime.credential.ServiceCredential;
 import dev.anvil.runtime.request.RequestIdClientInterceptor;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.tls.ClusterTls;
@@ -41,24 +41,23 @@ public final class ServiceChannelFactory {
 
     private static final int MAX_ADDRESSES = 64;
 
-    private final ClusterSecretProof credential;
-    private final InProcessServerRegistry local;
+    private final ServiceCredential credential;
+    private final InProcessServers inProcess;
     private final Optional<ClusterTls> tls;
     private final Optional<ClientInterceptor> tracing;
     private final ExecutorService callbacks = Executors.newVirtualThreadPerTaskExecutor();
 
-    public ServiceChannelFactory(
-            ClusterSecretProof credential, InProcessServerRegistry local, Optional<ClusterTls> tls) {
-        this(credential, local, tls, Optional.empty());
+    public ServiceChannelFactory(ServiceCredential credential, InProcessServers inProcess, Optional<ClusterTls> tls) {
+        this(credential, inProcess, tls, Optional.empty());
     }
 
     public ServiceChannelFactory(
-            ClusterSecretProof credential,
-            InProcessServerRegistry local,
+            ServiceCredential credential,
+            InProcessServers inProcess,
             Optional<ClusterTls> tls,
             Optional<ClientInterceptor> tracing) {
         this.credential = credential;
-        this.local = local;
+        this.inProcess = inProcess;
         this.tls = tls;
         this.tracing = tracing;
     }
@@ -72,8 +71,8 @@ public final class ServiceChannelFactory {
      * break.
      */
     public ManagedChannel open(List<HostPort> addresses) {
-        Optional<InProcessServerRegistry.Server> localServer =
-                addresses.size() == 1 ? local.find(addresses.getFirst()) : Optional.empty();
+        Optional<InProcessServers.Server> localServer =
+                addresses.size() == 1 ? inProcess.find(addresses.getFirst()) : Optional.empty();
         return localServer
                 .<ManagedChannel>map(server -> new InProcessChannel(
                         inProcess(server).executor(callbacks).build(), server.unaryMethods(), interceptors()))
@@ -86,7 +85,8 @@ public final class ServiceChannelFactory {
      * a stream of responses must meet the conditions of {@link InProcessStreamingCall}.
      */
     public ManagedChannel openForData(HostPort address) {
-        return local.find(address)
+        return inProcess
+                .find(address)
                 .<ManagedChannel>map(server -> new InProcessChannel(
                         inProcess(server).directExecutor().build(), server.streamingMethods(), interceptors()))
                 .orElseGet(() -> ReconnectBackoffLimiter.watch(overNetwork(List.of(address))
@@ -100,10 +100,10 @@ public final class ServiceChannelFactory {
      * change them afterwards.
      */
     public boolean isLocal(HostPort address) {
-        return local.find(address).isPresent();
+        return inProcess.find(address).isPresent();
     }
 
-    private InProcessChannelBuilder inProcess(InProcessServerRegistry.Server server) {
+    private InProcessChannelBuilder inProcess(InProcessServers.Server server) {
         return InProcessChannelBuilder.forName(server.name()).intercept(interceptors());
     }
 
@@ -124,7 +124,7 @@ public final class ServiceChannelFactory {
         }
         ChannelCredentials credentials =
                 tls.map(ClusterTls::clientCredentials).orElseGet(InsecureChannelCredentials::create);
-        Optional<Supplier<List<HostPort>>> alias = local.findAlias(addresses.getFirst());
+        Optional<Supplier<List<HostPort>>> alias = inProcess.findAlias(addresses.getFirst());
         NettyChannelBuilder builder = addresses.size() == 1 && alias.isEmpty()
                 ? NettyChannelBuilder.forAddress(
                         addresses.getFirst().host(), addresses.getFirst().port(), credentials)

@@ -13,9 +13,9 @@ public final class CredentialClientInterceptor implements ClientInterceptor {
     public static final Metadata.Key<String> HEADER =
             Metadata.Key.of("anvil-service", Metadata.ASCII_STRING_MARSHALLER);
 
-    private final ClusterSecretProof credential;
+    private final ServiceCredential credential;
 
-    public CredentialClientInterceptor(ClusterSecretProof credential) {
+    public CredentialClientInterceptor(ServiceCredential credential) {
         this.credential = credential;
     }
 

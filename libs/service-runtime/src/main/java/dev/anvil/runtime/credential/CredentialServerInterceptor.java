@@ -12,10 +12,10 @@ public final class CredentialServerInterceptor implements ServerInterceptor {
             "this call is allowed only for services of the cluster: the proof of ANVIL_CLUSTER_SECRET is missing or"
                     + " invalid");
 
-    private final ClusterSecretProof credential;
+    private final ServiceCredential credential;
     private final ClientFacingGrpcServices publicServices;
 
-    public CredentialServerInterceptor(ClusterSecretProof credential, ClientFacingGrpcServices publicServices) {
+    public CredentialServerInterceptor(ServiceCredential credential, ClientFacingGrpcServices publicServices) {
         this.credential = credential;
         this.publicServices = publicServices;
     }

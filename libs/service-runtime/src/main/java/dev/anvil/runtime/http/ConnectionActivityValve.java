@@ -7,7 +7,7 @@ import org.apache.catalina.connector.Request;
 import org.apache.catalina.connector.Response;
 import org.apache.catalina.valves.ValveBase;
 
-/** Tells {@link ConnectionEvictingHttp11Protocol} which connections have a request that is being processed. */
+/** Tells {@link EvictingHttp11Protocol} which connections have a request that is being processed. */
 public class ConnectionActivityValve extends ValveBase {
     private static final String CONNECTION_ATTRIBUTE = ClientConnectionActivity.class.getName();
 
@@ -27,8 +27,8 @@ public class ConnectionActivityValve extends ValveBase {
 
     @Override
     public void invoke(Request request, Response response) throws IOException, ServletException {
-        ClientConnectionActivity connection = ConnectionEvictingHttp11Protocol.connection(request.getCoyoteRequest());
-        ConnectionEvictingHttp11Protocol.limitPipelining(request.getCoyoteRequest());
+        ClientConnectionActivity connection = EvictingHttp11Protocol.connection(request.getCoyoteRequest());
+        EvictingHttp11Protocol.limitPipelining(request.getCoyoteRequest());
         connection.setState(ClientConnectionActivity.State.PROCESSING);
         request.setAttribute(CONNECTION_ATTRIBUTE, connection);
         try {

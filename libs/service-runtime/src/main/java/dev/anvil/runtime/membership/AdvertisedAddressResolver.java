@@ -31,21 +31,21 @@ public final class AdvertisedAddressResolver {
     }
 
     /**
-     * Refuses a loopback address if a member is on another machine, whose services would connect to themselves.
+     * Refuses a loopback address if a peer is on another machine, whose services would connect to themselves.
      *
      * @param fix how the operator sets another address
      */
-    public static void requireReachableFrom(String host, List<String> members, String fix) {
-        if (members.isEmpty()
+    public static void requireReachableFrom(String host, List<String> peers, String fix) {
+        if (peers.isEmpty()
                 || resolve(host).filter(InetAddress::isLoopbackAddress).isEmpty()) {
             return;
         }
-        for (String member : members) {
-            if (resolve(member).filter(address -> !isOwn(address)).isPresent()) {
+        for (String peer : peers) {
+            if (resolve(peer).filter(address -> !isOwn(address)).isPresent()) {
                 throw new InvalidSettingException(
                         "the address of this node",
                         host,
-                        "the cluster at " + member + " cannot reach a loopback address; " + fix);
+                        "the cluster at " + peer + " cannot reach a loopback address; " + fix);
             }
         }
     }

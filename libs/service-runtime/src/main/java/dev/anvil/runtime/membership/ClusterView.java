@@ -14,11 +14,11 @@ import java.util.stream.Stream;
 /**
  * An immutable view of the cluster. Finding the node of a drive is one hash look-up.
  *
- * @param version increases with every change, for views of the same member
+ * @param version increases with every change, for views of the same peer
  * @param givenUp drives that an operator has removed, singly or with their nodes, including forgotten nodes
  * @param lostSince drives of nodes that were silent for so long that {@code nodes} no longer contains them
  * @param draining drives that an operator drains, singly or with their nodes, also while they are down
- * @param settling whether the member has just started and may not know all nodes
+ * @param settling whether the peer has just started and may not know all nodes
  */
 public record ClusterView(
         long version,

@@ -16,27 +16,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps this service registered with one of several members and provides the latest view:
+ * Keeps this service registered with one of several peers and provides the latest view:
  * <pre>
  *   dial the next address → announce, receive views, announce again every second …
  *   → broken or silent → pause → dial the next
  * </pre>
  *
- * <p>Addresses are tried in the configured order, so that services with the same settings use the same member. Views of
- * one stream never go back in time. If a member reports that it has just started, an older complete view is kept until
+ * <p>Addresses are tried in the configured order, so that services with the same settings use the same peer. Views of
+ * one stream never go back in time. If a peer reports that it has just started, an older complete view is kept until
  * it knows all nodes; otherwise a restart of membership would look like the loss of every drive.
  */
 public final class MembershipLink implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MembershipLink.class);
     private static final Duration MAX_UNLOGGED_OUTAGE = Duration.ofSeconds(5);
 
-    private final List<HostPort> members;
-    private final MemberDialer dialer;
+    private final List<HostPort> peers;
+    private final MembershipDialer dialer;
     private final AnnouncementSource announcementSource;
     private final MembershipLinkTimings timings;
     private final List<Consumer<ClusterView>> listeners = new ArrayList<>();
     /**
-     * The problems that were logged for each member since the last successful registration. Used by the link's thread
+     * The problems that were logged for each peer since the last successful registration. Used by the link's thread
      * only.
      */
     private final Map<HostPort, String> reported = new HashMap<>();
@@ -45,24 +45,24 @@ public final class MembershipLink implements AutoCloseable {
     private long registeredNanos = System.nanoTime();
 
     private final BackgroundTask task = new BackgroundTask("membership-link", this::register);
-    /** The position of the member to dial next, and the number of failures in a row. Used by the task only. */
+    /** The position of the peer to dial next, and the number of failures in a row. Used by the task only. */
     private int next;
 
     private int failures;
 
     private volatile ClusterView current = ClusterView.EMPTY;
     private volatile @Nullable HostPort connectedTo;
-    private volatile @Nullable String problem = "no member has answered yet";
+    private volatile @Nullable String problem = "no peer has answered yet";
 
     public MembershipLink(
-            List<HostPort> members,
-            MemberDialer dialer,
+            List<HostPort> peers,
+            MembershipDialer dialer,
             AnnouncementSource announcementSource,
             MembershipLinkTimings timings) {
-        if (members.isEmpty()) {
+        if (peers.isEmpty()) {
             throw new IllegalArgumentException("at least one membership address is required");
         }
-        this.members = List.copyOf(members);
+        this.peers = List.copyOf(peers);
         this.dialer = dialer;
         this.announcementSource = announcementSource;
         this.timings = timings;
@@ -92,7 +92,7 @@ public final class MembershipLink implements AutoCloseable {
         }
     }
 
-    /** Returns the member that this service is registered with. */
+    /** Returns the peer that this service is registered with. */
     public Optional<HostPort> connectedTo() {
         return Optional.ofNullable(connectedTo);
     }
@@ -108,17 +108,17 @@ public final class MembershipLink implements AutoCloseable {
         task.stop();
     }
 
-    /** Stays registered with the next member until the connection ends. Returns the pause before another attempt. */
+    /** Stays registered with the next peer until the connection ends. Returns the pause before another attempt. */
     private Duration register() throws InterruptedException {
-        HostPort member = members.get(next);
-        next = (next + 1) % members.size();
+        HostPort peer = peers.get(next);
+        next = (next + 1) % peers.size();
         try {
-            stayRegistered(member);
-        } catch (MemberConnectionException failure) {
+            stayRegistered(peer);
+        } catch (MembershipException failure) {
             failures = connectedTo == null ? failures + 1 : 1;
-            report(member, failure);
+            report(peer, failure);
         } catch (RuntimeException | Error e) {
-            problem = "the connection to the member at " + member + " failed unexpectedly: " + FailureMessage.of(e);
+            problem = "the connection to the peer at " + peer + " failed unexpectedly: " + FailureMessage.of(e);
             throw e;
         } finally {
             connectedTo = null;
@@ -127,8 +127,8 @@ public final class MembershipLink implements AutoCloseable {
     }
 
     /** Returns when the link is closed. */
-    private void stayRegistered(HostPort member) throws InterruptedException {
-        try (MemberStream stream = dialer.dial(member)) {
+    private void stayRegistered(HostPort peer) throws InterruptedException {
+        try (MembershipStream stream = dialer.dial(peer)) {
             long version = -1;
             long receivedNanos = System.nanoTime();
             while (task.isRunning()) {
@@ -138,7 +138,7 @@ public final class MembershipLink implements AutoCloseable {
                     Optional<ClusterView> view = stream.await(Duration.ofNanos(left));
                     if (view.isPresent()) {
                         receivedNanos = System.nanoTime();
-                        version = accept(member, view.get(), version);
+                        version = accept(peer, view.get(), version);
                     }
                 }
                 requireResponsive(version, Duration.ofNanos(System.nanoTime() - receivedNanos));
@@ -149,17 +149,17 @@ public final class MembershipLink implements AutoCloseable {
     private void requireResponsive(long version, Duration silence) {
         Duration limit = version < 0 ? timings.firstViewWithin() : timings.silenceLimit();
         if (silence.compareTo(limit) > 0) {
-            throw MemberConnectionException.broken("no data received for " + silence.toMillis() + " ms");
+            throw MembershipException.broken("no data received for " + silence.toMillis() + " ms");
         }
     }
 
-    private long accept(HostPort member, ClusterView view, long version) {
+    private long accept(HostPort peer, ClusterView view, long version) {
         registeredNanos = System.nanoTime();
         if (connectedTo == null) {
-            connectedTo = member;
+            connectedTo = peer;
             problem = null;
             reported.clear();
-            LOG.info("Registered with the membership service at {}", member);
+            LOG.info("Registered with the membership service at {}", peer);
         }
         boolean keepOlder = view.settling() && current != ClusterView.EMPTY && !current.settling();
         if (view.version() <= version || keepOlder) {
@@ -180,13 +180,13 @@ public final class MembershipLink implements AutoCloseable {
         }
     }
 
-    private void report(HostPort member, MemberConnectionException failure) {
-        String message = "the member at " + member
+    private void report(HostPort peer, MembershipException failure) {
+        String message = "the peer at " + peer
                 + (failure.isRefusal() ? " rejected the registration: " : " is unreachable: ") + failure.getMessage();
-        // Members restart, and they may start at the same time as this service, so a short interruption is not logged.
+        // Peers restart, and they may start at the same time as this service, so a short interruption is not logged.
         boolean shouldLog = failure.isRefusal() || System.nanoTime() - registeredNanos > MAX_UNLOGGED_OUTAGE.toNanos();
         // Logs each problem once instead of at every attempt.
-        if (shouldLog && !message.equals(reported.put(member, message))) {
+        if (shouldLog && !message.equals(reported.put(peer, message))) {
             if (failure.isRefusal()) {
                 LOG.error("Not registered with the membership service: {}", message);
             } else {
@@ -199,7 +199,7 @@ public final class MembershipLink implements AutoCloseable {
     private Duration backoff() {
         long doubled = timings.firstBackoff().toMillis() << Math.clamp(failures - 1, 0, 20);
         long max = Math.max(1, Math.min(doubled, timings.maxBackoff().toMillis()));
-        // Half of the pause is random, so that a restarted member does not receive all connections at once.
+        // Half of the pause is random, so that a restarted peer does not receive all connections at once.
         return Duration.ofMillis(max)
                 .dividedBy(2)
                 .plusNanos(ThreadLocalRandom.current().nextLong(max * 500_000));

@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * A node in the view.
  *
- * @param unreachable whether other members have tested the address of this storage node, and none reached it
+ * @param unreachable whether other peers have tested the address of this storage node, and none reached it
  */
 public record NodeView(
         NodeId id,

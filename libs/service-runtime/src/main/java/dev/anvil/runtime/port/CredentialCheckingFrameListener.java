@@ -1,8 +1,8 @@
 package dev.anvil.runtime.port;
 
-import dev.anvil.runtime.credential.ClusterSecretProof;
 import dev.anvil.runtime.credential.CredentialClientInterceptor;
 import dev.anvil.runtime.credential.CredentialServerInterceptor;
+import dev.anvil.runtime.credential.ServiceCredential;
 import io.grpc.Status;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
@@ -26,14 +26,14 @@ final class CredentialCheckingFrameListener extends Http2FrameListenerDecorator 
     private static final Http2Headers REFUSAL = refusal(CredentialServerInterceptor.REFUSAL);
 
     private final Http2ConnectionHandler http2;
-    private final ClusterSecretProof credential;
+    private final ServiceCredential credential;
     private final UnverifiedConnectionLimiter unverified;
     private boolean verified;
 
     CredentialCheckingFrameListener(
             Http2FrameListener grpc,
             Http2ConnectionHandler http2,
-            ClusterSecretProof credential,
+            ServiceCredential credential,
             UnverifiedConnectionLimiter unverified) {
         super(grpc);
         this.http2 = http2;

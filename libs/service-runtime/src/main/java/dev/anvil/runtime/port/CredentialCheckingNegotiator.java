@@ -1,6 +1,6 @@
 package dev.anvil.runtime.port;
 
-import dev.anvil.runtime.credential.ClusterSecretProof;
+import dev.anvil.runtime.credential.ServiceCredential;
 import io.grpc.ServerCredentials;
 import io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.grpc.netty.InternalNettyServerCredentials;
@@ -14,11 +14,11 @@ import io.netty.util.AsciiString;
 /** Counts each connection as unverified, and adds a {@link CredentialCheckingFrameListener} to it. */
 public final class CredentialCheckingNegotiator implements ProtocolNegotiator {
     private final ProtocolNegotiator connections;
-    private final ClusterSecretProof credential;
+    private final ServiceCredential credential;
     private final UnverifiedConnectionLimiter unverified;
 
     private CredentialCheckingNegotiator(
-            ProtocolNegotiator connections, ClusterSecretProof credential, UnverifiedConnectionLimiter unverified) {
+            ProtocolNegotiator connections, ServiceCredential credential, UnverifiedConnectionLimiter unverified) {
         this.connections = connections;
         this.credential = credential;
         this.unverified = unverified;
@@ -26,7 +26,7 @@ public final class CredentialCheckingNegotiator implements ProtocolNegotiator {
 
     /** gRPC accepts custom handlers for connections only as part of the server's credentials. */
     public static ServerCredentials addTo(
-            ServerCredentials server, ClusterSecretProof credential, UnverifiedConnectionLimiter unverified) {
+            ServerCredentials server, ServiceCredential credential, UnverifiedConnectionLimiter unverified) {
         InternalProtocolNegotiator.ServerFactory negotiators = InternalNettyServerCredentials.toNegotiator(server);
         InternalProtocolNegotiator.ServerFactory verifying = executors ->
                 new CredentialCheckingNegotiator(negotiators.newNegotiator(executors), credential, unverified);

@@ -3,7 +3,7 @@ package dev.anvil.runtime.port;
 import static java.util.Objects.requireNonNull;
 
 import dev.anvil.runtime.ServiceRuntimeAutoConfiguration;
-import dev.anvil.runtime.credential.ClusterSecretProof;
+import dev.anvil.runtime.credential.ServiceCredential;
 import dev.anvil.runtime.memory.MemoryArea;
 import dev.anvil.runtime.memory.MemoryBudget;
 import dev.anvil.runtime.setting.HostPort;
@@ -50,7 +50,7 @@ class ServicePortAutoConfiguration {
     NettyGrpcServerFactory grpcServerFactory(
             GrpcServerProperties properties,
             SslBundles bundles,
-            ClusterSecretProof credential,
+            ServiceCredential credential,
             UnverifiedConnectionLimiter unverified,
             GrpcServiceDiscoverer services,
             GrpcServiceConfigurer configurer,

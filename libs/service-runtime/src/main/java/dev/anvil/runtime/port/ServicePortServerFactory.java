@@ -1,6 +1,6 @@
 package dev.anvil.runtime.port;
 
-import dev.anvil.runtime.credential.ClusterSecretProof;
+import dev.anvil.runtime.credential.ServiceCredential;
 import io.grpc.ServerCredentials;
 import io.grpc.TlsServerCredentials;
 import io.grpc.netty.NettyServerBuilder;
@@ -12,7 +12,7 @@ import org.springframework.grpc.server.ServerBuilderCustomizer;
 
 /** Creates Spring's native gRPC server with a {@link CredentialCheckingFrameListener} for each connection. */
 final class ServicePortServerFactory extends NettyGrpcServerFactory {
-    private final ClusterSecretProof credential;
+    private final ServiceCredential credential;
     private final UnverifiedConnectionLimiter unverified;
 
     /** @param tls null for connections without TLS */
@@ -20,7 +20,7 @@ final class ServicePortServerFactory extends NettyGrpcServerFactory {
             String address,
             List<ServerBuilderCustomizer<NettyServerBuilder>> customizers,
             @Nullable SslManagerBundle tls,
-            ClusterSecretProof credential,
+            ServiceCredential credential,
             UnverifiedConnectionLimiter unverified) {
         super(
                 address,

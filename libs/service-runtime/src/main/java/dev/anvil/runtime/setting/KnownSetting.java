@@ -301,13 +301,13 @@ public enum KnownSetting {
             "QUIC_BIND_ADDR",
             "--cluster"),
     PUBLIC_CLUSTER_ADDRS(NODES, "B U", LOCAL, "", """
-            Multiaddresses at which other members reach this one, separated by commas, if they differ from the
+            Multiaddresses at which other peers reach this one, separated by commas, if they differ from the
             address on which it listens""", "PUBLIC_ADDRS"),
     BOOTSTRAP_ADDRS(NODES, "B U", LOCAL, "", """
-            Multiaddresses of members to join, separated by commas. `dns4` names are resolved for every
+            Multiaddresses of peers to join, separated by commas. `dns4` names are resolved for every
             connection attempt"""),
     ENABLE_MDNS(NODES, "B U", LOCAL, "`true`", """
-            Finds members in the local network. With `anvil up` the default is `false` if gossip listens on a
+            Finds peers in the local network. With `anvil up` the default is `false` if gossip listens on a
             loopback address"""),
     ANVIL_CATALOGUE_ADDRS(NODES, "U", LOCAL, "set by `anvil join`", """
             The `HOST:PORT` (port 50051) of nodes that share the included PostgreSQL, separated by commas. A
@@ -315,21 +315,21 @@ public enum KnownSetting {
             invitation: the first in the list creates the catalogue when all others have answered that they have
             none. Each `HOST` must be the `--network` of its node"""),
     INIT_CLUSTER(NODES, "B U", LOCAL, "`false`", """
-            `true` on the first node of a new cluster, which then does not wait for other members""", "--init-cluster"),
+            `true` on the first node of a new cluster, which then does not wait for other peers""", "--init-cluster"),
     ANVIL_MEMBERSHIP_DATA(NODES, "B", LOCAL, "`./anvil-membership`", """
-            The folder with the member's key, which is its identity. With `anvil up`: `DIR/membership`"""),
+            The folder with the peer's key, which is its identity. With `anvil up`: `DIR/membership`"""),
     ANVIL_NODE_NAME(NODES, "B S G M W U", LOCAL, "the name of the machine", """
             The name of the node in `anvil admin nodes list`, `anvil status` and the console. Commands accept it
             instead of the id""", "CLUSTER_NODE_NAME"),
     ANVIL_ROLES(NODES, "U", LOCAL, "all", """
             The services to run: some of `gateway`, `metadata`, `storage`, `membership`, `worker`""", "--roles"),
     ANVIL_GOSSIP_EVERY(NODES, "B U", SHARED, "`1s`", """
-            The interval of gossip. With more than 32 members it is that of pings, and heartbeats are [less
+            The interval of gossip. With more than 32 peers it is that of pings, and heartbeats are [less
             frequent](../adr/0009-membership-by-gossip.md)"""),
     ANVIL_SUSPECT_AFTER(NODES, "B U", SHARED, "`3s`", "The time without a heartbeat until a node is suspect"),
     ANVIL_DOWN_AFTER(NODES, "B U", SHARED, "`10s`", "The time without a heartbeat until a node is down"),
     ANVIL_PRUNE_AFTER(NODES, "B U", SHARED, "`10m`", "The time without a heartbeat until a node is forgotten or lost"),
-    ANVIL_CLOCK_TOLERANCE(NODES, "B U", SHARED, "`1m`", "The maximum difference between the clocks of two members"),
+    ANVIL_CLOCK_TOLERANCE(NODES, "B U", SHARED, "`1m`", "The maximum difference between the clocks of two peers"),
 
     ANVIL_STORAGE_DRIVES(DRIVES, "S", LOCAL, "", """
             The folders of the drives, separated by commas. A new node creates them. Later a missing folder, or

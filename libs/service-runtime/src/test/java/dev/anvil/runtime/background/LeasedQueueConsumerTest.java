@@ -16,34 +16,34 @@ import org.junit.jupiter.api.Timeout;
 class LeasedQueueConsumerTest {
     private final BlockingQueue<Integer> limits = new LinkedBlockingQueue<>();
 
-    /** Returns an item for each free slot and remembers how many were free. */
+    /** Returns an item for each free place and remembers how many were free. */
     private final IntFunction<List<Integer>> fullQueue = limit -> {
         limits.add(limit);
         return List.of(1, 2, 3).subList(0, limit);
     };
 
     @Test
-    void leasesOnlyForFreeSlots() throws InterruptedException {
+    void leasesOnlyForFreePlaces() throws InterruptedException {
         CountDownLatch end = new CountDownLatch(1);
-        LeasedQueueConsumer<Integer> work = new LeasedQueueConsumer<>("test", 3, fullQueue, item -> {
+        LeasedQueueConsumer<Integer> consumer = new LeasedQueueConsumer<>("test", 3, fullQueue, item -> {
             if (item > 1) {
                 await(end);
             }
         });
-        assertThat(work.run()).isPositive();
-        // Waits for the slot of the first item, because the other two are occupied.
-        work.run();
+        assertThat(consumer.run()).isPositive();
+        // Waits for the place of the first item, because the other two are occupied.
+        consumer.run();
         assertThat(limits).containsExactly(3, 1);
         end.countDown();
     }
 
     @Test
-    void failuresReleaseTheirSlots() throws InterruptedException {
-        LeasedQueueConsumer<Integer> work = new LeasedQueueConsumer<>("test", 1, fullQueue, _ -> {
+    void failuresReleaseTheirPlaces() throws InterruptedException {
+        LeasedQueueConsumer<Integer> consumer = new LeasedQueueConsumer<>("test", 1, fullQueue, _ -> {
             throw new IllegalStateException("no connection");
         });
-        work.run();
-        work.run();
+        consumer.run();
+        consumer.run();
         LeasedQueueConsumer<Integer> withoutQueue = new LeasedQueueConsumer<>(
                 "test",
                 1,
@@ -57,7 +57,7 @@ class LeasedQueueConsumerTest {
     }
 
     @Test
-    void zeroSlotsDisableTheWork() throws InterruptedException {
+    void zeroPlacesDisableTheWork() throws InterruptedException {
         assertThat(new LeasedQueueConsumer<>("test", 0, fullQueue, _ -> {}).run())
                 .isEqualTo(Duration.ZERO);
         assertThat(limits).isEmpty();

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTimeout;
 
 import dev.anvil.runtime.credential.ClusterSecret;
-import dev.anvil.runtime.credential.ClusterSecretProof;
+import dev.anvil.runtime.credential.ServiceCredential;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
@@ -37,10 +37,10 @@ class ReconnectBackoffLimiterIT {
 
     private static final Duration PERIOD = Duration.ofSeconds(30);
 
-    private final InProcessServerRegistry local = new InProcessServerRegistry();
+    private final InProcessServers inProcess = new InProcessServers();
     private final ServiceChannelFactory channels = new ServiceChannelFactory(
-            new ClusterSecretProof(ClusterSecret.of("the secret of a test cluster"), InstantSource.system()),
-            local,
+            new ServiceCredential(ClusterSecret.of("the secret of a test cluster"), InstantSource.system()),
+            inProcess,
             Optional.empty());
 
     @ParameterizedTest
@@ -75,7 +75,7 @@ class ReconnectBackoffLimiterIT {
     void channelToAnAliasFollowsItsAddresses() throws Exception {
         HostPort alias = new HostPort("alias", 1);
         AtomicInteger port = new AtomicInteger(1);
-        local.addAlias(alias, () -> List.of(new HostPort("127.0.0.1", port.get())));
+        inProcess.addAlias(alias, () -> List.of(new HostPort("127.0.0.1", port.get())));
         ManagedChannel channel = channels.open(alias);
         Server server = serve(0);
         try {

@@ -3,7 +3,7 @@ package dev.anvil.runtime.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.runtime.credential.ClusterSecret;
-import dev.anvil.runtime.credential.ClusterSecretProof;
+import dev.anvil.runtime.credential.ServiceCredential;
 import dev.anvil.runtime.setting.HostPort;
 import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
@@ -26,9 +26,9 @@ import org.junit.jupiter.api.Test;
 class ServiceChannelFactoryTest {
     private static final HostPort PUBLIC_ADDRESS = new HostPort("127.0.0.1", 5001);
 
-    private final InProcessServerRegistry servers = new InProcessServerRegistry();
+    private final InProcessServers servers = new InProcessServers();
     private final ServiceChannelFactory channels = new ServiceChannelFactory(
-            new ClusterSecretProof(ClusterSecret.of("a secret for this test only"), InstantSource.system()),
+            new ServiceCredential(ClusterSecret.of("a secret for this test only"), InstantSource.system()),
             servers,
             Optional.empty());
     private ManagedChannel data;

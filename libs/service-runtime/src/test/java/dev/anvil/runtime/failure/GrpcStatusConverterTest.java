@@ -39,7 +39,7 @@ class GrpcStatusConverterTest {
 
     /**
      * Many methods of the JDK throw it, also for unreadable rows. It is an error of the caller only if {@link
-     * IllegalArgumentExceptionTranslator} throws it.
+     * RequestArguments} throws it.
      */
     @Test
     void illegalArgumentExceptionIsLoggedAndNotSentToTheCaller() {
@@ -63,7 +63,7 @@ class GrpcStatusConverterTest {
 
     @Test
     void unreadableRequestIsInvalid() {
-        assertThatThrownBy(() -> IllegalArgumentExceptionTranslator.read("not a uuid", UUID::fromString))
+        assertThatThrownBy(() -> RequestArguments.read("not a uuid", UUID::fromString))
                 .isInstanceOfSatisfying(ServiceFailure.class, refusal -> {
                     assertThat(refusal.kind()).isEqualTo(Kind.INVALID);
                     assertThat(refusal.message()).contains("not a uuid");

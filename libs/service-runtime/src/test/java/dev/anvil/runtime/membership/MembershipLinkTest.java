@@ -26,13 +26,13 @@ class MembershipLinkTest {
             Duration.ofMillis(1),
             Duration.ofMillis(5));
 
-    private final FakeMember memberA = new FakeMember();
-    private final FakeMember memberB = new FakeMember();
+    private final FakeMembership peerA = new FakeMembership();
+    private final FakeMembership peerB = new FakeMembership();
     private final NodeAnnouncement self =
             new NodeAnnouncement(NodeId.create(), NodeRole.STORAGE, new HostPort("me", 3), "", List.of());
     private final MembershipLink link = new MembershipLink(
             List.of(A, B),
-            address -> address.equals(A) ? memberA.dial(address) : memberB.dial(address),
+            address -> address.equals(A) ? peerA.dial(address) : peerB.dial(address),
             () -> Optional.of(self),
             FAST);
 
@@ -44,22 +44,22 @@ class MembershipLinkTest {
     @Test
     void announcesPeriodically() {
         link.start();
-        memberA.push(view(1, false));
+        peerA.push(view(1, false));
 
-        await().until(() -> memberA.announced.size() >= 3);
+        await().until(() -> peerA.announced.size() >= 3);
 
-        assertThat(memberA.announced).containsOnly(self);
-        assertThat(memberB.dialled).isEmpty();
+        assertThat(peerA.announced).containsOnly(self);
+        assertThat(peerB.dialled).isEmpty();
     }
 
     @Test
     void notifiesListenersOfTheCurrentAndAllLaterViews() {
         link.start();
-        memberA.push(view(1, false));
+        peerA.push(view(1, false));
         await().until(() -> link.current().version() == 1);
         var seen = new CopyOnWriteArrayList<Long>();
         link.onView(view -> seen.add(view.version()));
-        memberA.push(view(2, false));
+        peerA.push(view(2, false));
 
         await().until(() -> seen.contains(2L));
 
@@ -70,11 +70,11 @@ class MembershipLinkTest {
     }
 
     @Test
-    void ignoresOlderViewsOfTheSameMember() {
+    void ignoresOlderViewsOfTheSamePeer() {
         link.start();
-        memberA.push(view(5, false));
-        memberA.push(view(4, false));
-        memberA.push(view(6, false));
+        peerA.push(view(5, false));
+        peerA.push(view(4, false));
+        peerA.push(view(6, false));
 
         await().until(() -> link.current().version() >= 6);
 
@@ -84,70 +84,70 @@ class MembershipLinkTest {
     }
 
     @Test
-    void switchesToAnotherMemberAndKeepsTheView() {
+    void switchesToAnotherPeerAndKeepsTheView() {
         link.start();
-        memberA.push(view(9, false));
+        peerA.push(view(9, false));
         await().until(() -> link.current().version() == 9);
 
-        memberA.breakWith(MemberConnectionException.broken("gone"));
-        await().until(() -> !memberB.announced.isEmpty());
+        peerA.breakWith(MembershipException.broken("gone"));
+        await().until(() -> !peerB.announced.isEmpty());
         assertThat(link.current().version()).isEqualTo(9);
 
-        // Versions of different members are independent, so a lower version of another member is accepted.
-        memberB.push(view(3, false));
+        // Versions of different peers are independent, so a lower version of another peer is accepted.
+        peerB.push(view(3, false));
         await().until(() -> link.current().version() == 3);
         assertThat(link.connectedTo()).contains(B);
     }
 
     @Test
-    void keepsTheCompleteViewWhileANewMemberIsSettling() {
+    void keepsTheCompleteViewWhileANewPeerIsSettling() {
         link.start();
-        memberA.push(view(9, false));
+        peerA.push(view(9, false));
         await().until(() -> link.current().version() == 9);
-        memberA.breakWith(MemberConnectionException.broken("gone"));
-        memberB.push(view(20, true));
+        peerA.breakWith(MembershipException.broken("gone"));
+        peerB.push(view(20, true));
         await().until(() -> link.connectedTo().equals(Optional.of(B)));
         assertThat(link.current().version()).isEqualTo(9);
 
-        memberB.push(view(21, false));
+        peerB.push(view(21, false));
 
         await().until(() -> link.current().version() == 21);
     }
 
     @Test
-    void acceptsTheFirstViewFromASettlingMember() {
+    void acceptsTheFirstViewFromASettlingPeer() {
         link.start();
-        memberA.push(view(1, true));
+        peerA.push(view(1, true));
         await().until(() -> link.current().version() == 1);
-        memberA.push(view(2, true));
+        peerA.push(view(2, true));
 
         await().until(() -> link.current().version() == 2);
     }
 
     @Test
     void retriesIndefinitelyAndReportsTheProblem() {
-        memberA.breakWith(MemberConnectionException.refused("ALREADY_EXISTS: stop the other one"));
-        memberB.breakWith(MemberConnectionException.refused("ALREADY_EXISTS: stop the other one"));
+        peerA.breakWith(MembershipException.refused("ALREADY_EXISTS: stop the other one"));
+        peerB.breakWith(MembershipException.refused("ALREADY_EXISTS: stop the other one"));
         link.start();
 
-        await().until(() -> memberA.dialled.size() > 5);
+        await().until(() -> peerA.dialled.size() > 5);
 
         assertThat(link.problem().orElseThrow())
                 .contains("rejected the registration")
                 .contains("stop the other one");
-        memberA.heal();
-        memberB.heal();
-        memberA.push(view(1, false));
-        memberB.push(view(1, false));
+        peerA.heal();
+        peerB.heal();
+        peerA.push(view(1, false));
+        peerB.push(view(1, false));
         await().until(() -> link.connectedTo().isPresent());
         assertThat(link.problem()).isEmpty();
     }
 
     @Test
-    void leavesASilentMember() {
+    void leavesASilentPeer() {
         link.start();
 
-        await().until(() -> !memberB.dialled.isEmpty());
+        await().until(() -> !peerB.dialled.isEmpty());
 
         assertThat(link.problem().orElseThrow()).contains("no data received");
     }
@@ -155,12 +155,12 @@ class MembershipLinkTest {
     @Test
     void closeDeregistersAndKeepsTheLastView() {
         link.start();
-        memberA.push(view(1, false));
+        peerA.push(view(1, false));
         await().until(() -> link.current().version() == 1);
 
         link.close();
 
-        assertThat(memberA.goodbyes).hasValue(1);
+        assertThat(peerA.goodbyes).hasValue(1);
         assertThat(link.current().version()).isEqualTo(1);
     }
 

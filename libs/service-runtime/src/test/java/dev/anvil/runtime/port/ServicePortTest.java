@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.anvil.runtime.credential.ClusterSecret;
-import dev.anvil.runtime.credential.ClusterSecretProof;
 import dev.anvil.runtime.credential.CredentialClientInterceptor;
+import dev.anvil.runtime.credential.ServiceCredential;
 import dev.anvil.runtime.memory.MemoryAccount;
 import dev.anvil.runtime.memory.MemoryArea;
 import dev.anvil.runtime.memory.MemoryBudget;
@@ -42,8 +42,8 @@ class ServicePortTest {
     private static final int CONNECTION_BYTES = 16 << 10;
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    private final ClusterSecretProof credential =
-            new ClusterSecretProof(ClusterSecret.of("a cluster secret that is long enough"), InstantSource.system());
+    private final ServiceCredential credential =
+            new ServiceCredential(ClusterSecret.of("a cluster secret that is long enough"), InstantSource.system());
     private final MemoryAccount memory =
             new MemoryBudget(1 << 30, 0).open("connections", MemoryArea.HEAP, CONNECTIONS * CONNECTION_BYTES);
     private final AtomicInteger callsOfGrpc = new AtomicInteger();
@@ -77,8 +77,8 @@ class ServicePortTest {
     @Test
     void callsWithoutTheClusterSecretDoNotReachGrpc() {
         assertThatThrownBy(() -> check(open())).satisfies(ServicePortTest::isRefusal);
-        ClusterSecretProof other =
-                new ClusterSecretProof(ClusterSecret.of("another secret that is long enough"), InstantSource.system());
+        ServiceCredential other =
+                new ServiceCredential(ClusterSecret.of("another secret that is long enough"), InstantSource.system());
         assertThatThrownBy(() -> check(open(other))).satisfies(ServicePortTest::isRefusal);
         assertThat(callsOfGrpc).hasValue(0);
     }
@@ -150,10 +150,10 @@ class ServicePortTest {
         assertThat(failure).hasMessageContaining("ANVIL_CLUSTER_SECRET");
     }
 
-    private ManagedChannel open(ClusterSecretProof... credentials) {
+    private ManagedChannel open(ServiceCredential... credentials) {
         NettyChannelBuilder builder =
                 NettyChannelBuilder.forAddress("127.0.0.1", server.getPort()).usePlaintext();
-        for (ClusterSecretProof used : credentials) {
+        for (ServiceCredential used : credentials) {
             builder.intercept(new CredentialClientInterceptor(used));
         }
         ManagedChannel channel = builder.build();

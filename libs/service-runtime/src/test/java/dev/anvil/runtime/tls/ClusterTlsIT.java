@@ -7,10 +7,10 @@ import static org.awaitility.Awaitility.await;
 import dev.anvil.admin.v1.ClusterView;
 import dev.anvil.admin.v1.GetViewRequest;
 import dev.anvil.membership.v1.MembershipServiceGrpc;
-import dev.anvil.runtime.channel.InProcessServerRegistry;
+import dev.anvil.runtime.channel.InProcessServers;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClusterSecret;
-import dev.anvil.runtime.credential.ClusterSecretProof;
+import dev.anvil.runtime.credential.ServiceCredential;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.testkit.Level;
@@ -122,9 +122,7 @@ class ClusterTlsIT {
         HostPort address = new HostPort(
                 "127.0.0.1", service.getBean(GrpcServerLifecycle.class).getPort());
         ServiceChannelFactory opener = new ServiceChannelFactory(
-                new ClusterSecretProof(ClusterSecret.of(SECRET), InstantSource.system()),
-                new InProcessServerRegistry(),
-                tls);
+                new ServiceCredential(ClusterSecret.of(SECRET), InstantSource.system()), new InProcessServers(), tls);
         ManagedChannel channel = opener.open(java.util.Collections.nCopies(addresses, address));
         channels.add(channel);
         return channel;

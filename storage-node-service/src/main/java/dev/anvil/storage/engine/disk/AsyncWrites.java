@@ -23,10 +23,10 @@ final class AsyncWrites {
             Thread.ofPlatform().daemon().name("write-behind-", 1).factory());
 
     private final DirectWriter direct;
-    private final DirectWriteBufferPool staging;
+    private final StagingBuffers staging;
     private final Deque<CompletableFuture<Void>> running = new ArrayDeque<>();
 
-    AsyncWrites(DirectWriter direct, DirectWriteBufferPool staging) {
+    AsyncWrites(DirectWriter direct, StagingBuffers staging) {
         this.direct = direct;
         this.staging = staging;
     }

@@ -85,16 +85,16 @@ final class ChannelFile implements DriveFile {
      * Writes everything up to the last whole block directly, if that is worthwhile. Returns the end of the written
      * data.
      */
-    private long writeWholeBlocks(DirectWriter blocks, long position, long end, BufferSequence bytes)
+    private long writeWholeBlocks(DirectWriter direct, long position, long end, BufferSequence bytes)
             throws IOException {
-        int blockBytes = blocks.blockBytes();
+        int blockBytes = direct.blockBytes();
         long from = roundUp(Math.max(position, cachedUpTo), blockBytes);
         long upTo = end - end % blockBytes;
         if (upTo - from < MIN_DIRECT_BYTES) {
             return position;
         }
         writeCached(position, from, bytes.take((int) (from - position)));
-        blocks.write(from, upTo - from, bytes);
+        direct.write(from, upTo - from, bytes);
         return upTo;
     }
 

@@ -11,19 +11,19 @@ import org.jspecify.annotations.Nullable;
 /** Reads whole blocks of a file directly from the drive, bypassing the page cache. */
 final class DirectReader implements ReadableFile {
     private final FileChannel channel;
-    private final DirectWriteBufferPool staging;
+    private final StagingBuffers staging;
     private final int blockBytes;
 
-    private DirectReader(FileChannel channel, DirectWriteBufferPool staging, int blockBytes) {
+    private DirectReader(FileChannel channel, StagingBuffers staging, int blockBytes) {
         this.channel = channel;
         this.staging = staging;
         this.blockBytes = blockBytes;
     }
 
     /** Returns null if the file system does not support direct reads. */
-    static @Nullable DirectReader open(Path file, DirectWriteBufferPool staging) throws IOException {
+    static @Nullable DirectReader open(Path file, StagingBuffers staging) throws IOException {
         int blockBytes = DirectWriter.blockBytes(file);
-        if (DirectWriteBufferPool.BYTES % blockBytes != 0) {
+        if (StagingBuffers.BYTES % blockBytes != 0) {
             return null;
         }
         try {

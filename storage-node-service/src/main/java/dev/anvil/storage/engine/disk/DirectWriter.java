@@ -18,19 +18,19 @@ final class DirectWriter implements AutoCloseable {
     private static final long SECTOR_BYTES = 4096;
 
     private final FileChannel channel;
-    private final DirectWriteBufferPool staging;
+    private final StagingBuffers staging;
     private final int blockBytes;
 
-    private DirectWriter(FileChannel channel, DirectWriteBufferPool staging, int blockBytes) {
+    private DirectWriter(FileChannel channel, StagingBuffers staging, int blockBytes) {
         this.channel = channel;
         this.staging = staging;
         this.blockBytes = blockBytes;
     }
 
     /** Returns null if the file system does not support direct writes. */
-    static @Nullable DirectWriter open(Path file, DirectWriteBufferPool staging) throws IOException {
+    static @Nullable DirectWriter open(Path file, StagingBuffers staging) throws IOException {
         int blockBytes = blockBytes(file);
-        if (DirectWriteBufferPool.BYTES % blockBytes != 0) {
+        if (StagingBuffers.BYTES % blockBytes != 0) {
             return null;
         }
         try {

@@ -14,30 +14,30 @@ public final class DriveProbe {
     private DriveProbe() {}
 
     /** @throws IOException if the drive does not work */
-    public static void run(DriveDirectory disk) throws IOException {
+    public static void run(DriveDirectory directory) throws IOException {
         // The file exists if a process was killed during an earlier probe.
-        disk.delete(NAME);
+        directory.delete(NAME);
         try {
-            write(disk);
-            read(disk);
+            write(directory);
+            read(directory);
         } catch (DiskFullException _) {
             // A full drive works.
             return;
         } finally {
-            disk.delete(NAME);
+            directory.delete(NAME);
         }
     }
 
-    private static void write(DriveDirectory disk) throws IOException {
-        try (DriveFile file = disk.create(NAME)) {
+    private static void write(DriveDirectory directory) throws IOException {
+        try (DriveFile file = directory.create(NAME)) {
             file.write(0, ByteBuffer.allocate(BYTES));
             file.sync();
         }
     }
 
-    private static void read(DriveDirectory disk) throws IOException {
+    private static void read(DriveDirectory directory) throws IOException {
         ByteBuffer buffer = ByteBuffer.allocate(BYTES);
-        try (ReadableFile stored = disk.openUncached(NAME)) {
+        try (ReadableFile stored = directory.openUncached(NAME)) {
             stored.read(0, buffer);
         }
         if (buffer.hasRemaining()) {

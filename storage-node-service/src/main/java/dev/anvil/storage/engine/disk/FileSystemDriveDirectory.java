@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
 
 /** A {@link DriveDirectory} in a folder of a file system. */
 public final class FileSystemDriveDirectory implements DriveDirectory {
-    public static final long DIRECT_READ_BYTES = DirectWriteBufferPool.BYTES;
+    public static final long DIRECT_READ_BYTES = StagingBuffers.BYTES;
 
     /** One buffer is filled, three are written, and one contains zeros. */
-    public static final long DIRECT_WRITE_BYTES = 5L * DirectWriteBufferPool.BYTES;
+    public static final long DIRECT_WRITE_BYTES = 5L * StagingBuffers.BYTES;
 
     /** What bypasses the page cache, if the file system supports it. */
     public enum DirectIo {
@@ -36,7 +36,7 @@ public final class FileSystemDriveDirectory implements DriveDirectory {
     private final DirectIo directIo;
     private volatile int driveCount;
     private final SharedFileSystemSpace space;
-    private final DirectWriteBufferPool staging = new DirectWriteBufferPool();
+    private final StagingBuffers staging = new StagingBuffers();
     private volatile @Nullable FileStore fileStore;
 
     /**

@@ -22,11 +22,11 @@ public final class SharedFileSystemSpace {
      * Reserves bytes for new shards. Returns false if only the reserve is left. Does not query the file system in every
      * call.
      */
-    public synchronized boolean spend(long bytes, DriveDirectory disk, long reserveBytes) throws IOException {
+    public synchronized boolean spend(long bytes, DriveDirectory directory, long reserveBytes) throws IOException {
         if (spendable < bytes) {
             // Other processes write to the same file system, so only a part of the free space is assumed to be
             // available.
-            spendable = Math.min(QUERY_EVERY_BYTES, disk.usableBytes() - reserveBytes);
+            spendable = Math.min(QUERY_EVERY_BYTES, directory.usableBytes() - reserveBytes);
         }
         if (spendable < bytes) {
             return false;
@@ -36,8 +36,8 @@ public final class SharedFileSystemSpace {
     }
 
     /** How many bytes the copies of a compaction may take until the original segments are deleted. */
-    public static long availableForCompaction(DriveDirectory disk, long reserveBytes) throws IOException {
-        return disk.usableBytes() - reserveBytes / 4;
+    public static long availableForCompaction(DriveDirectory directory, long reserveBytes) throws IOException {
+        return directory.usableBytes() - reserveBytes / 4;
     }
 
     /**

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class WriteCombiningFile implements DriveFile {
     private final ChannelFile file;
     private final DirectWriter direct;
-    private final DirectWriteBufferPool staging;
+    private final StagingBuffers staging;
     private final long preallocatedUpTo;
 
     /**
@@ -47,7 +47,7 @@ final class WriteCombiningFile implements DriveFile {
     private boolean released;
 
     /** @param file closes the direct channel too when it is complete */
-    WriteCombiningFile(ChannelFile file, DirectWriter direct, DirectWriteBufferPool staging) throws IOException {
+    WriteCombiningFile(ChannelFile file, DirectWriter direct, StagingBuffers staging) throws IOException {
         this.file = file;
         this.direct = direct;
         this.staging = staging;

@@ -125,16 +125,16 @@ class FileSystemDriveDirectoryTest {
     @Test
     @RunsIn(Level.CI)
     void overwritesWithoutReadingFirst() throws Exception {
-        FileSystemDriveDirectory disk =
+        FileSystemDriveDirectory directory =
                 new FileSystemDriveDirectory(folder, DirectIo.READS_AND_WRITES, 1, new SharedFileSystemSpace());
-        try (DriveFile file = disk.create("spare")) {
+        try (DriveFile file = directory.create("spare")) {
             file.write(0, ByteBuffer.allocateDirect(4 << 20));
             file.sync();
         }
         assumeTrue(cachedOf("spare") == 0, "the file system has no writes past the page cache");
         byte[] bytes = new byte[5_000];
         Arrays.fill(bytes, (byte) 7);
-        try (DriveFile file = disk.reopen("spare")) {
+        try (DriveFile file = directory.reopen("spare")) {
             long before = bytesReadFromDrives();
             for (int i = 0; i < 200; i++) {
                 file.write(i * 5_000L, ByteBuffer.wrap(bytes));
@@ -152,9 +152,9 @@ class FileSystemDriveDirectoryTest {
     @Test
     @RunsIn(Level.CI)
     void allocatedFileHasItsSpaceBeforeItIsWritten() throws Exception {
-        FileSystemDriveDirectory disk =
+        FileSystemDriveDirectory directory =
                 new FileSystemDriveDirectory(folder, DirectIo.READS_AND_WRITES, 1, new SharedFileSystemSpace());
-        assumeTrue(disk.allocate("allocated", 4 << 20), "the file system cannot allocate space");
+        assumeTrue(directory.allocate("allocated", 4 << 20), "the file system cannot allocate space");
         assertThat(numberFrom("stat --format %b '" + folder.resolve("allocated") + "'"))
                 .as("blocks of 512 bytes")
                 .isGreaterThanOrEqualTo((4 << 20) / 512);
@@ -164,10 +164,10 @@ class FileSystemDriveDirectoryTest {
     @Test
     @RunsIn(Level.CI)
     void fileThatIsLargerThanTheFileSystemIsNotCreated() throws Exception {
-        FileSystemDriveDirectory disk =
+        FileSystemDriveDirectory directory =
                 new FileSystemDriveDirectory(folder, DirectIo.READS_AND_WRITES, 1, new SharedFileSystemSpace());
-        assertThat(disk.allocate("allocated", 1L << 60)).isFalse();
-        assertThat(disk.list()).isEmpty();
+        assertThat(directory.allocate("allocated", 1L << 60)).isFalse();
+        assertThat(directory.list()).isEmpty();
     }
 
     @Test
@@ -203,7 +203,7 @@ class FileSystemDriveDirectoryTest {
     void largeWritesBypassThePageCache() throws Exception {
         Path file = folder.resolve("file");
         Files.createFile(file);
-        try (DirectWriter direct = DirectWriter.open(file, new DirectWriteBufferPool())) {
+        try (DirectWriter direct = DirectWriter.open(file, new StagingBuffers())) {
             assumeTrue(direct != null, "the file system of " + folder + " has no writes past the page cache");
         }
         assertThat(cachedAfterWriting(true)).isLessThan(1 << 20);

@@ -139,13 +139,12 @@ class WriteCombiningFileTest {
     /** Data that is written in the background has no waiting writer, so its loss must be reported by the next sync. */
     @Test
     void syncFailsAfterALostBackgroundWrite() throws IOException {
-        ByteBuffer bytes = ByteBuffer.allocate(DirectWriteBufferPool.BYTES + 1);
+        ByteBuffer bytes = ByteBuffer.allocate(StagingBuffers.BYTES + 1);
         direct.close();
         file.write(0, bytes);
         assertThatThrownBy(file::sync).isInstanceOf(IOException.class);
         assertThatThrownBy(file::sync).isInstanceOf(IOException.class).hasMessageContaining("lost");
-        assertThatThrownBy(() ->
-                        file.write(DirectWriteBufferPool.BYTES + 1, ByteBuffer.allocate(DirectWriteBufferPool.BYTES)))
+        assertThatThrownBy(() -> file.write(StagingBuffers.BYTES + 1, ByteBuffer.allocate(StagingBuffers.BYTES)))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("lost");
         file.close();
@@ -155,7 +154,7 @@ class WriteCombiningFileTest {
     @Test
     void syncFailsAfterAnOutOfMemoryError() throws IOException {
         staging.max = staging.taken;
-        assertThatThrownBy(() -> file.write(0, ByteBuffer.allocate(DirectWriteBufferPool.BYTES + 1)))
+        assertThatThrownBy(() -> file.write(0, ByteBuffer.allocate(StagingBuffers.BYTES + 1)))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("no memory");
         staging.max = Integer.MAX_VALUE;
@@ -173,7 +172,7 @@ class WriteCombiningFileTest {
         file.close();
     }
 
-    private static final class ScarceStaging extends DirectWriteBufferPool {
+    private static final class ScarceStaging extends StagingBuffers {
         private int taken;
         private int max = Integer.MAX_VALUE;
 

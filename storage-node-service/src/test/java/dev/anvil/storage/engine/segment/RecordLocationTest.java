@@ -2,7 +2,7 @@ package dev.anvil.storage.engine.segment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.storage.engine.ShardUnitData;
+import dev.anvil.storage.engine.UnitData;
 import org.junit.jupiter.api.Test;
 
 class RecordLocationTest {
@@ -20,6 +20,6 @@ class RecordLocationTest {
 
     @Test
     void packsTheLargestRecord() {
-        assertThat(RecordHeader.recordSize(ShardUnitData.MAX_BYTES)).isLessThanOrEqualTo(RecordLocation.MAX_SIZE);
+        assertThat(RecordHeader.recordSize(UnitData.MAX_BYTES)).isLessThanOrEqualTo(RecordLocation.MAX_SIZE);
     }
 }

@@ -345,10 +345,7 @@ public final class CompareStoresCommand implements Callable<Integer> {
             return results;
         }
         S3BenchmarkCommand.Load load = new S3BenchmarkCommand.Load(
-                SizeAndDurationParser.bytes(group.size()),
-                group.clients(),
-                SizeAndDurationParser.duration(duration),
-                group.keys());
+                QuantityParser.bytes(group.size()), group.clients(), QuantityParser.duration(duration), group.keys());
         try (S3Session session = new S3Session(store)) {
             WorkloadRunner runner = new WorkloadRunner(session, load, null);
             runner.prepare(selected);

@@ -117,9 +117,8 @@ public final class S3BenchmarkCommand implements Callable<Integer> {
         if (existing && (objects < 1 || !workloads.stream().allMatch(Workload::canKeepExistingObjects))) {
             throw usage("--existing needs --objects, and one of the workloads put, get, head, list and delete");
         }
-        long bytes = parsed("--size", size, SizeAndDurationParser::bytes);
-        Load load =
-                new Load(bytes, clients, parsed("--duration", duration, SizeAndDurationParser::duration), keys(bytes));
+        long bytes = parsed("--size", size, QuantityParser::bytes);
+        Load load = new Load(bytes, clients, parsed("--duration", duration, QuantityParser::duration), keys(bytes));
         PrintWriter out = commandLine().getOut();
         List<WorkloadResult> results = new ArrayList<>();
         try (S3Session session = new S3Session(target)) {

@@ -1,9 +1,9 @@
 package dev.anvil.cluster.peer;
 
-import dev.anvil.runtime.channel.InProcessServerRegistry;
+import dev.anvil.runtime.channel.InProcessServers;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClusterSecret;
-import dev.anvil.runtime.credential.ClusterSecretProof;
+import dev.anvil.runtime.credential.ServiceCredential;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.storage.v1.DescribeDrivesRequest;
 import dev.anvil.storage.v1.DriveStatus;
@@ -19,8 +19,8 @@ public final class DriveStates implements AutoCloseable {
     private final ManagedChannel channel;
 
     public DriveStates(String address, String clusterSecret) {
-        ClusterSecretProof credential = new ClusterSecretProof(ClusterSecret.of(clusterSecret), InstantSource.system());
-        channel = new ServiceChannelFactory(credential, new InProcessServerRegistry(), Optional.empty())
+        ServiceCredential credential = new ServiceCredential(ClusterSecret.of(clusterSecret), InstantSource.system());
+        channel = new ServiceChannelFactory(credential, new InProcessServers(), Optional.empty())
                 .open(HostPort.parse("storage-node", address));
     }
 

@@ -126,7 +126,7 @@ public final class OperatorChanges implements AutoCloseable {
     public Map<String, List<String>> makeAll(long task) {
         Map<String, Runnable> changes = new LinkedHashMap<>();
         regionsAndTenants(changes);
-        apps(changes);
+        users(changes);
         buckets(changes);
         identityProviders(changes);
         changes.put(
@@ -215,7 +215,7 @@ public final class OperatorChanges implements AutoCloseable {
                         .build()));
     }
 
-    private void apps(Map<String, Runnable> changes) {
+    private void users(Map<String, Runnable> changes) {
         changes.put(
                 "CreateApp",
                 () -> admin.createApp(CreateAppRequest.newBuilder()

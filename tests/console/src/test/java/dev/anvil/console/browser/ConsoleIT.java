@@ -42,7 +42,7 @@ import dev.anvil.client.Listings;
 import dev.anvil.client.ShortPolicies;
 import dev.anvil.console.ConsoleApplication;
 import dev.anvil.console.bucket.BucketSettingDocument;
-import dev.anvil.model.AppPolicy;
+import dev.anvil.model.ShortPolicy;
 import dev.anvil.runtime.setting.PostgresUrl;
 import dev.anvil.testkit.AddressLock;
 import dev.anvil.testkit.Level;
@@ -1556,7 +1556,7 @@ class ConsoleIT {
                     .grantPolicy(PolicyRequest.newBuilder()
                             .setTenant("research")
                             .setApp("analyst")
-                            .setPolicy(ShortPolicies.message(AppPolicy.parse("object:delete|samples/*")))
+                            .setPolicy(ShortPolicies.message(ShortPolicy.parse("object:delete|samples/*")))
                             .build());
         }
         page.reload();
@@ -1738,7 +1738,7 @@ class ConsoleIT {
                             .setName(name)
                             .setAdminRole(role)
                             .addAllPolicies(List.of(policies).stream()
-                                    .map(AppPolicy::parse)
+                                    .map(ShortPolicy::parse)
                                     .map(ShortPolicies::message)
                                     .toList())
                             .build());

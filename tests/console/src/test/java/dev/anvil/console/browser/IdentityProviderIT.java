@@ -16,7 +16,7 @@ import dev.anvil.admin.v1.CreateIdentityProviderRequest;
 import dev.anvil.admin.v1.CreateTenantRequest;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.ShortPolicies;
-import dev.anvil.model.AppPolicy;
+import dev.anvil.model.ShortPolicy;
 import dev.anvil.testkit.AddressLock;
 import dev.anvil.testkit.Checkout;
 import dev.anvil.testkit.FreePorts;
@@ -186,7 +186,7 @@ class IdentityProviderIT {
                             .setTenant("staff")
                             .setName("owner")
                             .setAdminRole(AdminRole.ADMIN_ROLE_NONE)
-                            .addPolicies(ShortPolicies.message(AppPolicy.parse("*|*")))
+                            .addPolicies(ShortPolicies.message(ShortPolicy.parse("*|*")))
                             .build());
         }
         String provider = URI.create(issuer).getAuthority() + URI.create(issuer).getPath();

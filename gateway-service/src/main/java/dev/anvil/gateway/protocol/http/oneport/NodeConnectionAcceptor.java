@@ -34,18 +34,18 @@ final class NodeConnectionAcceptor {
     private final Supplier<Optional<InetSocketAddress>> server;
     private final UnverifiedConnectionLimiter handshakes = new UnverifiedConnectionLimiter(MAX_HANDSHAKES);
 
-    NodeConnectionAcceptor(InterNodeRelayTarget port) {
+    NodeConnectionAcceptor(InterNodeRelayTarget relayTarget) {
         try {
-            this.context = GrpcSslContexts.configure(
-                            SslContextBuilder.forServer(port.tls().managers().getKeyManagerFactory()))
+            this.context = GrpcSslContexts.configure(SslContextBuilder.forServer(
+                            relayTarget.tls().managers().getKeyManagerFactory()))
                     .option(OpenSslContextOption.GROUPS, KEY_EXCHANGES)
-                    .trustManager(port.tls().managers().getTrustManagerFactory())
+                    .trustManager(relayTarget.tls().managers().getTrustManagerFactory())
                     .clientAuth(ClientAuth.REQUIRE)
                     .build();
         } catch (SSLException e) {
             throw new IllegalStateException("invalid certificate for connections between nodes", e);
         }
-        this.server = port.server();
+        this.server = relayTarget.server();
     }
 
     /** Returns the handler for a new connection, which is closed if the client has no certificate of the cluster. */

@@ -27,11 +27,11 @@ public final class RequestedAclResolver {
     private static final int MAX_DOCUMENT_BYTES = 256 * 1024;
 
     private final GranteeLookup grantees;
-    private final S3RequestAuthorizer access;
+    private final S3RequestAuthorizer authorizer;
 
-    RequestedAclResolver(TenantSource tenants, S3RequestAuthorizer access) {
+    RequestedAclResolver(TenantSource tenants, S3RequestAuthorizer authorizer) {
         this.grantees = new GranteeLookup(tenants);
-        this.access = access;
+        this.authorizer = authorizer;
     }
 
     /**
@@ -39,7 +39,7 @@ public final class RequestedAclResolver {
      * private, which is the usual case.
      */
     public @Nullable String ofNewObject(S3RequestContext context, Bucket bucket) {
-        BucketAccessControl accessControl = access.accessControlOf(bucket);
+        BucketAccessControl accessControl = authorizer.accessControlOf(bucket);
         Optional<AclHeaders> aclHeaders = AclHeaders.of(context.headers());
         if (accessControl.ignoresAcls()) {
             aclHeaders.ifPresent(RequestedAclResolver::requireBucketOwnerFullControl);
@@ -64,15 +64,15 @@ public final class RequestedAclResolver {
                 && aclHeaders
                         .filter(headers -> headers.canned() == CannedAcl.BUCKET_OWNER_FULL_CONTROL)
                         .isPresent();
-        return caller instanceof Caller.App app
+        return caller instanceof Caller.User user
                         && !assignedToBucketOwner
-                        && !app.tenant().canonicalId().equals(bucketOwner.id())
-                ? GranteeLookup.user(app.tenant())
+                        && !user.tenant().canonicalId().equals(bucketOwner.id())
+                ? GranteeLookup.user(user.tenant())
                 : bucketOwner;
     }
 
     public Acl ofObject(S3RequestContext context, Bucket bucket, @Nullable Acl current) {
-        BucketAccessControl accessControl = access.accessControlOf(bucket);
+        BucketAccessControl accessControl = authorizer.accessControlOf(bucket);
         Grantee.User bucketOwner = BucketAccessControl.owner(bucket);
         if (accessControl.ignoresAcls()) {
             AclHeaders.of(context.headers())
@@ -85,7 +85,7 @@ public final class RequestedAclResolver {
     }
 
     public Acl ofBucket(S3RequestContext context, Bucket bucket) {
-        BucketAccessControl accessControl = access.accessControlOf(bucket);
+        BucketAccessControl accessControl = authorizer.accessControlOf(bucket);
         if (accessControl.ignoresAcls()) {
             throw notSupported();
         }

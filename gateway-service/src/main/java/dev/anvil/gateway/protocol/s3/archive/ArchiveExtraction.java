@@ -71,12 +71,12 @@ public final class ArchiveExtraction {
 
     private final ObjectPut puts;
     private final RequestedAclResolver acls;
-    private final S3RequestAuthorizer access;
+    private final S3RequestAuthorizer authorizer;
 
-    ArchiveExtraction(ObjectPut puts, RequestedAclResolver acls, S3RequestAuthorizer access) {
+    ArchiveExtraction(ObjectPut puts, RequestedAclResolver acls, S3RequestAuthorizer authorizer) {
         this.puts = puts;
         this.acls = acls;
-        this.access = access;
+        this.authorizer = authorizer;
     }
 
     /** The replica of an object with this metadata is an ordinary object. */
@@ -145,9 +145,9 @@ public final class ArchiveExtraction {
                 ObjectKey key = keyOf(request.bucket(), prefix + file.name());
                 // The headers of the request can need further permissions for each key.
                 S3Request.OfObject put = new S3Request.OfObject(context, request.bucket(), key);
-                access.authorize(put);
+                authorizer.authorize(put);
                 ObjectPut.Admitted object = puts.admit(
-                        access.requester(put),
+                        authorizer.requester(put),
                         newObject(put, shared.with(headersOf(file))),
                         OptionalLong.of(file.size()));
                 // The last of several files with the same name must be stored last.

@@ -11,7 +11,7 @@ import dev.anvil.catalogue.bucket.NewBucket;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.catalogue.listing.ListQuery;
 import dev.anvil.gateway.backend.cache.BucketLookup;
-import dev.anvil.gateway.backend.cache.CatalogueChangeListeners;
+import dev.anvil.gateway.backend.cache.InvalidationListeners;
 import dev.anvil.gateway.backend.catalogue.BucketCatalogue;
 import dev.anvil.gateway.backend.catalogue.BucketPage;
 import dev.anvil.gateway.operation.bucket.BucketObjectLock;
@@ -60,8 +60,8 @@ final class BucketOperations implements S3OperationProvider {
     private final BucketLookup lookup;
     private final RegionName region;
     private final AnyRegionSetting anyRegion;
-    private final CatalogueChangeListeners listeners;
-    private final S3RequestAuthorizer access;
+    private final InvalidationListeners listeners;
+    private final S3RequestAuthorizer authorizer;
     private final RequestedAclResolver acls;
     private final ObjectCatalogue objects;
 
@@ -70,8 +70,8 @@ final class BucketOperations implements S3OperationProvider {
             BucketLookup lookup,
             RegionName region,
             AnyRegionSetting anyRegion,
-            CatalogueChangeListeners listeners,
-            S3RequestAuthorizer access,
+            InvalidationListeners listeners,
+            S3RequestAuthorizer authorizer,
             RequestedAclResolver acls,
             ObjectCatalogue objects) {
         this.buckets = buckets;
@@ -79,7 +79,7 @@ final class BucketOperations implements S3OperationProvider {
         this.region = region;
         this.anyRegion = anyRegion;
         this.listeners = listeners;
-        this.access = access;
+        this.authorizer = authorizer;
         this.acls = acls;
         this.objects = objects;
     }
@@ -100,19 +100,19 @@ final class BucketOperations implements S3OperationProvider {
      */
     private S3Response list(S3Request.OfAccount request) {
         S3RequestContext context = request.context();
-        Caller.App app = context.app();
+        Caller.User user = context.user();
         int limit = NumberParameter.of(context, "max-buckets", 1, MAX_BUCKETS).orElse(MAX_BUCKETS);
         String prefix = context.parameter("prefix").orElse("");
         String after = context.parameter("continuation-token")
                 .map(PageTokenCodec::decode)
                 .orElse("");
-        boolean all = access.mayListAllBuckets(context);
-        Predicate<Bucket> isVisible = access.visibleBuckets(context, all);
+        boolean all = authorizer.mayListAllBuckets(context);
+        Predicate<Bucket> isVisible = authorizer.visibleBuckets(context, all);
         List<ListedBucket> visible = new ArrayList<>();
         BucketPage page;
         do {
             page = buckets.list(
-                    app.tenant().id(),
+                    user.tenant().id(),
                     prefix,
                     after,
                     all ? Math.min(limit + 1, BUCKETS_PER_CATALOGUE_PAGE) : BUCKETS_PER_CATALOGUE_PAGE);
@@ -129,17 +129,17 @@ final class BucketOperations implements S3OperationProvider {
             throw new S3ErrorException(S3ErrorCode.ACCESS_DENIED);
         }
         List<ListedBucket> listed = visible.subList(0, Math.min(limit, visible.size()));
-        return S3Response.ok().xml(xml -> write(xml, app, prefix, listed, visible.size() > limit));
+        return S3Response.ok().xml(xml -> write(xml, user, prefix, listed, visible.size() > limit));
     }
 
     /** The part of a bucket that is kept until the response is sent, because a response lists up to 10,000. */
     private record ListedBucket(String name, Instant created, String region) {}
 
-    private static void write(XmlWriter xml, Caller.App app, String prefix, List<ListedBucket> listed, boolean more) {
+    private static void write(XmlWriter xml, Caller.User user, String prefix, List<ListedBucket> listed, boolean more) {
         xml.openRoot("ListAllMyBucketsResult");
         xml.open("Owner")
-                .element("ID", app.tenant().canonicalId())
-                .element("DisplayName", app.tenant().displayName())
+                .element("ID", user.tenant().canonicalId())
+                .element("DisplayName", user.tenant().displayName())
                 .close();
         xml.open("Buckets");
         for (ListedBucket bucket : listed) {
@@ -171,7 +171,7 @@ final class BucketOperations implements S3OperationProvider {
         CriticalHeaders.requireRead(context);
         try {
             buckets.create(
-                    new NewBucket(request.name(), context.app().tenant().id(), region, BucketSetting.byName(settings)),
+                    new NewBucket(request.name(), context.user().tenant().id(), region, BucketSetting.byName(settings)),
                     context.caller().description());
         } catch (ServiceFailure e) {
             // In us-east-1, creating one's own bucket again succeeds, and older clients rely on it. Clients that
@@ -209,7 +209,7 @@ final class BucketOperations implements S3OperationProvider {
     private Map<BucketSetting, String> settings(S3RequestContext context) {
         Map<BucketSetting, String> settings = new EnumMap<>(BucketSetting.class);
         settings.putAll(RequestedOwnership.of(context));
-        acls.ofNewBucket(context, context.app().tenant(), RequestedOwnership.ownership(context))
+        acls.ofNewBucket(context, context.user().tenant(), RequestedOwnership.ownership(context))
                 .ifPresent(acl -> settings.put(BucketSetting.ACL, AclJsonCodec.encode(acl)));
         if (context.header("x-amz-bucket-object-lock-enabled")
                 .filter("true"::equalsIgnoreCase)

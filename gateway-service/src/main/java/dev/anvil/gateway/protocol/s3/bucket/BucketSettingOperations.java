@@ -3,7 +3,7 @@ package dev.anvil.gateway.protocol.s3.bucket;
 import static dev.anvil.gateway.protocol.s3.S3OperationHandler.onBucket;
 
 import dev.anvil.catalogue.bucket.BucketSetting;
-import dev.anvil.gateway.operation.encryption.ObjectDataKeyFactory;
+import dev.anvil.gateway.operation.encryption.DataKeyFactory;
 import dev.anvil.gateway.protocol.s3.S3Operation;
 import dev.anvil.gateway.protocol.s3.S3OperationHandler;
 import dev.anvil.gateway.protocol.s3.S3OperationProvider;
@@ -33,7 +33,7 @@ final class BucketSettingOperations implements S3OperationProvider {
     private final List<Document> documents;
     private final BucketSettingStore settings;
 
-    BucketSettingOperations(BucketSettingStore settings, ObjectDataKeyFactory keys) {
+    BucketSettingOperations(BucketSettingStore settings, DataKeyFactory dataKeys) {
         this.settings = settings;
         this.documents = List.of(
                 new Document(
@@ -77,7 +77,7 @@ final class BucketSettingOperations implements S3OperationProvider {
                         S3Operation.PUT_BUCKET_ENCRYPTION,
                         S3Operation.DELETE_BUCKET_ENCRYPTION,
                         S3ErrorCode.SERVER_SIDE_ENCRYPTION_CONFIGURATION_NOT_FOUND,
-                        new EncryptionValidator(keys)));
+                        new EncryptionValidator(dataKeys)));
     }
 
     @Override

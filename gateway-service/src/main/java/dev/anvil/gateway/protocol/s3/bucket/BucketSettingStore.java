@@ -3,7 +3,7 @@ package dev.anvil.gateway.protocol.s3.bucket;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.gateway.backend.cache.BucketLookup;
-import dev.anvil.gateway.backend.cache.CatalogueChangeListeners;
+import dev.anvil.gateway.backend.cache.InvalidationListeners;
 import dev.anvil.gateway.backend.catalogue.BucketCatalogue;
 import dev.anvil.gateway.protocol.s3.S3Request;
 import dev.anvil.runtime.failure.RefusalReason;
@@ -34,9 +34,9 @@ final class BucketSettingStore {
 
     private final BucketCatalogue buckets;
     private final BucketLookup lookup;
-    private final CatalogueChangeListeners listeners;
+    private final InvalidationListeners listeners;
 
-    BucketSettingStore(BucketCatalogue buckets, BucketLookup lookup, CatalogueChangeListeners listeners) {
+    BucketSettingStore(BucketCatalogue buckets, BucketLookup lookup, InvalidationListeners listeners) {
         this.buckets = buckets;
         this.lookup = lookup;
         this.listeners = listeners;

@@ -7,7 +7,7 @@ import dev.anvil.gateway.backend.cache.BucketLookup;
 import dev.anvil.gateway.background.event.NotificationRules;
 import dev.anvil.gateway.background.event.WebhookRegistry;
 import dev.anvil.gateway.operation.bucket.BucketObjectLock;
-import dev.anvil.gateway.operation.encryption.ObjectDataKeyFactory;
+import dev.anvil.gateway.operation.encryption.DataKeyFactory;
 import dev.anvil.gateway.protocol.s3.logging.BucketLoggingTarget;
 import dev.anvil.gateway.security.acl.Acl;
 import dev.anvil.gateway.security.acl.AclJsonCodec;
@@ -64,8 +64,8 @@ public final class BucketSettingsCheck {
     private final WebhookRegistry webhooks;
     private final BucketLookup buckets;
 
-    BucketSettingsCheck(ObjectDataKeyFactory keys, WebhookRegistry webhooks, BucketLookup buckets) {
-        this.encryption = new EncryptionValidator(keys);
+    BucketSettingsCheck(DataKeyFactory dataKeys, WebhookRegistry webhooks, BucketLookup buckets) {
+        this.encryption = new EncryptionValidator(dataKeys);
         this.webhooks = webhooks;
         this.buckets = buckets;
     }

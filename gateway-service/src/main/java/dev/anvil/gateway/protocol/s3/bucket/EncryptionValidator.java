@@ -2,15 +2,15 @@ package dev.anvil.gateway.protocol.s3.bucket;
 
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.operation.bucket.BucketEncryption;
-import dev.anvil.gateway.operation.encryption.ObjectDataKeyFactory;
+import dev.anvil.gateway.operation.encryption.DataKeyFactory;
 import java.nio.charset.StandardCharsets;
 
 /** Validates the default encryption of a bucket. */
 final class EncryptionValidator implements BucketSettingValidator {
-    private final ObjectDataKeyFactory keys;
+    private final DataKeyFactory dataKeys;
 
-    EncryptionValidator(ObjectDataKeyFactory keys) {
-        this.keys = keys;
+    EncryptionValidator(DataKeyFactory dataKeys) {
+        this.dataKeys = dataKeys;
     }
 
     @Override
@@ -23,6 +23,6 @@ final class EncryptionValidator implements BucketSettingValidator {
     public void checkFor(Bucket bucket, String normalized) {
         BucketEncryption.parse(normalized.getBytes(StandardCharsets.UTF_8))
                 .byDefault()
-                .ifPresent(encryption -> encryption.check(keys, bucket));
+                .ifPresent(encryption -> encryption.check(dataKeys, bucket));
     }
 }

@@ -26,17 +26,17 @@ final class LoggingOperations implements S3OperationProvider {
     private final BucketSettingStore settings;
     private final BucketLookup buckets;
     private final LogDeliveryPermission permission;
-    private final S3RequestAuthorizer access;
+    private final S3RequestAuthorizer authorizer;
 
     LoggingOperations(
             BucketSettingStore settings,
             BucketLookup buckets,
             LogDeliveryPermission permission,
-            S3RequestAuthorizer access) {
+            S3RequestAuthorizer authorizer) {
         this.settings = settings;
         this.buckets = buckets;
         this.permission = permission;
-        this.access = access;
+        this.authorizer = authorizer;
     }
 
     @Override
@@ -77,10 +77,10 @@ final class LoggingOperations implements S3OperationProvider {
         Bucket target = buckets.findUncached(requested.target())
                 .filter(found -> found.region().equals(source.region()))
                 .orElseThrow(() -> new S3ErrorException(S3ErrorCode.INVALID_TARGET_BUCKET_FOR_LOGGING));
-        BucketLoggingTarget rule =
-                !permission.isGranted(source, target, requested) && access.mayReplacePolicy(request.context(), target)
-                        ? requested.withGrantOf(target)
-                        : requested;
+        BucketLoggingTarget rule = !permission.isGranted(source, target, requested)
+                        && authorizer.mayReplacePolicy(request.context(), target)
+                ? requested.withGrantOf(target)
+                : requested;
         if (!permission.isGranted(source, target, rule)) {
             throw new S3ErrorException(
                     S3ErrorCode.ACCESS_DENIED,

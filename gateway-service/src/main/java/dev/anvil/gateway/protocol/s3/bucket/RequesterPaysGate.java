@@ -2,7 +2,7 @@ package dev.anvil.gateway.protocol.s3.bucket;
 
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.bucket.BucketSetting;
-import dev.anvil.gateway.protocol.s3.AuthorizedRequestCheck;
+import dev.anvil.gateway.protocol.s3.RequestGate;
 import dev.anvil.gateway.protocol.s3.S3Request;
 import dev.anvil.gateway.protocol.s3.S3RequestContext;
 import dev.anvil.gateway.security.auth.Authorizer;
@@ -15,7 +15,7 @@ import org.springframework.stereotype.Component;
  * billed, but clients behave as on AWS.
  */
 @Component
-final class RequesterPaysGate implements AuthorizedRequestCheck {
+final class RequesterPaysGate implements RequestGate {
     static final String OWNER = "BucketOwner";
     static final String REQUESTER = "Requester";
     private static final String REQUEST_PAYER = "x-amz-request-payer";

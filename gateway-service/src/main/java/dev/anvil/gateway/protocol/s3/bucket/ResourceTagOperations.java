@@ -28,12 +28,12 @@ final class ResourceTagOperations implements S3OperationProvider {
     private static final String REQUEST_TAG = "aws:requesttag/";
 
     private final BucketSettingStore settings;
-    private final S3RequestAuthorizer access;
+    private final S3RequestAuthorizer authorizer;
     private final TenantSource tenants;
 
-    ResourceTagOperations(BucketSettingStore settings, S3RequestAuthorizer access, TenantSource tenants) {
+    ResourceTagOperations(BucketSettingStore settings, S3RequestAuthorizer authorizer, TenantSource tenants) {
         this.settings = settings;
-        this.access = access;
+        this.authorizer = authorizer;
         this.tenants = tenants;
     }
 
@@ -76,7 +76,7 @@ final class ResourceTagOperations implements S3OperationProvider {
     /** Removes the tags with these keys, and adds the others. */
     private S3Response replace(S3Request.OfBucket request, List<String> keys, List<Tag> added) {
         requireOwner(request);
-        access.authorizeTagChange(request, conditionKeys(keys, added));
+        authorizer.authorizeTagChange(request, conditionKeys(keys, added));
         settings.update(request, BucketSetting.TAGGING, document -> {
             Stream<Tag> kept = BucketTaggingXml.tags(document).stream().filter(tag -> !keys.contains(tag.key()));
             return BucketTaggingXml.documentUnlessEmpty(

@@ -2,7 +2,7 @@ package dev.anvil.gateway.protocol.s3.cors;
 
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.bucket.BucketSetting;
-import dev.anvil.gateway.backend.cache.ParsedBucketSettingsCache;
+import dev.anvil.gateway.backend.cache.ParsedSettings;
 import dev.anvil.gateway.protocol.s3.S3Response.Header;
 import dev.anvil.s3.http.RequestHeaders;
 import dev.anvil.s3.xml.XmlReader;
@@ -13,8 +13,8 @@ import java.util.Optional;
 
 /** The CORS rules of a bucket. The first matching rule applies. */
 public record CorsPolicy(List<CorsRule> rules) {
-    private static final ParsedBucketSettingsCache<Optional<CorsPolicy>> PARSED = new ParsedBucketSettingsCache<>(
-            bucket -> bucket.setting(BucketSetting.CORS).map(CorsPolicy::parse));
+    private static final ParsedSettings<Optional<CorsPolicy>> PARSED =
+            new ParsedSettings<>(bucket -> bucket.setting(BucketSetting.CORS).map(CorsPolicy::parse));
 
     public CorsPolicy {
         rules = List.copyOf(rules);

@@ -35,24 +35,24 @@ import org.springframework.stereotype.Component;
  */
 @Component
 final class PostObjectOperation implements S3OperationProvider {
-    private final PostPolicySignatureVerifier<Caller.App> signatures;
-    private final S3RequestAuthorizer access;
+    private final PostPolicySignatureVerifier<Caller.User> signatures;
+    private final S3RequestAuthorizer authorizer;
     private final Supplier<S3OperationHandler> putHandler;
-    private final BodyBufferPool blocks;
+    private final BodyBufferPool buffers;
 
     /** The handler table is used lazily, because it contains this handler itself. */
     PostObjectOperation(
             AccessKeyResolver keys,
             AnyRegionSetting anyRegion,
             SigV2Setting sigV2,
-            S3RequestAuthorizer access,
+            S3RequestAuthorizer authorizer,
             ObjectProvider<HandlerTable> handlers,
-            BodyBufferPool blocks) {
+            BodyBufferPool buffers) {
         this.signatures = new PostPolicySignatureVerifier<>(keys, anyRegion, sigV2);
-        this.access = access;
+        this.authorizer = authorizer;
         this.putHandler =
                 () -> handlers.getObject().find(S3Operation.PUT_OBJECT).orElseThrow();
-        this.blocks = blocks;
+        this.buffers = buffers;
     }
 
     @Override
@@ -70,10 +70,10 @@ final class PostObjectOperation implements S3OperationProvider {
             PostPolicyCondition.Length bounds = checkPolicy(form, request, put, context.received());
             FormFileInputStream file = new FormFileInputStream(form.file(), bounds);
             try (FormUploadBody content =
-                    new FormUploadBody(file, maxFileBytes(context, form), put.headers(), blocks)) {
+                    new FormUploadBody(file, maxFileBytes(context, form), put.headers(), buffers)) {
                 S3Request.OfObject putRequest =
                         new S3Request.OfObject(putContext(context, put, signer, content), request.bucket(), put.key());
-                access.authorize(putRequest);
+                authorizer.authorize(putRequest);
                 ExpectedBucketOwnerCheck.require(putRequest);
                 CriticalHeaders.requireRead(context);
                 context.admitAs().accept(signer);

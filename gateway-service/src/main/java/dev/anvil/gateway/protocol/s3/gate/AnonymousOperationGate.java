@@ -1,6 +1,6 @@
 package dev.anvil.gateway.protocol.s3.gate;
 
-import dev.anvil.gateway.protocol.s3.AuthorizedRequestCheck;
+import dev.anvil.gateway.protocol.s3.RequestGate;
 import dev.anvil.gateway.protocol.s3.S3Operation;
 import dev.anvil.gateway.protocol.s3.S3Request;
 import dev.anvil.gateway.protocol.s3.S3RequestContext;
@@ -17,7 +17,7 @@ import org.springframework.stereotype.Component;
  */
 @Component
 @Order(2)
-final class AnonymousOperationGate implements AuthorizedRequestCheck {
+final class AnonymousOperationGate implements RequestGate {
     private static final String NOT_ALLOWED = "Anonymous users cannot invoke this API. Please authenticate.";
     private static final String COPY_NOT_ALLOWED = "Anonymous users cannot copy objects. Please authenticate.";
 

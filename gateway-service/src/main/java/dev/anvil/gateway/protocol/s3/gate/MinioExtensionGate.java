@@ -1,6 +1,6 @@
 package dev.anvil.gateway.protocol.s3.gate;
 
-import dev.anvil.gateway.protocol.s3.AuthorizedRequestCheck;
+import dev.anvil.gateway.protocol.s3.RequestGate;
 import dev.anvil.gateway.protocol.s3.S3Operation;
 import dev.anvil.gateway.protocol.s3.S3Request;
 import dev.anvil.gateway.protocol.s3.S3RequestContext;
@@ -14,7 +14,7 @@ import org.springframework.stereotype.Component;
  * objects as deleted that still exist.
  */
 @Component
-final class MinioExtensionGate implements AuthorizedRequestCheck {
+final class MinioExtensionGate implements RequestGate {
     @Override
     public void check(S3Request request) {
         S3RequestContext context = request.context();

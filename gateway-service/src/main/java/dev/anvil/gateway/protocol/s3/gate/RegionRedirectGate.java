@@ -2,7 +2,7 @@ package dev.anvil.gateway.protocol.s3.gate;
 
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.backend.catalogue.RegionDirectory;
-import dev.anvil.gateway.protocol.s3.AuthorizedRequestCheck;
+import dev.anvil.gateway.protocol.s3.RequestGate;
 import dev.anvil.gateway.protocol.s3.S3Operation;
 import dev.anvil.gateway.protocol.s3.S3Request;
 import dev.anvil.model.RegionName;
@@ -17,7 +17,7 @@ import org.springframework.stereotype.Component;
  */
 @Component
 @Order(1)
-final class RegionRedirectGate implements AuthorizedRequestCheck {
+final class RegionRedirectGate implements RequestGate {
     private final RegionName localRegion;
     private final RegionDirectory regions;
 

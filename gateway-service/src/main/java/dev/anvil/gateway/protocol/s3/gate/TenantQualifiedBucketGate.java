@@ -3,7 +3,7 @@ package dev.anvil.gateway.protocol.s3.gate;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.backend.catalogue.Tenant;
 import dev.anvil.gateway.backend.catalogue.TenantSource;
-import dev.anvil.gateway.protocol.s3.AuthorizedRequestCheck;
+import dev.anvil.gateway.protocol.s3.RequestGate;
 import dev.anvil.gateway.protocol.s3.S3Request;
 import dev.anvil.gateway.protocol.s3.S3RequestContext;
 import dev.anvil.gateway.protocol.s3.TenantBucketName;
@@ -16,7 +16,7 @@ import org.springframework.stereotype.Component;
 /** Verifies the tenant in bucket names of the form {@code TENANT:BUCKET}. */
 @Component
 @Order(0)
-final class TenantQualifiedBucketGate implements AuthorizedRequestCheck {
+final class TenantQualifiedBucketGate implements RequestGate {
     private final TenantSource tenants;
 
     TenantQualifiedBucketGate(TenantSource tenants) {
@@ -31,7 +31,7 @@ final class TenantQualifiedBucketGate implements AuthorizedRequestCheck {
                 String tenant = tenant(newBucketRequest.context());
                 if (!tenant.isEmpty()
                         && !tenant.equals(
-                                newBucketRequest.context().app().tenant().name())) {
+                                newBucketRequest.context().user().tenant().name())) {
                     throw new S3ErrorException(S3ErrorCode.ACCESS_DENIED);
                 }
             }

@@ -3,10 +3,10 @@ package dev.anvil.gateway.protocol.s3.header;
 import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.bucket.BucketSetting;
+import dev.anvil.catalogue.lifecycle.LifecycleCalendar;
 import dev.anvil.catalogue.lifecycle.LifecycleDocumentParser;
-import dev.anvil.catalogue.lifecycle.LifecycleDueTimeCalculator;
 import dev.anvil.catalogue.lifecycle.LifecycleRules;
-import dev.anvil.gateway.backend.cache.ParsedBucketSettingsCache;
+import dev.anvil.gateway.backend.cache.ParsedSettings;
 import dev.anvil.gateway.protocol.s3.S3Response;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.s3.http.HttpDates;
@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 
 /** Creates {@code x-amz-expiration}: the expiry of an object by the lifecycle of its bucket, and the rule. */
 public final class ExpirationHeader {
-    private static final ParsedBucketSettingsCache<Optional<LifecycleRules>> RULES = new ParsedBucketSettingsCache<>(
+    private static final ParsedSettings<Optional<LifecycleRules>> RULES = new ParsedSettings<>(
             bucket -> bucket.setting(BucketSetting.LIFECYCLE).map(LifecycleDocumentParser::parse));
 
     private ExpirationHeader() {}
@@ -27,7 +27,7 @@ public final class ExpirationHeader {
             S3Response response, Bucket bucket, ObjectKey key, long size, Instant modified, List<Tag> tags) {
         return RULES.of(bucket)
                 .flatMap(rules -> rules.currentVersionExpiration(
-                        LifecycleDueTimeCalculator.DEFAULT,
+                        LifecycleCalendar.DEFAULT,
                         key.value(),
                         size,
                         modified,

@@ -44,12 +44,12 @@ final class ListingMetadataLoader {
 
     private final ObjectCatalogue objects;
     private final StaleBucketRetry bucketRetry;
-    private final ListedObjectAuthorizer access;
+    private final ListedObjectAuthorizer authorizer;
 
-    ListingMetadataLoader(ObjectCatalogue objects, StaleBucketRetry bucketRetry, ListedObjectAuthorizer access) {
+    ListingMetadataLoader(ObjectCatalogue objects, StaleBucketRetry bucketRetry, ListedObjectAuthorizer authorizer) {
         this.objects = objects;
         this.bucketRetry = bucketRetry;
-        this.access = access;
+        this.authorizer = authorizer;
     }
 
     /** @param metadata the additional XML elements of the objects in the page */
@@ -156,10 +156,11 @@ final class ListingMetadataLoader {
 
     private String elements(S3Request.OfBucket request, ObjectVersion version) {
         StringBuilder xml = new StringBuilder();
-        if (access.allows(request, S3Operation.HEAD_OBJECT, version)) {
+        if (authorizer.allows(request, S3Operation.HEAD_OBJECT, version)) {
             ListedMetadataXml.appendMetadata(xml, version.attributes());
         }
-        if (!version.attributes().tags().isEmpty() && access.allows(request, S3Operation.GET_OBJECT_TAGGING, version)) {
+        if (!version.attributes().tags().isEmpty()
+                && authorizer.allows(request, S3Operation.GET_OBJECT_TAGGING, version)) {
             ListedMetadataXml.appendTags(xml, version.attributes().tags());
         }
         return xml.toString();

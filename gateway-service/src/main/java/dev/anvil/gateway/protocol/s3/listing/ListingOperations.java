@@ -56,20 +56,20 @@ final class ListingOperations implements S3OperationProvider {
     }
 
     private static void write(XmlWriter xml, ListRequest listRequest, String marker, ObjectPage page) {
-        ListingKeyEncoder text = listRequest.text();
-        ListingXml listing = new ListingXml(xml, text, Map.of());
+        ListingKeyEncoder encoder = listRequest.text();
+        ListingXml listing = new ListingXml(xml, encoder, Map.of());
         xml.openRoot("ListBucketResult")
                 .element("Name", PointInTimeBucket.nameOf(listRequest.bucket()).value())
                 // boto3 always requests the encoding, but does not decode this element in version 1.
-                .element("Prefix", text.encodeIfInvalidInXml(listRequest.prefix()))
-                .element("Marker", text.encode(marker));
+                .element("Prefix", encoder.encodeIfInvalidInXml(listRequest.prefix()))
+                .element("Marker", encoder.encode(marker));
         // Without a delimiter clients continue after the last key. A page that read only delete markers has none.
         if (page.more() && (!listRequest.delimiter().isEmpty() || page.entries().isEmpty())) {
-            xml.element("NextMarker", text.encode(page.nextAfter()));
+            xml.element("NextMarker", encoder.encode(page.nextAfter()));
         }
         xml.element("MaxKeys", listRequest.limit());
         listing.optional("Delimiter", listRequest.delimiter());
-        xml.optional("EncodingType", text.encoded() ? "url" : null);
+        xml.optional("EncodingType", encoder.encoded() ? "url" : null);
         xml.element("IsTruncated", page.more());
         listing.contents(page.entries(), listRequest.bucket());
         listing.commonPrefixes(page.entries());
@@ -100,15 +100,15 @@ final class ListingOperations implements S3OperationProvider {
             Described<ObjectPage> described,
             @Nullable Bucket owner) {
         ObjectPage page = described.page();
-        ListingKeyEncoder text = listRequest.text();
-        ListingXml listing = new ListingXml(xml, text, described.metadata());
+        ListingKeyEncoder encoder = listRequest.text();
+        ListingXml listing = new ListingXml(xml, encoder, described.metadata());
         xml.openRoot("ListBucketResult")
                 .element("Name", PointInTimeBucket.nameOf(listRequest.bucket()).value())
-                .element("Prefix", text.encode(listRequest.prefix()))
+                .element("Prefix", encoder.encode(listRequest.prefix()))
                 .element("KeyCount", page.entries().size())
                 .element("MaxKeys", listRequest.limit());
         listing.optional("Delimiter", listRequest.delimiter());
-        xml.optional("EncodingType", text.encoded() ? "url" : null);
+        xml.optional("EncodingType", encoder.encoded() ? "url" : null);
         xml.element("IsTruncated", page.more());
         xml.optional("ContinuationToken", token);
         if (page.more()) {
@@ -123,13 +123,13 @@ final class ListingOperations implements S3OperationProvider {
     /** Lists all versions and delete markers, newest first for each key. */
     private S3Response listVersions(S3Request.OfBucket request) {
         S3RequestContext context = request.context();
-        ListingKeyEncoder text = ListingKeyEncoder.of(context);
+        ListingKeyEncoder encoder = ListingKeyEncoder.of(context);
         VersionQuery query = versionQuery(request);
         VersionPage page = query.limit() == 0
                 ? new VersionPage(List.of(), false, "", "")
                 : bucketRetry.call(request.bucket(), bucket -> objects.listVersions(query.withBucket(bucket.id())));
         Described<VersionPage> described = metadata.describe(request, page);
-        return S3Response.ok().xml(xml -> writeVersions(xml, request.bucket(), query, text, described));
+        return S3Response.ok().xml(xml -> writeVersions(xml, request.bucket(), query, encoder, described));
     }
 
     private static VersionQuery versionQuery(S3Request.OfBucket request) {
@@ -156,22 +156,22 @@ final class ListingOperations implements S3OperationProvider {
             XmlWriter xml,
             Bucket bucket,
             VersionQuery query,
-            ListingKeyEncoder text,
+            ListingKeyEncoder encoder,
             Described<VersionPage> described) {
         VersionPage page = described.page();
-        ListingXml listing = new ListingXml(xml, text, described.metadata());
+        ListingXml listing = new ListingXml(xml, encoder, described.metadata());
         xml.openRoot("ListVersionsResult")
                 .element("Name", PointInTimeBucket.nameOf(bucket).value())
-                .element("Prefix", text.encode(query.prefix()))
-                .element("KeyMarker", text.encode(query.keyMarker()))
+                .element("Prefix", encoder.encode(query.prefix()))
+                .element("KeyMarker", encoder.encode(query.keyMarker()))
                 .element("VersionIdMarker", query.versionMarker());
         if (page.more()) {
-            xml.element("NextKeyMarker", text.encode(page.nextKeyMarker()));
+            xml.element("NextKeyMarker", encoder.encode(page.nextKeyMarker()));
             xml.optional("NextVersionIdMarker", page.nextVersionMarker().isEmpty() ? null : page.nextVersionMarker());
         }
         xml.element("MaxKeys", query.limit());
         listing.optional("Delimiter", query.delimiter());
-        xml.optional("EncodingType", text.encoded() ? "url" : null);
+        xml.optional("EncodingType", encoder.encoded() ? "url" : null);
         xml.element("IsTruncated", page.more());
         listing.versions(page.entries(), bucket);
         listing.commonPrefixes(page.entries());

@@ -2,7 +2,7 @@ package dev.anvil.gateway.protocol.s3.lock;
 
 import static dev.anvil.s3.error.S3ErrorException.invalidArgument;
 
-import dev.anvil.catalogue.attribute.ObjectLockAndEncryption;
+import dev.anvil.catalogue.attribute.Protection;
 import dev.anvil.catalogue.attribute.Retention;
 import dev.anvil.gateway.operation.bucket.BucketObjectLock;
 import dev.anvil.gateway.protocol.s3.S3Response;
@@ -35,14 +35,14 @@ public final class ObjectLockHeaders {
     private ObjectLockHeaders() {}
 
     /** Returns the lock that the request specifies for a new object. */
-    public static ObjectLockAndEncryption of(RequestHeaders headers, Instant now) {
+    public static Protection of(RequestHeaders headers, Instant now) {
         if (!headers.first(EVENT_HOLD).orElse("OFF").equals("OFF")) {
             throw new S3ErrorException(
                             S3ErrorCode.NOT_IMPLEMENTED,
                             "The header '" + EVENT_HOLD + "' can only be OFF. Use a legal hold.")
                     .with("Header", EVENT_HOLD);
         }
-        return new ObjectLockAndEncryption(
+        return new Protection(
                 retention(headers, now).orElse(null),
                 headers.first(LEGAL_HOLD).map(ObjectLockHeaders::isOn).orElse(null),
                 null);
@@ -116,7 +116,7 @@ public final class ObjectLockHeaders {
         return Map.of(LEGAL_HOLD, on ? "ON" : "OFF");
     }
 
-    public static S3Response addTo(S3Response response, ObjectLockAndEncryption protection) {
+    public static S3Response addTo(S3Response response, Protection protection) {
         Retention retention = protection.retention();
         S3Response result = retention == null
                 ? response

@@ -1,7 +1,7 @@
 package dev.anvil.gateway.protocol.s3.logging;
 
 import dev.anvil.catalogue.bucket.Bucket;
-import dev.anvil.gateway.backend.cache.ParsedBucketSettingsCache;
+import dev.anvil.gateway.backend.cache.ParsedSettings;
 import dev.anvil.gateway.protocol.s3.S3Request;
 import dev.anvil.gateway.protocol.s3.S3RequestContext;
 import dev.anvil.gateway.protocol.s3.S3Response;
@@ -47,8 +47,7 @@ public final class AccessLogCollector {
 
     private final RegionName region;
     private final InstantSource clock;
-    private final ParsedBucketSettingsCache<Optional<BucketLoggingTarget>> rules =
-            new ParsedBucketSettingsCache<>(BucketLoggingTarget::of);
+    private final ParsedSettings<Optional<BucketLoggingTarget>> rules = new ParsedSettings<>(BucketLoggingTarget::of);
     private final Map<AccessLogBuffer.Id, AccessLogBuffer> logs = new ConcurrentHashMap<>();
     /** Beyond its limit, records are lost, because requests must not wait for their logs. */
     private final MemoryAccount memory;

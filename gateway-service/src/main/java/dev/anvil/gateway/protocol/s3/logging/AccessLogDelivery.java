@@ -12,8 +12,8 @@ import dev.anvil.gateway.operation.object.ObjectPermissions;
 import dev.anvil.gateway.operation.object.ObjectPut;
 import dev.anvil.gateway.operation.object.Requester;
 import dev.anvil.gateway.security.auth.RequiredPermission;
-import dev.anvil.model.AppId;
 import dev.anvil.model.ObjectKey;
+import dev.anvil.model.UserId;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.s3.error.S3ErrorCode;
@@ -152,7 +152,7 @@ final class AccessLogDelivery implements AutoCloseable {
     /** May only write, and only to the bucket that has granted the delivery. */
     private record LogWriter(Bucket target) implements Requester {
         @Override
-        public @Nullable AppId id() {
+        public @Nullable UserId id() {
             return null;
         }
 

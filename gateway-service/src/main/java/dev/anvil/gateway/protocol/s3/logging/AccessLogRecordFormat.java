@@ -66,7 +66,7 @@ final class AccessLogRecordFormat {
                 bucket.name().value(),
                 TIME.format(context.received()),
                 context.origin().clientAddress(),
-                context.caller() instanceof Caller.App app ? app.arn() : NONE,
+                context.caller() instanceof Caller.User user ? user.arn() : NONE,
                 context.requestId(),
                 String.join(" ", details),
                 quoted(context.header("referer").orElse(NONE)),

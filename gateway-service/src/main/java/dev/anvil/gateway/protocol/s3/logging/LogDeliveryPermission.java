@@ -23,16 +23,16 @@ import org.springframework.stereotype.Component;
 public final class LogDeliveryPermission {
     public static final String SERVICE = "logging.s3.amazonaws.com";
 
-    private final S3RequestAuthorizer access;
+    private final S3RequestAuthorizer authorizer;
     private final TenantSource tenants;
 
-    LogDeliveryPermission(S3RequestAuthorizer access, TenantSource tenants) {
-        this.access = access;
+    LogDeliveryPermission(S3RequestAuthorizer authorizer, TenantSource tenants) {
+        this.authorizer = authorizer;
         this.tenants = tenants;
     }
 
     public boolean isGranted(Bucket source, Bucket target, BucketLoggingTarget rule) {
-        Policy policy = access.accessControlOf(target).policy();
+        Policy policy = authorizer.accessControlOf(target).policy();
         String resource = Resource.ARN + target.name() + "/" + rule.prefix();
         PolicyDecision decision = policy.decide(request(RequestPrincipal.service(SERVICE), resource, source));
         // A denial for all principals also applies to services.

@@ -8,7 +8,7 @@ import dev.anvil.catalogue.attribute.Encryption;
 import dev.anvil.catalogue.attribute.StoredChecksum;
 import dev.anvil.catalogue.listing.Upload;
 import dev.anvil.catalogue.multipart.CompletedPart;
-import dev.anvil.gateway.operation.encryption.NewObjectDataKey;
+import dev.anvil.gateway.operation.encryption.NewDataKey;
 import dev.anvil.gateway.operation.object.MultipartPut;
 import dev.anvil.gateway.protocol.s3.CriticalHeaders;
 import dev.anvil.gateway.protocol.s3.S3Operation;
@@ -20,7 +20,7 @@ import dev.anvil.gateway.protocol.s3.S3RequestContext;
 import dev.anvil.gateway.protocol.s3.S3Response;
 import dev.anvil.gateway.protocol.s3.encryption.EncryptionHeaders;
 import dev.anvil.gateway.protocol.s3.header.ChecksumCodec;
-import dev.anvil.gateway.protocol.s3.header.ReplicaSourceVersionParser;
+import dev.anvil.gateway.protocol.s3.header.OriginalParser;
 import dev.anvil.gateway.protocol.s3.header.WritePreconditionsParser;
 import dev.anvil.gateway.protocol.s3.object.ObjectResponseHeaders;
 import dev.anvil.runtime.failure.RefusalReason;
@@ -36,11 +36,11 @@ import org.springframework.stereotype.Component;
 /** Completes a multipart upload. */
 @Component
 final class CompleteMultipartUploadOperation implements S3OperationProvider {
-    private final S3RequestAuthorizer access;
+    private final S3RequestAuthorizer authorizer;
     private final MultipartPut puts;
 
-    CompleteMultipartUploadOperation(S3RequestAuthorizer access, MultipartPut puts) {
-        this.access = access;
+    CompleteMultipartUploadOperation(S3RequestAuthorizer authorizer, MultipartPut puts) {
+        this.authorizer = authorizer;
         this.puts = puts;
     }
 
@@ -53,7 +53,7 @@ final class CompleteMultipartUploadOperation implements S3OperationProvider {
         S3RequestContext context = request.context();
         WritePreconditions conditions = WritePreconditionsParser.ofPut(context.headers());
         List<StoredChecksum> checksums = ChecksumCodec.of(context.headers());
-        OptionalLong size = CompleteUploadChecksumValidator.size(context.headers());
+        OptionalLong size = CompletionChecksums.size(context.headers());
         List<CompletedPart> parts = context.body()
                 .readDocumentWithoutChecksum(CompleteUploadDocument.MAX_BYTES, CompleteUploadDocument::parse)
                 .parts();
@@ -61,18 +61,17 @@ final class CompleteMultipartUploadOperation implements S3OperationProvider {
             throw invalidPart(request);
         }
         Optional<Upload> upload = upload(request);
-        upload.ifPresent(found -> new CompleteUploadChecksumValidator(found).check(context.headers(), parts));
+        upload.ifPresent(found -> new CompletionChecksums(found).check(context.headers(), parts));
         Encryption encryption = upload.map(
                         found -> puts.dataKey(request.bucket(), found, EncryptionHeaders.ofPart(context.headers())))
-                .map(NewObjectDataKey::encryption)
+                .map(NewDataKey::encryption)
                 .orElse(null);
         // Completing an upload again changes nothing, and needs fewer headers.
         upload.ifPresent(_ -> CriticalHeaders.requireRead(context));
         CommittedVersion committed = puts.complete(
-                access.requester(request),
+                authorizer.requester(request),
                 UploadParameters.target(request),
-                new MultipartPut.Completion(
-                        parts, conditions, checksums, size, ReplicaSourceVersionParser.parseTime(context)));
+                new MultipartPut.Completion(parts, conditions, checksums, size, OriginalParser.parseTime(context)));
         return EncryptionHeaders.addTo(S3Response.ok(), encryption, context.headers())
                 .header("x-amz-version-id", ObjectResponseHeaders.versionId(committed))
                 .xml(xml -> write(xml, request, committed));
@@ -84,7 +83,7 @@ final class CompleteMultipartUploadOperation implements S3OperationProvider {
      */
     private Optional<Upload> upload(S3Request.OfObject request) {
         try {
-            return Optional.of(puts.find(access.requester(request), UploadParameters.target(request)));
+            return Optional.of(puts.find(authorizer.requester(request), UploadParameters.target(request)));
         } catch (ServiceFailure e) {
             if (!e.is(RefusalReason.NO_SUCH_UPLOAD)) {
                 throw e;
@@ -95,7 +94,7 @@ final class CompleteMultipartUploadOperation implements S3OperationProvider {
 
     /** Returns the error for an entity tag that no part can have. A missing upload is reported first. */
     private S3ErrorException invalidPart(S3Request.OfObject request) {
-        puts.find(access.requester(request), UploadParameters.target(request));
+        puts.find(authorizer.requester(request), UploadParameters.target(request));
         return new S3ErrorException(S3ErrorCode.INVALID_PART);
     }
 

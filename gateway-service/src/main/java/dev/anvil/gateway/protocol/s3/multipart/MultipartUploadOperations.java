@@ -88,7 +88,7 @@ final class MultipartUploadOperations implements S3OperationProvider {
     /** Lists the incomplete uploads of a bucket. */
     private S3Response list(S3Request.OfBucket request) {
         S3RequestContext context = request.context();
-        ListingKeyEncoder text = ListingKeyEncoder.of(context);
+        ListingKeyEncoder encoder = ListingKeyEncoder.of(context);
         String keyMarker = context.parameter("key-marker").orElse("");
         UploadQuery query = new UploadQuery(
                 request.bucket().id(),
@@ -99,41 +99,41 @@ final class MultipartUploadOperations implements S3OperationProvider {
                 keyMarker.isEmpty() ? "" : context.parameter("upload-id-marker").orElse(""),
                 NumberParameter.page(context, "max-uploads", MAX_PAGE));
         UploadPage page = bucketRetry.call(request.bucket(), bucket -> uploads.list(query.withBucket(bucket.id())));
-        return S3Response.ok().xml(xml -> write(xml, request.bucket(), query, text, page));
+        return S3Response.ok().xml(xml -> write(xml, request.bucket(), query, encoder, page));
     }
 
     private static void write(
-            XmlWriter xml, Bucket bucket, UploadQuery query, ListingKeyEncoder text, UploadPage page) {
+            XmlWriter xml, Bucket bucket, UploadQuery query, ListingKeyEncoder encoder, UploadPage page) {
         xml.openRoot("ListMultipartUploadsResult")
                 .element("Bucket", bucket.name().value())
-                .element("KeyMarker", text.encode(query.keyMarker()))
+                .element("KeyMarker", encoder.encode(query.keyMarker()))
                 .element("UploadIdMarker", query.uploadMarker());
         if (page.more()) {
-            xml.element("NextKeyMarker", text.encode(page.nextKeyMarker()))
+            xml.element("NextKeyMarker", encoder.encode(page.nextKeyMarker()))
                     .element("NextUploadIdMarker", page.nextUploadMarker());
         }
-        xml.element("Prefix", text.encode(query.prefix()));
-        xml.optional("Delimiter", query.delimiter().isEmpty() ? null : text.encode(query.delimiter()));
-        xml.optional("EncodingType", text.encoded() ? "url" : null);
+        xml.element("Prefix", encoder.encode(query.prefix()));
+        xml.optional("Delimiter", query.delimiter().isEmpty() ? null : encoder.encode(query.delimiter()));
+        xml.optional("EncodingType", encoder.encoded() ? "url" : null);
         xml.element("MaxUploads", query.limit()).element("IsTruncated", page.more());
         for (UploadEntry entry : page.entries()) {
             if (entry instanceof Upload upload) {
-                write(xml, bucket, text, upload);
+                write(xml, bucket, encoder, upload);
             }
         }
         for (UploadEntry entry : page.entries()) {
             if (entry instanceof CommonPrefix common) {
                 xml.open("CommonPrefixes")
-                        .element("Prefix", text.encode(common.prefix()))
+                        .element("Prefix", encoder.encode(common.prefix()))
                         .close();
             }
         }
         xml.close();
     }
 
-    private static void write(XmlWriter xml, Bucket bucket, ListingKeyEncoder text, Upload upload) {
+    private static void write(XmlWriter xml, Bucket bucket, ListingKeyEncoder encoder, Upload upload) {
         xml.open("Upload")
-                .element("Key", text.encode(upload.key().value()))
+                .element("Key", encoder.encode(upload.key().value()))
                 .element("UploadId", upload.id().value());
         UploadXml.ownerAndStorageClass(xml, bucket, upload);
         xml.element("Initiated", upload.initiated());
@@ -143,22 +143,27 @@ final class MultipartUploadOperations implements S3OperationProvider {
 
     private S3Response listParts(S3Request.OfObject request) {
         S3RequestContext context = request.context();
-        ListingKeyEncoder text = ListingKeyEncoder.of(context);
+        ListingKeyEncoder encoder = ListingKeyEncoder.of(context);
         int limit = NumberParameter.page(context, "max-parts", MAX_PAGE);
         int marker = NumberParameter.of(context, "part-number-marker", 0, Integer.MAX_VALUE)
                 .orElse(0);
         PartPage page = bucketRetry.call(
                 request.bucket(),
                 bucket -> uploads.listParts(UploadParameters.target(request).in(bucket), marker, limit));
-        return S3Response.ok().xml(xml -> write(xml, request, text, marker, limit, page));
+        return S3Response.ok().xml(xml -> write(xml, request, encoder, marker, limit, page));
     }
 
     private static void write(
-            XmlWriter xml, S3Request.OfObject request, ListingKeyEncoder text, int marker, int limit, PartPage page) {
+            XmlWriter xml,
+            S3Request.OfObject request,
+            ListingKeyEncoder encoder,
+            int marker,
+            int limit,
+            PartPage page) {
         Upload upload = page.upload();
         xml.openRoot("ListPartsResult")
                 .element("Bucket", request.bucket().name().value())
-                .element("Key", text.encode(request.key().value()))
+                .element("Key", encoder.encode(request.key().value()))
                 .element("UploadId", upload.id().value());
         UploadXml.ownerAndStorageClass(xml, request.bucket(), upload);
         xml.element("PartNumberMarker", marker);

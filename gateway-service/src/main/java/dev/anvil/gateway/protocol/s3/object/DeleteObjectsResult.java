@@ -4,7 +4,7 @@ import dev.anvil.catalogue.DeletionRefused;
 import dev.anvil.catalogue.DeletionRequest;
 import dev.anvil.catalogue.DeletionResult;
 import dev.anvil.catalogue.DeletionSucceeded;
-import dev.anvil.gateway.protocol.s3.ServiceFailureToS3ErrorConverter;
+import dev.anvil.gateway.protocol.s3.ServiceFailureConverter;
 import dev.anvil.model.VersionId;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.xml.XmlWriter;
@@ -43,7 +43,7 @@ record DeleteObjectsResult(boolean quiet, List<Outcome> outcomes) {
 
     private static void write(XmlWriter xml, DeletionRequest deletion, DeletionRefused refused) {
         VersionId requested = deletion.version();
-        S3ErrorCode code = ServiceFailureToS3ErrorConverter.codeOf(refused.refusal());
+        S3ErrorCode code = ServiceFailureConverter.codeOf(refused.refusal());
         xml.open("Error").element("Key", deletion.key().value());
         xml.optional("VersionId", requested == null ? null : requested.value());
         xml.element("Code", code.code()).element("Message", code.message()).close();

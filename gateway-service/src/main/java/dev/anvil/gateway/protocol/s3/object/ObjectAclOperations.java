@@ -23,14 +23,14 @@ import org.springframework.stereotype.Component;
 @Component
 final class ObjectAclOperations implements S3OperationProvider {
     private final ObjectLookup lookup;
-    private final S3RequestAuthorizer access;
+    private final S3RequestAuthorizer authorizer;
     private final RequestedAclResolver acls;
     private final ObjectCatalogue objects;
 
     ObjectAclOperations(
-            ObjectLookup lookup, S3RequestAuthorizer access, RequestedAclResolver acls, ObjectCatalogue objects) {
+            ObjectLookup lookup, S3RequestAuthorizer authorizer, RequestedAclResolver acls, ObjectCatalogue objects) {
         this.lookup = lookup;
-        this.access = access;
+        this.authorizer = authorizer;
         this.acls = acls;
         this.objects = objects;
     }
@@ -45,7 +45,7 @@ final class ObjectAclOperations implements S3OperationProvider {
     private S3Response get(S3Request.OfObject request) {
         Acl acl = AclJsonCodec.ofObject(lookup.find(request).attributes());
         return AclXml.response(
-                acl == null || access.accessControlOf(request.bucket()).ignoresAcls()
+                acl == null || authorizer.accessControlOf(request.bucket()).ignoresAcls()
                         ? Acl.privateTo(BucketAccessControl.owner(request.bucket()))
                         : acl);
     }

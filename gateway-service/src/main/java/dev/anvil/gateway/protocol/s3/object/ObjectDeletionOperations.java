@@ -16,9 +16,9 @@ import dev.anvil.gateway.protocol.s3.S3Request;
 import dev.anvil.gateway.protocol.s3.S3RequestAuthorizer;
 import dev.anvil.gateway.protocol.s3.S3RequestContext;
 import dev.anvil.gateway.protocol.s3.S3Response;
-import dev.anvil.gateway.protocol.s3.ServiceFailureToS3ErrorConverter;
+import dev.anvil.gateway.protocol.s3.ServiceFailureConverter;
 import dev.anvil.gateway.protocol.s3.header.ChecksumCodec;
-import dev.anvil.gateway.protocol.s3.header.ReplicaSourceVersionParser;
+import dev.anvil.gateway.protocol.s3.header.OriginalParser;
 import dev.anvil.gateway.protocol.s3.header.VersionParameter;
 import dev.anvil.gateway.protocol.s3.header.WritePreconditionsParser;
 import dev.anvil.gateway.protocol.s3.lock.ObjectLockHeaders;
@@ -34,12 +34,12 @@ import org.springframework.stereotype.Component;
 @Component
 final class ObjectDeletionOperations implements S3OperationProvider {
     private final ObjectDelete deletes;
-    private final S3RequestAuthorizer access;
+    private final S3RequestAuthorizer authorizer;
     private final AccessLogCollector logs;
 
-    ObjectDeletionOperations(ObjectDelete deletes, S3RequestAuthorizer access, AccessLogCollector logs) {
+    ObjectDeletionOperations(ObjectDelete deletes, S3RequestAuthorizer authorizer, AccessLogCollector logs) {
         this.deletes = deletes;
-        this.access = access;
+        this.authorizer = authorizer;
         this.logs = logs;
     }
 
@@ -59,9 +59,9 @@ final class ObjectDeletionOperations implements S3OperationProvider {
                 isReplica ? null : VersionParameter.of(context).orElse(null),
                 WritePreconditionsParser.ofDelete(context.headers()),
                 ObjectLockHeaders.requestsBypass(context.headers()),
-                isReplica ? ReplicaSourceVersionParser.parse(context) : null);
+                isReplica ? OriginalParser.parse(context) : null);
         CriticalHeaders.requireRead(context);
-        DeletionSucceeded deleted = deletes.delete(access.requester(request), request.bucket(), deletion);
+        DeletionSucceeded deleted = deletes.delete(authorizer.requester(request), request.bucket(), deletion);
         return S3Response.noContent()
                 .header(ObjectResponseHeaders.DELETE_MARKER, deleted.deleteMarker() ? "true" : null)
                 .header(
@@ -83,7 +83,7 @@ final class ObjectDeletionOperations implements S3OperationProvider {
                         .toList()
                 : document.deletions();
         CriticalHeaders.requireRead(context);
-        List<DeletionResult> results = deletes.deleteAll(access.requester(request), request.bucket(), deletions);
+        List<DeletionResult> results = deletes.deleteAll(authorizer.requester(request), request.bucket(), deletions);
         DeleteObjectsResult result = new DeleteObjectsResult(
                 document.quiet(),
                 IntStream.range(0, deletions.size())
@@ -95,7 +95,7 @@ final class ObjectDeletionOperations implements S3OperationProvider {
 
     private void log(S3Request.OfBucket request, DeleteObjectsResult.Outcome outcome) {
         S3ErrorCode error = outcome.result() instanceof DeletionRefused refused
-                ? ServiceFailureToS3ErrorConverter.codeOf(refused.refusal())
+                ? ServiceFailureConverter.codeOf(refused.refusal())
                 : null;
         logs.addDeletion(request, outcome.deletion().key(), outcome.deletion().version(), error);
     }

@@ -5,7 +5,7 @@ import static dev.anvil.gateway.protocol.s3.S3OperationHandler.onObject;
 import dev.anvil.catalogue.ObjectCatalogue;
 import dev.anvil.catalogue.ObjectLockChange;
 import dev.anvil.catalogue.ObjectVersion;
-import dev.anvil.catalogue.attribute.ObjectLockAndEncryption;
+import dev.anvil.catalogue.attribute.Protection;
 import dev.anvil.catalogue.attribute.Retention;
 import dev.anvil.gateway.operation.bucket.BucketObjectLock;
 import dev.anvil.gateway.operation.bucket.StaleBucketRetry;
@@ -37,14 +37,17 @@ final class ObjectLockOperations implements S3OperationProvider {
     private final ObjectLookup lookup;
     private final ObjectCatalogue objects;
     private final StaleBucketRetry bucketRetry;
-    private final S3RequestAuthorizer access;
+    private final S3RequestAuthorizer authorizer;
 
     ObjectLockOperations(
-            ObjectLookup lookup, ObjectCatalogue objects, StaleBucketRetry bucketRetry, S3RequestAuthorizer access) {
+            ObjectLookup lookup,
+            ObjectCatalogue objects,
+            StaleBucketRetry bucketRetry,
+            S3RequestAuthorizer authorizer) {
         this.lookup = lookup;
         this.objects = objects;
         this.bucketRetry = bucketRetry;
-        this.access = access;
+        this.authorizer = authorizer;
     }
 
     @Override
@@ -62,7 +65,8 @@ final class ObjectLockOperations implements S3OperationProvider {
      */
     private boolean mayBypass(S3Request.OfObject request) {
         return ObjectLockHeaders.requestsBypass(request.context().headers())
-                && access.requester(request)
+                && authorizer
+                        .requester(request)
                         .allows(ObjectPermissions.BYPASS_GOVERNANCE, request.bucket(), request.key());
     }
 
@@ -85,7 +89,7 @@ final class ObjectLockOperations implements S3OperationProvider {
                         "Retention",
                         document -> retention(document, request.context().received()))
                 .orElse(null);
-        S3RequestContext authorized = access.authorizeLockChange(request, ObjectLockHeaders.ofRetention(retention));
+        S3RequestContext authorized = authorizer.authorizeLockChange(request, ObjectLockHeaders.ofRetention(retention));
         BucketObjectLock.require(request.bucket());
         if (retention != null) {
             request.bucket()
@@ -134,12 +138,12 @@ final class ObjectLockOperations implements S3OperationProvider {
             case "OFF" -> false;
             default -> throw XmlReader.malformed();
         };
-        S3RequestContext _ = access.authorizeLockChange(request, ObjectLockHeaders.ofLegalHold(on));
+        S3RequestContext _ = authorizer.authorizeLockChange(request, ObjectLockHeaders.ofLegalHold(on));
         BucketObjectLock.require(request.bucket());
         return change(request, new ObjectLockChange.LegalHoldChange(on));
     }
 
-    private ObjectLockAndEncryption protection(S3Request.OfObject request) {
+    private Protection protection(S3Request.OfObject request) {
         ObjectVersion version = lookup.findAuthorized(request);
         BucketObjectLock.require(request.bucket());
         return version.attributes().protection();

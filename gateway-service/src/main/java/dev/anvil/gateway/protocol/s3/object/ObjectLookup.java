@@ -24,18 +24,19 @@ public final class ObjectLookup {
     private final ObjectGet gets;
     private final ObjectCatalogue objects;
     private final StaleBucketRetry bucketRetry;
-    private final S3RequestAuthorizer access;
+    private final S3RequestAuthorizer authorizer;
 
-    ObjectLookup(ObjectGet gets, ObjectCatalogue objects, StaleBucketRetry bucketRetry, S3RequestAuthorizer access) {
+    ObjectLookup(
+            ObjectGet gets, ObjectCatalogue objects, StaleBucketRetry bucketRetry, S3RequestAuthorizer authorizer) {
         this.gets = gets;
         this.objects = objects;
         this.bucketRetry = bucketRetry;
-        this.access = access;
+        this.authorizer = authorizer;
     }
 
     /** Returns the version with the layout of these bytes, if the caller may read it. */
     public ObjectVersion findToRead(S3Request.OfObject request, @Nullable ByteSelection bytes) {
-        return gets.find(access.requester(request), target(request), bytes);
+        return gets.find(authorizer.requester(request), target(request), bytes);
     }
 
     /** Returns the content, or throws if the request lacks the client's key. */
@@ -46,8 +47,8 @@ public final class ObjectLookup {
     /** Returns the version without its layout, if the caller has the permissions of the request's operation. */
     ObjectVersion find(S3Request.OfObject request) {
         RequiredPermission permission = S3RequestAuthorizer.permissionOf(request.context());
-        ObjectVersion found = gets.find(access.requester(request), permission, target(request), null);
-        access.confirmAdditional(request, found);
+        ObjectVersion found = gets.find(authorizer.requester(request), permission, target(request), null);
+        authorizer.confirmAdditional(request, found);
         return found;
     }
 

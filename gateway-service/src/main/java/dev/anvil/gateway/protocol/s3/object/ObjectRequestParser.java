@@ -1,6 +1,6 @@
 package dev.anvil.gateway.protocol.s3.object;
 
-import dev.anvil.catalogue.ReplicaSourceVersion;
+import dev.anvil.catalogue.Original;
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.backend.cache.BucketLookup;
@@ -20,8 +20,8 @@ import dev.anvil.gateway.protocol.s3.acl.RequestedAclResolver;
 import dev.anvil.gateway.protocol.s3.encryption.EncryptionHeaders;
 import dev.anvil.gateway.protocol.s3.header.CopySource;
 import dev.anvil.gateway.protocol.s3.header.ObjectMetadataHeaders;
+import dev.anvil.gateway.protocol.s3.header.OriginalParser;
 import dev.anvil.gateway.protocol.s3.header.ReadPreconditions;
-import dev.anvil.gateway.protocol.s3.header.ReplicaSourceVersionParser;
 import dev.anvil.gateway.protocol.s3.header.UploadHeaderValidator;
 import dev.anvil.gateway.protocol.s3.header.WritePreconditionsParser;
 import dev.anvil.gateway.protocol.s3.lock.ObjectLockHeaders;
@@ -38,16 +38,16 @@ import org.springframework.stereotype.Component;
 public final class ObjectRequestParser {
     private final BucketLookup buckets;
     private final RequestedAclResolver acls;
-    private final S3RequestAuthorizer access;
+    private final S3RequestAuthorizer authorizer;
 
-    ObjectRequestParser(BucketLookup buckets, RequestedAclResolver acls, S3RequestAuthorizer access) {
+    ObjectRequestParser(BucketLookup buckets, RequestedAclResolver acls, S3RequestAuthorizer authorizer) {
         this.buckets = buckets;
         this.acls = acls;
-        this.access = access;
+        this.authorizer = authorizer;
     }
 
     public Requester requester(S3Request.WithBucket request) {
-        return access.requester(request);
+        return authorizer.requester(request);
     }
 
     public NewObject newObject(S3Request.OfObject request) {
@@ -68,11 +68,11 @@ public final class ObjectRequestParser {
     static ObjectAttributes attributes(S3RequestContext context) {
         return ObjectMetadataHeaders.of(context.headers())
                 .with(ObjectLockHeaders.of(context.headers(), context.received()))
-                .with(ReplicaSourceVersionParser.parseSettingTimes(context));
+                .with(OriginalParser.parseSettingTimes(context));
     }
 
     static NewObject.@Nullable Replica replica(S3RequestContext context) {
-        ReplicaSourceVersion original = ReplicaSourceVersionParser.parse(context);
+        Original original = OriginalParser.parse(context);
         if (original == null) {
             return null;
         }
@@ -90,7 +90,7 @@ public final class ObjectRequestParser {
                         .with("BucketName", requested.bucket().value()));
         Optional<PointInTimeBucket> past = PointInTimeBucket.of(requested.bucket());
         if (past.isPresent()) {
-            access.authorizePast(context, bucket, requested.key());
+            authorizer.authorizePast(context, bucket, requested.key());
             bucket = past.get().viewOf(bucket);
         }
         // Otherwise the following errors would tell any caller who owns the bucket.

@@ -3,7 +3,7 @@ package dev.anvil.gateway.protocol.s3.object;
 import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.PartLayout;
 import dev.anvil.catalogue.multipart.UploadCatalogue;
-import dev.anvil.gateway.operation.encryption.EncryptedRangeCalculator;
+import dev.anvil.gateway.operation.encryption.EncryptedRanges;
 import dev.anvil.gateway.protocol.s3.S3RequestContext;
 import dev.anvil.gateway.protocol.s3.header.NumberParameter;
 import dev.anvil.gateway.protocol.s3.header.RangeHeader;
@@ -74,7 +74,7 @@ record RequestedRange(ByteRange range, boolean partial, int part) {
                 .filter(candidate -> candidate.number() == number)
                 .findFirst()
                 .orElseThrow(RequestedRange::noSuchPart);
-        return new ByteRange(part.offset(), EncryptedRangeCalculator.contentLength(part.blob(), version.isEncrypted()));
+        return new ByteRange(part.offset(), EncryptedRanges.contentLength(part.blob(), version.isEncrypted()));
     }
 
     private static S3ErrorException noSuchPart() {

@@ -10,10 +10,10 @@ import dev.anvil.gateway.protocol.s3.S3OperationProvider;
 import dev.anvil.gateway.protocol.s3.S3Request;
 import dev.anvil.gateway.protocol.s3.S3RequestContext;
 import dev.anvil.gateway.protocol.s3.S3Response;
-import dev.anvil.gateway.protocol.s3.ServiceFailureToS3ErrorConverter;
+import dev.anvil.gateway.protocol.s3.ServiceFailureConverter;
 import dev.anvil.gateway.protocol.s3.encryption.EncryptionHeaders;
 import dev.anvil.gateway.protocol.s3.object.ObjectLookup;
-import dev.anvil.gateway.security.admission.FairRequestMemoryLimiter;
+import dev.anvil.gateway.security.admission.Admission;
 import dev.anvil.gateway.security.auth.Caller;
 import dev.anvil.model.ByteRange;
 import dev.anvil.model.ByteSelection;
@@ -30,17 +30,17 @@ import org.springframework.stereotype.Component;
  * Serves SelectObjectContent.
  *
  * <p>Queries need much CPU and, depending on the object, as much memory as many other requests. The number of
- * concurrent queries is therefore limited, and each takes several places of the {@link FairRequestMemoryLimiter}.
+ * concurrent queries is therefore limited, and each takes several places of the {@link Admission}.
  */
 @Component
 final class SelectObjectContentOperation implements S3OperationProvider {
 
     private final ObjectLookup lookup;
-    private final FairRequestMemoryLimiter requests;
+    private final Admission admission;
 
-    SelectObjectContentOperation(ObjectLookup lookup, FairRequestMemoryLimiter requests) {
+    SelectObjectContentOperation(ObjectLookup lookup, Admission admission) {
 
-        this.requests = requests;
+        this.admission = admission;
         this.lookup = lookup;
     }
 
@@ -52,22 +52,22 @@ final class SelectObjectContentOperation implements S3OperationProvider {
     /** Like AWS, refuses anonymous callers. */
     private S3Response select(S3Request.OfObject request) {
         S3RequestContext context = request.context();
-        Caller.App caller = context.app();
+        Caller.User caller = context.user();
         ObjectVersion version = lookup.findToRead(request, ByteSelection.ALL);
         ObjectGet.Content content = lookup.content(request, version);
         SelectRequest select = SelectRequest.parse(context.body().readFully(SelectRequest.MAX_BYTES));
         S3Response response = EncryptionHeaders.addTo(
                 S3Response.ok(), version.attributes().protection().encryption(), context.headers());
         return response.stream(S3Response.UNKNOWN_LENGTH, out -> {
-            try (var _ = requests.enterQuery(caller.id(), caller.tenant().id())) {
-                PlatformThreadQueryRunner.run(() -> {
+            try (var _ = admission.enterQuery(caller.id(), caller.tenant().id())) {
+                QueryRunner.run(() -> {
                     // Not earlier, because a parsed query may need much more memory than its text.
                     Query query = Query.parse(select.expression(), context.received());
                     SelectExecution execution = new SelectExecution(select, query, out);
                     try (InputStream bytes = open(select, version, content)) {
                         execution.run(bytes);
                     } catch (ServiceFailure e) {
-                        execution.fail(e, ServiceFailureToS3ErrorConverter.translate(e));
+                        execution.fail(e, ServiceFailureConverter.translate(e));
                     }
                 });
             }

@@ -2,7 +2,7 @@ package dev.anvil.gateway.protocol.s3.website;
 
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.bucket.BucketSetting;
-import dev.anvil.gateway.backend.cache.ParsedBucketSettingsCache;
+import dev.anvil.gateway.backend.cache.ParsedSettings;
 import dev.anvil.s3.xml.XmlElement;
 import dev.anvil.s3.xml.XmlReader;
 import java.nio.charset.StandardCharsets;
@@ -16,8 +16,8 @@ import java.util.Optional;
  * @param errorDocument the key of the page for errors of the client
  */
 record Website(String index, Optional<String> errorDocument, List<RoutingRule> rules) {
-    private static final ParsedBucketSettingsCache<Optional<Website>> PARSED = new ParsedBucketSettingsCache<>(
-            bucket -> bucket.setting(BucketSetting.WEBSITE).map(Website::parse));
+    private static final ParsedSettings<Optional<Website>> PARSED =
+            new ParsedSettings<>(bucket -> bucket.setting(BucketSetting.WEBSITE).map(Website::parse));
 
     Website {
         rules = List.copyOf(rules);

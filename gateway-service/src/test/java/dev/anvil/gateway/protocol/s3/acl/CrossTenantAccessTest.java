@@ -7,7 +7,7 @@ import dev.anvil.gateway.memory.Reply;
 import dev.anvil.gateway.protocol.s3.OperationPermission;
 import dev.anvil.gateway.protocol.s3.S3Operation;
 import dev.anvil.gateway.security.auth.Caller;
-import dev.anvil.model.AppPolicy;
+import dev.anvil.model.ShortPolicy;
 import dev.anvil.policy.EffectivePermissions;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -22,8 +22,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Callers of another tenant and anonymous callers have no access in any operation unless the owner grants it. */
 class CrossTenantAccessTest {
-    private static final Caller.App OWNER = MemoryGateway.app("acme", new AppPolicy("*", "*"));
-    private static final Caller.App OTHER_TENANT = MemoryGateway.app("globex", new AppPolicy("*", "*"));
+    private static final Caller.User OWNER = MemoryGateway.user("acme", new ShortPolicy("*", "*"));
+    private static final Caller.User OTHER_TENANT = MemoryGateway.user("globex", new ShortPolicy("*", "*"));
     private static final Caller ANONYMOUS = new Caller.Anonymous();
 
     private final MemoryGateway gateway = new MemoryGateway();
@@ -108,7 +108,7 @@ class CrossTenantAccessTest {
             assertThat(gateway.send("GET", "/photos").status()).isEqualTo(403);
             assertThat(gateway.send("PUT", "/photos/cat", "bark").status()).isEqualTo(403);
         }
-        gateway.as(MemoryGateway.app("globex", new AppPolicy("object:read", "other/*")));
+        gateway.as(MemoryGateway.user("globex", new ShortPolicy("object:read", "other/*")));
         assertThat(gateway.send("GET", "/photos/cat").status()).isEqualTo(403);
     }
 
@@ -144,7 +144,7 @@ class CrossTenantAccessTest {
         assertThat(gateway.send("DELETE", "/photos?policy").text()).contains(command);
         assertThat(gateway.send("GET", "/photos/cat").text()).contains("Denied").doesNotContain(command);
 
-        Caller reader = MemoryGateway.app("acme", new AppPolicy("object:list", "*"));
+        Caller reader = MemoryGateway.user("acme", new ShortPolicy("object:list", "*"));
         for (Caller other : new Caller[] {reader, OTHER_TENANT, ANONYMOUS, asRoot(OWNER)}) {
             gateway.as(other);
             assertThat(gateway.send("GET", "/photos").text()).contains("Denied").doesNotContain(command);
@@ -169,7 +169,7 @@ class CrossTenantAccessTest {
         "object:*,    photos/c*, 403",
     })
     void usersOfTheAccountNeedItToo(String action, String resource, int status) {
-        gateway.as(MemoryGateway.app("acme", new AppPolicy("object:read", "*"), new AppPolicy(action, resource)));
+        gateway.as(MemoryGateway.user("acme", new ShortPolicy("object:read", "*"), new ShortPolicy(action, resource)));
         for (String method : List.of("GET", "HEAD")) {
             assertThat(gateway.send(method, "/photos/none").status()).isEqualTo(status);
             assertThat(gateway.send(method, "/photos/cat").status()).isEqualTo(200);
@@ -288,8 +288,8 @@ class CrossTenantAccessTest {
         assertThat(gateway.as(OTHER_TENANT).send("GET", "/backups").status()).isEqualTo(403);
     }
 
-    private static String fullControlOf(Caller.App app) {
-        String id = app.tenant().canonicalId();
+    private static String fullControlOf(Caller.User user) {
+        String id = user.tenant().canonicalId();
         return "<AccessControlPolicy><Owner><ID>" + id + "</ID></Owner><AccessControlList><Grant>"
                 + "<Grantee xmlns:xsi=\"http://www.w3.org/2001/XMLSchema-instance\" xsi:type=\"CanonicalUser\"><ID>"
                 + id
@@ -444,18 +444,18 @@ class CrossTenantAccessTest {
     }
 
     private static Caller asRoot(Caller caller) {
-        Caller.App app = (Caller.App) caller;
-        return new Caller.App(
-                app.id(),
-                app.name(),
-                app.tenant(),
-                app.accessKeyId(),
-                app.arn(),
-                app.userId(),
+        Caller.User user = (Caller.User) caller;
+        return new Caller.User(
+                user.id(),
+                user.name(),
+                user.tenant(),
+                user.accessKeyId(),
+                user.arn(),
+                user.userId(),
                 true,
                 EffectivePermissions.ROOT,
-                app.principal(),
-                app.tags(),
+                user.principal(),
+                user.tags(),
                 null,
                 null);
     }

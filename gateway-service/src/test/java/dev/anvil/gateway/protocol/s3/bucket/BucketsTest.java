@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.memory.Reply;
-import dev.anvil.model.AppPolicy;
 import dev.anvil.model.RegionName;
+import dev.anvil.model.ShortPolicy;
 import dev.anvil.s3.xml.XmlElement;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -42,7 +42,7 @@ final class BucketsTest {
         assertThat(names(gateway.send("GET", "/"))).isEqualTo(all);
         String token = gateway.send("GET", "/?max-buckets=1000").element("ContinuationToken");
         assertThat(names(gateway.send("GET", "/?continuation-token=" + token))).isEqualTo(all.subList(1_000, 1_002));
-        gateway.as(MemoryGateway.app("acme", new AppPolicy("bucket:read", "bucket-2001")));
+        gateway.as(MemoryGateway.user("acme", new ShortPolicy("bucket:read", "bucket-2001")));
         assertThat(names(gateway.send("GET", "/"))).containsExactly("bucket-2001");
     }
 
@@ -103,7 +103,7 @@ final class BucketsTest {
     void bucketNamesAreGlobal() {
         gateway.send("PUT", "/photos");
         assertThat(gateway.send("PUT", "/photos").code()).isEqualTo("BucketAlreadyOwnedByYou");
-        gateway.as(MemoryGateway.app("rival", new AppPolicy("*", "*")));
+        gateway.as(MemoryGateway.user("rival", new ShortPolicy("*", "*")));
         assertThat(gateway.send("PUT", "/photos").code()).isEqualTo("BucketAlreadyExists");
         assertThat(gateway.send("HEAD", "/photos").status()).isEqualTo(403);
         assertThat(gateway.send("DELETE", "/photos").code()).isEqualTo("AccessDenied");
@@ -118,7 +118,7 @@ final class BucketsTest {
                                 "/photos",
                                 header,
                                 MemoryGateway.canonicalId(
-                                        MemoryGateway.app("acme").tenant().id()))
+                                        MemoryGateway.user("acme").tenant().id()))
                         .status())
                 .isEqualTo(200);
         assertThat(gateway.send("HEAD", "/photos", header, "123456789012").status())
@@ -148,9 +148,9 @@ final class BucketsTest {
                 .containsExactly("c-bucket");
         assertThat(names(gateway.send("GET", "/?prefix=b"))).containsExactly("b-bucket");
 
-        gateway.as(MemoryGateway.app("acme", new AppPolicy("bucket:list", "c-bucket")));
+        gateway.as(MemoryGateway.user("acme", new ShortPolicy("bucket:list", "c-bucket")));
         assertThat(names(gateway.send("GET", "/"))).containsExactly("c-bucket");
-        gateway.as(MemoryGateway.app("rival", new AppPolicy("*", "*")));
+        gateway.as(MemoryGateway.user("rival", new ShortPolicy("*", "*")));
         assertThat(names(gateway.send("GET", "/"))).isEmpty();
     }
 
@@ -158,15 +158,15 @@ final class BucketsTest {
     @Test
     void callersWithoutThePermissionForAllBucketsSeeThoseThatTheyMayUse() {
         List.of("a-bucket", "b-bucket", "c-bucket", "d-bucket").forEach(name -> gateway.send("PUT", "/" + name));
-        gateway.as(MemoryGateway.app(
-                "acme", new AppPolicy("object:list", "b-bucket/*"), new AppPolicy("bucket:read", "d-bucket")));
+        gateway.as(MemoryGateway.user(
+                "acme", new ShortPolicy("object:list", "b-bucket/*"), new ShortPolicy("bucket:read", "d-bucket")));
         assertThat(names(gateway.send("GET", "/"))).containsExactly("b-bucket", "d-bucket");
         Reply page = gateway.send("GET", "/?max-buckets=1");
         assertThat(names(page)).containsExactly("b-bucket");
         assertThat(names(
                         gateway.send("GET", "/?max-buckets=1&continuation-token=" + page.element("ContinuationToken"))))
                 .containsExactly("d-bucket");
-        gateway.as(MemoryGateway.app("acme", new AppPolicy("object:write", "a-bucket/*")));
+        gateway.as(MemoryGateway.user("acme", new ShortPolicy("object:write", "a-bucket/*")));
         assertThat(gateway.send("GET", "/").code()).isEqualTo("AccessDenied");
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.memory.Reply;
-import dev.anvil.model.AppPolicy;
+import dev.anvil.model.ShortPolicy;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 final class ResourceTagOperationsTest {
     private static final String PATH = "/v20180820/tags/arn%3Aaws%3As3%3A%3A%3Aphotos";
     private static final String HEADER = "x-amz-account-id";
-    private static final String ACCOUNT = MemoryGateway.app("acme").tenant().accountId();
+    private static final String ACCOUNT = MemoryGateway.user("acme").tenant().accountId();
 
     private final MemoryGateway gateway = new MemoryGateway();
 
@@ -95,7 +95,7 @@ final class ResourceTagOperationsTest {
 
     @Test
     void readersCannotChangeTags() {
-        gateway.as(MemoryGateway.app("acme", new AppPolicy("bucket:read", "photos")));
+        gateway.as(MemoryGateway.user("acme", new ShortPolicy("bucket:read", "photos")));
         assertThat(tag("a", "1").code()).isEqualTo("AccessDenied");
         assertThat(untag("a").code()).isEqualTo("AccessDenied");
         assertThat(tags()).isEmpty();

@@ -79,7 +79,7 @@ final class SettingsTest {
         gateway.send("DELETE", "/photos");
         assertThat(gateway.buckets.callers)
                 .hasSize(4)
-                .containsOnly(MemoryGateway.app("acme").arn());
+                .containsOnly(MemoryGateway.user("acme").arn());
     }
 
     @Test

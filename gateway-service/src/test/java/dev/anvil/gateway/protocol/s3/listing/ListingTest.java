@@ -119,7 +119,7 @@ final class ListingTest {
         assertThat(gateway.send("GET", "/photos?list-type=2&fetch-owner=true").text())
                 .contains("<Owner><ID>"
                         + MemoryGateway.canonicalId(
-                                MemoryGateway.app("acme").tenant().id())
+                                MemoryGateway.user("acme").tenant().id())
                         + "</ID><DisplayName>owner</DisplayName></Owner>");
         assertThat(gateway.send("GET", "/photos").text()).contains("<Owner>");
     }

@@ -6,8 +6,8 @@ import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.memory.Reply;
 import dev.anvil.gateway.protocol.s3.S3Operation;
-import dev.anvil.model.AppPolicy;
 import dev.anvil.model.BucketName;
+import dev.anvil.model.ShortPolicy;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -58,8 +58,8 @@ class AccessLogCollectorTest {
                 {"Statement": {"Effect": "Deny", "Principal": "*", "Action": "s3:PutObject",
                   "Resource": "arn:aws:s3:::logs/*"}}""");
         assertThat(enable("logs", "").code()).isEqualTo("AccessDenied");
-        gateway.as(MemoryGateway.app("globex", new AppPolicy("*", "*"))).send("PUT", "/theirs");
-        gateway.as(MemoryGateway.app("acme", new AppPolicy("*", "*")));
+        gateway.as(MemoryGateway.user("globex", new ShortPolicy("*", "*"))).send("PUT", "/theirs");
+        gateway.as(MemoryGateway.user("acme", new ShortPolicy("*", "*")));
         assertThat(enable("theirs", "").code()).isEqualTo("AccessDenied");
     }
 
@@ -94,7 +94,7 @@ class AccessLogCollectorTest {
 
     @Test
     void onlyBucketsThatAllowItReceiveLogs() {
-        gateway.as(MemoryGateway.app("acme", new AppPolicy("*", "photos"), new AppPolicy("object:*", "logs/*")));
+        gateway.as(MemoryGateway.user("acme", new ShortPolicy("*", "photos"), new ShortPolicy("object:*", "logs/*")));
         assertThat(enable("missing", "").code()).isEqualTo("InvalidTargetBucketForLogging");
         assertThat(enable("logs", "").code()).isEqualTo("AccessDenied");
         allow("\"AWS\": \"*\"", "photos");
@@ -117,7 +117,7 @@ class AccessLogCollectorTest {
         gateway.send("PUT", "/photos?policy", """
                         {"Statement": {"Effect": "Allow", "Principal": "*", "Action": "s3:PutBucketLogging",
                           "Resource": "arn:aws:s3:::photos"}}""");
-        gateway.as(MemoryGateway.app("globex", new AppPolicy("*", "*")));
+        gateway.as(MemoryGateway.user("globex", new ShortPolicy("*", "*")));
         assertThat(enable("logs", "").code()).isEqualTo("AccessDenied");
     }
 
@@ -173,7 +173,7 @@ class AccessLogCollectorTest {
                   "Condition": {"ArnLike": {"aws:SourceArn": "arn:aws:s3:::%s"}}}}""";
         gateway.buckets.putSetting(
                 new BucketName("logs"),
-                MemoryGateway.app("acme").tenant().id(),
+                MemoryGateway.user("acme").tenant().id(),
                 BucketSetting.POLICY,
                 policy.formatted(principal, source),
                 "test");

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.memory.Reply;
-import dev.anvil.model.AppPolicy;
+import dev.anvil.model.ShortPolicy;
 import dev.anvil.s3.xml.XmlElement;
 import java.util.Arrays;
 import org.junit.jupiter.api.AfterEach;
@@ -85,13 +85,13 @@ final class DeleteTest {
 
     @Test
     void quietModeReturnsFailuresOnly() {
-        gateway.as(MemoryGateway.app("acme", new AppPolicy("object:delete", "photos/c*")));
+        gateway.as(MemoryGateway.user("acme", new ShortPolicy("object:delete", "photos/c*")));
         Reply reply = gateway.send("POST", "/photos?delete", document(true, "dog", "cat"), CHECKED[0], CHECKED[1]);
         assertThat(reply.xml().children("Deleted")).isEmpty();
         XmlElement error = reply.xml().child("Error").orElseThrow();
         assertThat(error.text("Key")).hasValue("dog");
         assertThat(error.text("Code")).hasValue("AccessDenied");
-        gateway.as(MemoryGateway.app("acme", new AppPolicy("*", "*")));
+        gateway.as(MemoryGateway.user("acme", new ShortPolicy("*", "*")));
         assertThat(gateway.send("GET", "/photos/dog").status()).isEqualTo(200);
         assertThat(gateway.send("GET", "/photos/cat").status()).isEqualTo(404);
     }

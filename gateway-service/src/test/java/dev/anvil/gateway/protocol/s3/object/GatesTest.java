@@ -6,11 +6,11 @@ import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.backend.catalogue.Usage;
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.memory.Reply;
-import dev.anvil.model.AppPolicy;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.Quota;
 import dev.anvil.model.RegionName;
 import dev.anvil.model.RetentionLimits;
+import dev.anvil.model.ShortPolicy;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -74,14 +74,14 @@ final class GatesTest {
 
     @Test
     void aCopyOfBytesThatDoNotCountForTheTenantMustFit() {
-        gateway.as(MemoryGateway.app("globex", new AppPolicy("*", "*")));
+        gateway.as(MemoryGateway.user("globex", new ShortPolicy("*", "*")));
         gateway.send("PUT", "/shared");
         gateway.send("PUT", "/shared/cat", "meow");
         gateway.send("PUT", "/shared?policy", """
                 {"Statement":[{"Effect":"Allow","Principal":"*","Action":"s3:Get*",
                 "Resource":"arn:aws:s3:::shared/*"}]}""");
         gateway.send("PUT", "/shared/dog", "bow wow");
-        gateway.as(MemoryGateway.app("acme", new AppPolicy("*", "*")));
+        gateway.as(MemoryGateway.user("acme", new ShortPolicy("*", "*")));
 
         assertThat(gateway.send("PUT", "/photos/dog", "x-amz-copy-source", "shared/dog")
                         .code())

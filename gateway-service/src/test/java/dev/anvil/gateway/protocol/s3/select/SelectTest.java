@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.memory.Reply;
 import dev.anvil.gateway.security.auth.Caller;
-import dev.anvil.model.AppPolicy;
+import dev.anvil.model.ShortPolicy;
 import dev.anvil.select.Compression;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -347,7 +347,7 @@ final class SelectTest {
                 "{\"Statement\":{\"Effect\":\"Allow\",\"Principal\":\"*\",\"Action\":\"s3:GetObject\","
                         + "\"Resource\":\"arn:aws:s3:::data/*\","
                         + "\"Condition\":{\"StringEquals\":{\"s3:ExistingObjectTag/secret\":\"no\"}}}}");
-        gateway.as(MemoryGateway.app("globex", new AppPolicy("*", "*")));
+        gateway.as(MemoryGateway.user("globex", new ShortPolicy("*", "*")));
         assertThat(select("o", "SELECT * FROM S3Object", csv(""), CSV_OUT, "").code())
                 .isEqualTo("AccessDenied");
         assertThat(records(select("p", "SELECT * FROM S3Object", csv(""), CSV_OUT, "")))

@@ -19,7 +19,7 @@ final class MembershipHealth implements HealthIndicator {
     @Override
     public Health health() {
         Health.Builder health = link.current() == ClusterView.EMPTY ? Health.outOfService() : Health.up();
-        link.connectedTo().ifPresent(member -> health.withDetail("member", member.toString()));
+        link.connectedTo().ifPresent(peer -> health.withDetail("member", peer.toString()));
         link.problem().ifPresent(problem -> health.withDetail("problem", problem));
         return health.build();
     }

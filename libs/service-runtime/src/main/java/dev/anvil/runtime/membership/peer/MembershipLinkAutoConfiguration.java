@@ -24,9 +24,9 @@ public class MembershipLinkAutoConfiguration {
     @Bean(initMethod = "start")
     @ConditionalOnMissingBean
     MembershipLink membershipLink(
-            ServiceChannelFactory channels, MembershipLinkSettings settings, AnnouncementSource self) {
+            ServiceChannelFactory channels, MembershipLinkSettings settings, AnnouncementSource announcements) {
         return MembershipLinkFactory.link(
-                channels, settings.members(), settings.processNodeId(), NodeName.of(settings.nodeName()), self);
+                channels, settings.peers(), settings.processNodeId(), NodeName.of(settings.nodeName()), announcements);
     }
 
     @Bean

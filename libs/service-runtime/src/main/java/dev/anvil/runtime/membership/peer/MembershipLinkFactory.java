@@ -19,14 +19,14 @@ public final class MembershipLinkFactory {
      */
     public static MembershipLink link(
             ServiceChannelFactory channels,
-            List<HostPort> members,
+            List<HostPort> peers,
             String processNodeId,
             String nodeName,
-            AnnouncementSource self) {
+            AnnouncementSource announcements) {
         return new MembershipLink(
-                members,
-                member -> new GrpcMemberStream(channels.open(member), processNodeId, nodeName),
-                self,
+                peers,
+                peer -> new GrpcMembershipStream(channels.open(peer), processNodeId, nodeName),
+                announcements,
                 MembershipLinkTimings.DEFAULT);
     }
 }

@@ -17,7 +17,7 @@ record MembershipLinkSettings(
         @DefaultValue("") String addresses,
         @DefaultValue("") String processNodeId,
         @DefaultValue("") String nodeName) {
-    List<HostPort> members() {
+    List<HostPort> peers() {
         return HostPort.parseRequiredList("MEMBERSHIP_ADDRS", "membership", addresses);
     }
 }

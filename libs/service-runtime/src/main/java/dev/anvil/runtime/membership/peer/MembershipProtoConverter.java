@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Converts between protobuf messages and domain types. Unknown values of newer members are omitted. */
+/** Converts between protobuf messages and domain types. Unknown values of newer peers are omitted. */
 public final class MembershipProtoConverter {
     private MembershipProtoConverter() {}
 

@@ -14,7 +14,7 @@ import java.util.List;
 /** Parses access tokens and messages of the gRPC API. */
 public final class FuzzedCalls {
     private static final AccessTokenSigningKey KEY = AccessTokenSigningKey.of("a secret of the gateways");
-    private static final JwtAccessTokenCodec TOKENS = new JwtAccessTokenCodec(() -> List.of(KEY), () -> Instant.EPOCH);
+    private static final AccessTokenCodec TOKENS = new AccessTokenCodec(() -> List.of(KEY), () -> Instant.EPOCH);
     private static final Marshaller<PutObjectRequest> UPLOADS = uploads();
 
     private FuzzedCalls() {}

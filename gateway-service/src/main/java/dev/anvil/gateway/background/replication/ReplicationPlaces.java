@@ -1,0 +1,92 @@
+package dev.anvil.gateway.background.replication;
+
+import dev.anvil.catalogue.queue.UnreplicatedVersion;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/**
+ * Limits the concurrent copies to each store, so that one that is slow or does not answer cannot occupy the threads of
+ * the others. This is the <a href="https://learn.microsoft.com/azure/architecture/patterns/bulkhead">bulkhead
+ * pattern</a>. One thread leases versions, and any thread releases them.
+ */
+final class ReplicationPlaces {
+    /** The number of stores that can use all their places at the same time. */
+    static final int MAX_BUSY_STORES = 8;
+
+    private static final Duration WAIT = Duration.ofSeconds(20);
+    private static final Duration POLL_WHILE_BUSY = Duration.ofSeconds(1);
+
+    private final ReplicationQueue queue;
+    private final int placesPerStore;
+    private final Map<String, Integer> usedByEndpoint = new HashMap<>();
+
+    /** The last lease that left out these stores found nothing, so it is not repeated before the next poll. */
+    private Set<String> onlyStoresWithWork = Set.of();
+
+    private long nextPollNanos;
+
+    ReplicationPlaces(ReplicationQueue queue, int placesPerStore) {
+        this.queue = queue;
+        this.placesPerStore = placesPerStore;
+    }
+
+    /** Leases versions for the stores that have free places. The caller releases each of them. */
+    List<UnreplicatedVersion> lease(int limit, Duration lease) {
+        Set<String> busy;
+        int free;
+        synchronized (this) {
+            try {
+                awaitPollOrFreePlace();
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+                return List.of();
+            }
+            busy = busyEndpoints();
+            // All leased versions may be for the same store.
+            free = usedByEndpoint.values().stream()
+                    .mapToInt(used -> placesPerStore - used)
+                    .filter(places -> places > 0)
+                    .min()
+                    .orElse(placesPerStore);
+        }
+        // During a wait in the queue, a store that becomes free would still be left out.
+        List<UnreplicatedVersion> leased =
+                queue.lease(Math.min(limit, free), lease, busy.isEmpty() ? WAIT : Duration.ZERO, busy);
+        synchronized (this) {
+            leased.forEach(version -> usedByEndpoint.merge(version.endpoint(), 1, Integer::sum));
+            if (leased.isEmpty() && !busy.isEmpty()) {
+                onlyStoresWithWork = busy;
+                nextPollNanos = System.nanoTime() + POLL_WHILE_BUSY.toNanos();
+            }
+        }
+        return leased;
+    }
+
+    synchronized void release(UnreplicatedVersion version) {
+        usedByEndpoint.computeIfPresent(version.endpoint(), (_, used) -> used == 1 ? null : used - 1);
+        if (!onlyStoresWithWork.contains(version.endpoint())) {
+            onlyStoresWithWork = Set.of();
+        }
+        notifyAll();
+    }
+
+    private synchronized void awaitPollOrFreePlace() throws InterruptedException {
+        while (!onlyStoresWithWork.isEmpty()
+                && onlyStoresWithWork.equals(busyEndpoints())
+                && nextPollNanos - System.nanoTime() > 0) {
+            TimeUnit.NANOSECONDS.timedWait(this, nextPollNanos - System.nanoTime());
+        }
+    }
+
+    private Set<String> busyEndpoints() {
+        return usedByEndpoint.entrySet().stream()
+                .filter(used -> used.getValue() >= placesPerStore)
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+}

@@ -1,7 +1,0 @@
-package dev.anvil.gateway.protocol.s3;
-
-/** Checks authorized requests before the handler is called, and throws to refuse them. */
-@FunctionalInterface
-public interface AuthorizedRequestCheck {
-    void check(S3Request request);
-}

@@ -1,0 +1,476 @@
+package dev.anvil.gateway.security.admission;
+
+import static dev.anvil.gateway.security.admission.Admission.RESPONSE_BYTES_PER_PLACE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.anvil.model.TenantId;
+import dev.anvil.model.UserId;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import io.grpc.Context;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Test;
+
+class AdmissionTest {
+    private static final UserId USER = UserId.create();
+    private static final UserId OTHER = UserId.create();
+    private static final TenantId TENANT = new TenantId(new UUID(0, 1));
+    private static final TenantId OTHER_TENANT = new TenantId(new UUID(0, 2));
+    private static final TenantId THIRD_TENANT = new TenantId(new UUID(0, 3));
+    private static final Duration SHORT = Duration.ofMillis(40);
+    private static final Duration LONG = Duration.ofSeconds(30);
+
+    private final AtomicLong nanos = new AtomicLong(1);
+
+    /** A transfer that gives its place back when it is ended. */
+    private final class Upload {
+        final SlowTransferDetector transfer = new SlowTransferDetector(MinRate.NONE, _ -> leave(), nanos::get);
+        private final Admission.Place place;
+
+        Upload(Function<SlowTransferDetector, Admission.Place> admission) {
+            place = admission.apply(transfer);
+        }
+
+        Upload receives(int bytes, int seconds) {
+            transfer.startWait();
+            nanos.addAndGet(TimeUnit.SECONDS.toNanos(seconds));
+            transfer.endWait(bytes);
+            return this;
+        }
+
+        void leave() {
+            place.close();
+        }
+    }
+
+    private Upload upload(Admission admission, UserId user) {
+        return new Upload(transfer -> admission.enter(user, transfer));
+    }
+
+    private Admission.Place enter(Admission admission, UserId user, int count) {
+        return admission.enter(user, transfer(), count);
+    }
+
+    /** Returns when the request waits. */
+    private Thread waiting(Admission admission, UserId user, Runnable admitted) {
+        return waiting(admission, user, 1, admitted);
+    }
+
+    private Thread waiting(Admission admission, UserId user, int count, Runnable admitted) {
+        int before = admission.waiting();
+        Thread thread = Thread.ofVirtual().start(() -> {
+            Admission.Place _ = enter(admission, user, count);
+            admitted.run();
+        });
+        while (admission.waiting() == before && thread.isAlive()) {
+            Thread.onSpinWait();
+        }
+        return thread;
+    }
+
+    @Test
+    void refusesARequestWhenAllPlacesAreTaken() {
+        Admission admission = new Admission(3, SHORT, MinRate.NONE);
+        Admission.Place first = enter(admission, USER, 1);
+        Admission.Place second = enter(admission, USER, 2);
+        assertThat(admission.placesInUse()).isEqualTo(3);
+        assertSlowDown(() -> enter(admission, USER, 1));
+        first.close();
+        first.close();
+        second.close();
+        assertThat(admission.placesInUse()).isZero();
+        enter(admission, USER, 100);
+        assertThat(admission.placesInUse()).isEqualTo(3);
+        assertThat(admission.waiting()).isZero();
+    }
+
+    @Test
+    void lastPlacesAreReservedForUsersWithFewPlaces() {
+        Admission admission = new Admission(8, SHORT, MinRate.NONE);
+        for (int i = 0; i < 7; i++) {
+            enter(admission, USER, 1);
+        }
+        assertSlowDown(() -> enter(admission, USER, 1));
+        enter(admission, OTHER, 1);
+        assertThat(admission.placesInUse()).isEqualTo(8);
+    }
+
+    /** Otherwise a request that waits for a second place would block the first one for all others. */
+    @Test
+    void requestThatNeedsTwoPlacesIsAdmittedToTheLastOne() {
+        Admission admission = new Admission(2, SHORT, MinRate.NONE);
+        Admission.Place first = enter(admission, USER, 1);
+        Admission.Place second = enter(admission, USER, 2);
+        assertSlowDown(() -> enter(admission, USER, 1));
+        first.close();
+        assertSlowDown(() -> enter(admission, USER, 1));
+        second.close();
+        assertThat(admission.placesInUse()).isZero();
+    }
+
+    @Test
+    void aQueryWaitsForAllItsPlacesWithoutDelayingOthers() throws InterruptedException {
+        Admission admission = forQueries(8, 1, LONG);
+        Admission.Place request = enter(admission, USER, 1);
+        Admission.Place other = enter(admission, OTHER, 1);
+        Thread query = Thread.ofVirtual().start(() -> admission.enterQuery(USER, TENANT));
+        while (query.getState() != Thread.State.TIMED_WAITING) {
+            Thread.onSpinWait();
+        }
+        enter(admission, OTHER, 1).close();
+        assertThat(admission.placesInUse()).isEqualTo(2);
+        other.close();
+        assertThat(query.join(LONG)).isTrue();
+        assertThat(admission.placesInUse()).isEqualTo(7);
+        request.close();
+    }
+
+    @Test
+    void aQueryDoesNotWaitBehindRequestsThatHaveReachedTheirOwnLimit() {
+        Admission admission = forQueries(16, 1, LONG);
+        for (int i = 0; i < 8; i++) {
+            admission.enterAnonymously(transfer());
+        }
+        Thread stranger = Thread.ofVirtual().start(() -> admission.enterAnonymously(transfer()));
+        await().until(() -> admission.waiting() == 1);
+
+        admission.enterQuery(USER, TENANT);
+
+        assertThat(admission.waiting()).isEqualTo(1);
+        stranger.interrupt();
+    }
+
+    @Test
+    void unverifiedRequestsTakeNoPlaceOfAnonymousOnes() {
+        Admission admission = new Admission(16, SHORT, MinRate.NONE);
+        for (int i = 0; i < 4; i++) {
+            admission.enterUnverified(transfer());
+        }
+        assertSlowDown(() -> admission.enterUnverified(transfer()));
+        for (int i = 0; i < 8; i++) {
+            admission.enterAnonymously(transfer());
+        }
+        assertThat(admission.placesInUse()).isEqualTo(12);
+    }
+
+    @Test
+    void unverifiedRequestsAtTheirLimitEndOnlyEachOther() {
+        Admission admission = new Admission(16, SHORT, MinRate.NONE);
+        List<Upload> visitors = Stream.generate(() -> new Upload(admission::enterAnonymously).receives(1, 10))
+                .limit(8)
+                .toList();
+        Upload form = new Upload(admission::enterUnverified).receives(1, 2);
+
+        admission.enterUnverified(transfer());
+        assertSlowDown(() -> admission.enterUnverified(transfer()));
+
+        assertThat(form.transfer.isEvicted()).isTrue();
+        assertThat(visitors).noneMatch(visitor -> visitor.transfer.isEvicted());
+    }
+
+    @Test
+    void aLargeResponseTakesFurtherPlacesUntilItsRequestEnds() {
+        Admission admission = new Admission(8, SHORT, MinRate.NONE);
+        try (Admission.Place place = enter(admission, USER, 1)) {
+            place.reserveForResponse(RESPONSE_BYTES_PER_PLACE);
+            assertThat(admission.placesInUse()).isEqualTo(1);
+            place.reserveForResponse(2L * RESPONSE_BYTES_PER_PLACE + 1);
+            assertThat(admission.placesInUse()).isEqualTo(3);
+            assertSlowDown(() -> place.reserveForResponse(8L * RESPONSE_BYTES_PER_PLACE));
+        }
+        assertThat(admission.placesInUse()).isZero();
+    }
+
+    @Test
+    void largeResponsesWaitNeitherForEachOtherNorBehindNewRequests() throws InterruptedException {
+        Admission admission = new Admission(2, LONG, MinRate.NONE);
+        Admission.Place first = enter(admission, USER, 1);
+        Admission.Place second = enter(admission, USER, 1);
+        Thread newRequest = waiting(admission, USER, () -> {});
+        Thread growing = Thread.ofVirtual().start(() -> first.reserveForResponse(RESPONSE_BYTES_PER_PLACE + 1));
+        await().until(() -> admission.waiting() == 2);
+
+        assertSlowDown(() -> second.reserveForResponse(RESPONSE_BYTES_PER_PLACE + 1));
+        second.close();
+
+        assertThat(growing.join(LONG)).isTrue();
+        assertThat(admission.waiting()).isEqualTo(1);
+        first.close();
+        assertThat(newRequest.join(LONG)).isTrue();
+    }
+
+    @Test
+    void aCancelledCallStopsWaiting() throws InterruptedException {
+        Admission admission = new Admission(1, Duration.ofDays(1), MinRate.NONE);
+        enter(admission, USER, 1);
+        Context.CancellableContext call = Context.ROOT.withCancellation();
+        Thread thread = Thread.ofVirtual().start(call.wrap(() -> assertSlowDown(() -> enter(admission, USER, 1))));
+        await().until(() -> admission.waiting() == 1);
+
+        call.close();
+
+        assertThat(thread.join(LONG)).isTrue();
+        assertThat(admission.waiting()).isZero();
+    }
+
+    @Test
+    void aQueryIsRefusedIfItsPlacesDoNotBecomeFree() {
+        Admission admission = forQueries(8, 1, SHORT);
+        enter(admission, USER, 1);
+        enter(admission, OTHER, 1);
+        assertSlowDown(() -> admission.enterQuery(USER, TENANT));
+        assertThat(admission.placesInUse()).isEqualTo(2);
+    }
+
+    @Test
+    void onlyRequestsThatKeepDataCountForTheLimitOfWaitingUploads() {
+        Admission admission = new Admission(2, LONG, MinRate.NONE);
+        enter(admission, USER, 2);
+        List<Thread> waiters = List.of(
+                waiting(admission, USER, () -> {}),
+                waiting(admission, USER, () -> {}),
+                waiting(admission, USER, Admission.GRPC_UPLOAD, () -> {}),
+                waiting(admission, USER, Admission.GRPC_UPLOAD, () -> {}));
+        assertThat(admission.waiting()).isEqualTo(4);
+        assertSlowDown(() -> enter(admission, USER, Admission.GRPC_UPLOAD));
+        assertThat(admission.waiting()).isEqualTo(4);
+        waiters.forEach(Thread::interrupt);
+    }
+
+    @Test
+    void waitingRequestGetsThePlaceThatBecomesFree() throws InterruptedException {
+        Admission admission = new Admission(1, LONG, MinRate.NONE);
+        Admission.Place first = enter(admission, USER, 1);
+        assertThat(admission.waiting()).isZero();
+        Thread waiting = waiting(admission, USER, () -> {});
+        assertThat(admission.placesInUse()).isEqualTo(admission.limit());
+        first.close();
+        assertThat(waiting.join(LONG)).isTrue();
+        assertThat(admission.placesInUse()).isEqualTo(1);
+        assertThat(admission.waiting()).isZero();
+    }
+
+    @Test
+    void freePlaceGoesToTheUserWithTheFewestPlaces() throws InterruptedException {
+        Admission admission = new Admission(3, LONG, MinRate.NONE);
+        Admission.Place first = enter(admission, USER, 1);
+        Admission.Place second = enter(admission, USER, 1);
+        enter(admission, USER, 1);
+        Queue<UserId> admitted = new ConcurrentLinkedQueue<>();
+        Thread same = waiting(admission, USER, () -> admitted.add(USER));
+        Thread other = waiting(admission, OTHER, () -> admitted.add(OTHER));
+        first.close();
+        assertThat(other.join(LONG)).isTrue();
+        assertThat(admitted).containsExactly(OTHER);
+        second.close();
+        assertThat(same.join(LONG)).isTrue();
+        assertThat(admitted).containsExactly(OTHER, USER);
+    }
+
+    @Test
+    void amongUsersWithEquallyManyPlacesTheFirstToWaitIsServed() throws InterruptedException {
+        Admission admission = new Admission(1, LONG, MinRate.NONE);
+        Admission.Place only = enter(admission, USER, 1);
+        List<UserId> users = Stream.generate(UserId::create).limit(8).toList();
+        List<Thread> threads = new ArrayList<>();
+        Queue<UserId> admitted = new ConcurrentLinkedQueue<>();
+        for (UserId user : users) {
+            threads.add(waiting(admission, user, () -> admitted.add(user)));
+        }
+        only.close();
+        assertThat(threads.getFirst().join(LONG)).isTrue();
+        assertThat(admitted).containsExactly(users.getFirst());
+        threads.forEach(Thread::interrupt);
+    }
+
+    @Test
+    void anonymousRequestsLeaveHalfOfThePlaces() {
+        Admission admission = new Admission(4, SHORT, MinRate.NONE);
+        admission.enterAnonymously(transfer());
+        Admission.Place second = admission.enterAnonymously(transfer());
+        assertSlowDown(() -> admission.enterAnonymously(transfer()));
+        enter(admission, USER, 2);
+        second.close();
+        admission.enterAnonymously(transfer());
+        assertThat(admission.placesInUse()).isEqualTo(4);
+    }
+
+    @Test
+    void slowestAnonymousTransferIsEndedBeforeSignedOnes() {
+        Admission admission = new Admission(2, SHORT, MinRate.NONE);
+        Upload anonymous = new Upload(admission::enterAnonymously).receives(100, 10);
+        Upload signed = upload(admission, USER).receives(10, 10);
+        enter(admission, USER, 1);
+        assertThat(anonymous.transfer.isEvicted()).isTrue();
+        assertThat(signed.transfer.isEvicted()).isFalse();
+        // Anonymous requests end no signed ones.
+        assertSlowDown(() -> admission.enterAnonymously(transfer()));
+        assertThat(signed.transfer.isEvicted()).isFalse();
+    }
+
+    @Test
+    void slowestSignedTransferIsEndedIfAllPlacesAreTaken() {
+        Admission admission = new Admission(4, SHORT, MinRate.NONE);
+        Upload slow = upload(admission, USER).receives(1_000, 10);
+        Upload slowest = upload(admission, USER).receives(10, 10);
+        Upload mobile = upload(admission, OTHER).receives(500_000, 10);
+        Upload fresh = upload(admission, OTHER).receives(0, 4);
+
+        enter(admission, USER, 1);
+        assertThat(slowest.transfer.isEvicted()).isTrue();
+        assertThat(slow.transfer.isEvicted()).isFalse();
+        enter(admission, OTHER, 1);
+        assertThat(slow.transfer.isEvicted()).isTrue();
+        assertSlowDown(() -> enter(admission, OTHER, 1));
+        assertThat(mobile.transfer.isEvicted()).isFalse();
+        assertThat(fresh.transfer.isEvicted()).isFalse();
+    }
+
+    @Test
+    void noTransferIsEndedWhileThereAreFreePlaces() {
+        Admission admission = new Admission(3, SHORT, MinRate.NONE);
+        Upload slow = upload(admission, USER).receives(1, 50);
+        enter(admission, OTHER, 2);
+        assertThat(slow.transfer.isEvicted()).isFalse();
+    }
+
+    @Test
+    void transferOfAUserWithMoreThanHalfOfThePlacesIsEndedForOtherUsers() {
+        Admission admission = new Admission(4, SHORT, MinRate.NONE);
+        for (int i = 0; i < 4; i++) {
+            upload(admission, USER).receives(500_000 + i, 10);
+        }
+        assertSlowDown(() -> enter(admission, USER, 1));
+        enter(admission, OTHER, 1);
+        enter(admission, OTHER, 1);
+        // Each has half now.
+        assertSlowDown(() -> enter(admission, OTHER, 1));
+    }
+
+    @Test
+    void rateExcludesDelaysOfTheGateway() {
+        SlowTransferDetector transfer = new SlowTransferDetector(
+                new MinRate(1_000, Duration.ofSeconds(5)), SlowTransferDetector.Connection.NONE, nanos::get);
+        transfer.startWait();
+        nanos.addAndGet(TimeUnit.SECONDS.toNanos(4));
+        transfer.endWait(1);
+        assertThat(transfer.isTooSlow()).isFalse();
+        // Simulates a delay on the gateway.
+        nanos.addAndGet(TimeUnit.SECONDS.toNanos(100));
+        assertThat(transfer.isTooSlow()).isFalse();
+        transfer.startWait();
+        nanos.addAndGet(TimeUnit.SECONDS.toNanos(2));
+        transfer.endWait(1);
+        assertThat(transfer.isTooSlow()).isTrue();
+        transfer.startWait();
+        transfer.endWait(10_000);
+        assertThat(transfer.isTooSlow()).isFalse();
+    }
+
+    @Test
+    void slowTransferIsDetectedAfterAFastStart() {
+        SlowTransferDetector transfer = new SlowTransferDetector(
+                new MinRate(1_000, Duration.ofSeconds(5)), SlowTransferDetector.Connection.NONE, nanos::get);
+        transfer.startWait();
+        transfer.endWait(1 << 30);
+        transfer.startWait();
+        nanos.addAndGet(TimeUnit.SECONDS.toNanos(6));
+        assertThat(transfer.isTooSlow()).isTrue();
+    }
+
+    @Test
+    void waitingTransferThatReportsProgressIsNotSlow() {
+        Admission admission = new Admission(1, SHORT, MinRate.NONE);
+        Upload upload = upload(admission, USER);
+        upload.transfer.startWait();
+        for (int second = 0; second < 20; second++) {
+            nanos.addAndGet(TimeUnit.SECONDS.toNanos(1));
+            upload.transfer.addBytes(300_000);
+        }
+        assertSlowDown(() -> enter(admission, OTHER, 1));
+        assertThat(upload.transfer.isEvicted()).isFalse();
+    }
+
+    @Test
+    void aTenantCanRunHalfOfTheQueries() {
+        var admission = forQueries(100, 5, SHORT);
+        admission.enterQuery(USER, TENANT);
+        var second = admission.enterQuery(USER, TENANT);
+        assertSlowDown(() -> admission.enterQuery(UserId.create(), TENANT));
+        admission.enterQuery(OTHER, OTHER_TENANT);
+        admission.enterQuery(OTHER, OTHER_TENANT);
+        assertSlowDown(() -> admission.enterQuery(OTHER, OTHER_TENANT));
+        second.close();
+        admission.enterQuery(USER, TENANT);
+        admission.enterQuery(UserId.create(), THIRD_TENANT);
+        assertSlowDown(() -> admission.enterQuery(UserId.create(), THIRD_TENANT));
+    }
+
+    @Test
+    void aTenantCanRunTheOnlyQuery() {
+        var admission = forQueries(100, 1, SHORT);
+        var place = admission.enterQuery(USER, TENANT);
+        assertSlowDown(() -> admission.enterQuery(OTHER, OTHER_TENANT));
+        place.close();
+        admission.enterQuery(OTHER, OTHER_TENANT);
+    }
+
+    @Test
+    void theTenantWithTheFewestQueriesStartsWhenAQueryEnds() {
+        var admission = forQueries(100, 4, LONG);
+        var ending = admission.enterQuery(USER, TENANT);
+        admission.enterQuery(USER, TENANT);
+        admission.enterQuery(OTHER, OTHER_TENANT);
+        admission.enterQuery(OTHER, OTHER_TENANT);
+        var earlier =
+                CompletableFuture.supplyAsync(() -> admission.enterQuery(USER, TENANT), Thread::startVirtualThread);
+        await().until(() -> admission.waiting() == 1);
+        var later = CompletableFuture.supplyAsync(
+                () -> admission.enterQuery(UserId.create(), THIRD_TENANT), Thread::startVirtualThread);
+        await().until(() -> admission.waiting() == 2);
+
+        ending.close();
+
+        assertThat(later).succeedsWithin(LONG);
+        assertThat(earlier).isNotDone();
+        later.join().close();
+        assertThat(earlier).succeedsWithin(LONG);
+    }
+
+    @Test
+    void anUserWithAQueryLeavesTheReservedPlacesToOthers() {
+        var admission = forQueries(8, 1, SHORT);
+        enter(admission, USER, 1);
+        admission.enterQuery(USER, TENANT);
+        assertSlowDown(() -> enter(admission, USER, 1));
+        enter(admission, OTHER, 1);
+    }
+
+    private static Admission forQueries(int places, int queries, Duration timeout) {
+        return new Admission(places, timeout, MinRate.NONE, new Admission.QueryLimits(queries, 6, timeout));
+    }
+
+    private SlowTransferDetector transfer() {
+        return new SlowTransferDetector(MinRate.NONE, SlowTransferDetector.Connection.NONE, nanos::get);
+    }
+
+    private static void assertSlowDown(ThrowingCallable entering) {
+        assertThatThrownBy(entering)
+                .isInstanceOfSatisfying(
+                        S3ErrorException.class,
+                        error -> assertThat(error.code()).isEqualTo(S3ErrorCode.SLOW_DOWN));
+    }
+}

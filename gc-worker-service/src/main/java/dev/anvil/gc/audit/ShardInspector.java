@@ -1,0 +1,25 @@
+package dev.anvil.gc.audit;
+
+import dev.anvil.model.DriveId;
+import dev.anvil.model.ShardId;
+import java.util.List;
+import java.util.Set;
+
+/** Queries drives about shards. Throws {@link dev.anvil.blob.ShardException} if a drive does not answer. */
+public interface ShardInspector {
+    /** Returns those of the shards that the drive lacks or has only in part. */
+    Set<ShardId> missing(DriveId drive, List<ShardId> shards);
+
+    /** Returns the damage that the drive has detected itself. */
+    Report report(DriveId drive);
+
+    /**
+     * @param corrupt the corrupt shards
+     * @param epoch the highest epoch of the catalogue that the drive has seen
+     */
+    record Report(List<ShardId> corrupt, long epoch) {
+        public Report {
+            corrupt = List.copyOf(corrupt);
+        }
+    }
+}

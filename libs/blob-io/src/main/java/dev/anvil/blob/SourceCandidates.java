@@ -1,0 +1,75 @@
+package dev.anvil.blob;
+
+import dev.anvil.erasure.SlotSet;
+import dev.anvil.model.BlobLayout;
+import dev.anvil.model.ShardPlacement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** The shards from which a read can choose: those on healthy drives first, and data before parity. */
+final class SourceCandidates {
+    private final List<ShardSource> preferred = new ArrayList<>();
+    /** Shards on drives that are down, suspect or slow. They are used if the others are not sufficient. */
+    private final List<ShardSource> fallbacks = new ArrayList<>();
+
+    private final List<ShardSource> all = new ArrayList<>();
+
+    SourceCandidates(BlobIoContext context, BlobLayout blob, SlotSet excluded, Consumer<ShardSource.Arrival> arrivals) {
+        for (int slot = 0; slot < blob.scheme().shards(); slot++) {
+            ShardPlacement shard = blob.shards().get(slot);
+            if (shard != null && !excluded.contains(slot)) {
+                boolean isPreferred = context.drives().isLikelyReachable(shard.drive())
+                        && !context.drives().isSuspect(shard.drive())
+                        && context.slowDrives().mayBePreferred(shard.drive());
+                (isPreferred ? preferred : fallbacks).add(new ShardSource(context, slot, shard, arrivals));
+            }
+        }
+        all.addAll(preferred);
+        all.addAll(fallbacks);
+    }
+
+    List<ShardSource> all() {
+        return all;
+    }
+
+    /** Returns the preferred sources at these positions. */
+    List<ShardSource> preferred(SlotSet slots) {
+        return preferred.stream()
+                .filter(source -> slots.contains(source.slot()))
+                .toList();
+    }
+
+    /** Returns the sources that can be activated: unused ones first, then retired, then failed ones. */
+    List<ShardSource> reserves() {
+        List<ShardSource> reserves = new ArrayList<>();
+        all.stream().filter(ShardSource::isUnused).forEach(reserves::add);
+        all.stream().filter(ShardSource::isRetired).forEach(reserves::add);
+        all.stream().filter(ShardSource::isRetryable).forEach(reserves::add);
+        return reserves;
+    }
+
+    SlotSet active() {
+        SlotSet active = SlotSet.NONE;
+        for (ShardSource source : all) {
+            active = source.isActive() ? active.with(source.slot()) : active;
+        }
+        return active;
+    }
+
+    /** Returns the positions whose unit of the stripe has arrived. */
+    SlotSet received(int stripe) {
+        SlotSet received = SlotSet.NONE;
+        for (ShardSource source : all) {
+            received = source.isActive() && source.has(stripe) ? received.with(source.slot()) : received;
+        }
+        return received;
+    }
+
+    /** Returns the active sources whose unit of the stripe has not arrived. */
+    List<ShardSource> awaited(int stripe) {
+        return all.stream()
+                .filter(source -> source.isActive() && !source.has(stripe))
+                .toList();
+    }
+}

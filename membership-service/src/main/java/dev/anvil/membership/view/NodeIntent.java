@@ -1,0 +1,50 @@
+package dev.anvil.membership.view;
+
+import dev.anvil.model.DriveId;
+import dev.anvil.model.NodeId;
+import dev.anvil.runtime.membership.NodeState;
+import java.time.Instant;
+import java.util.Set;
+
+/**
+ * The request of an operator for a node, all services of a process, or one drive. The latest request counts, whichever
+ * peer received it.
+ *
+ * @param node has the value of the drive's id if the request is for a drive
+ * @param drives the drives that are declared lost together with the node, even after the node is forgotten
+ */
+public record NodeIntent(NodeId node, RequestedState requestedState, Instant at, Set<DriveId> drives) {
+    public NodeIntent {
+        drives = Set.copyOf(drives);
+        if (requestedState != RequestedState.DECOMMISSION && !drives.isEmpty()) {
+            throw new IllegalArgumentException("the loss of drives can be accepted only when a node is decommissioned");
+        }
+        if (drives.size() > Announcement.MAX_DRIVES) {
+            throw new IllegalArgumentException("a node has at most " + Announcement.MAX_DRIVES + " drives");
+        }
+    }
+
+    /** The requested state. */
+    public enum RequestedState {
+        /** Serve normally, which is the default. */
+        SERVE,
+        /** Serve reads only, while the drives are emptied. */
+        DRAIN,
+        /** Remove the node permanently, including its drives. */
+        DECOMMISSION
+    }
+
+    boolean appliesTo(Announcement announcement) {
+        return announcement.belongsTo(node);
+    }
+
+    NodeEntry applyTo(NodeEntry entry) {
+        NodeState state = switch (requestedState) {
+            case SERVE -> entry.state();
+            case DRAIN -> NodeState.DRAINING;
+            case DECOMMISSION -> NodeState.DECOMMISSIONED;
+        };
+        // A drained node that is down is reported as down.
+        return state.isWorseThan(entry.state()) ? new NodeEntry(entry.announcement(), state, at) : entry;
+    }
+}

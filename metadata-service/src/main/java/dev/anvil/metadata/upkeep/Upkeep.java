@@ -1,0 +1,114 @@
+package dev.anvil.metadata.upkeep;
+
+import dev.anvil.metadata.database.RegionalDatabase;
+import dev.anvil.metadata.database.SqlValues;
+import dev.anvil.metadata.usage.RegionalUsageStore;
+import dev.anvil.metadata.usage.ReportedUsageRows;
+import dev.anvil.runtime.membership.ClusterView;
+import dev.anvil.runtime.membership.DriveView;
+import dev.anvil.runtime.membership.NodeRole;
+import dev.anvil.runtime.membership.NodeState;
+import dev.anvil.runtime.membership.NodeView;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.random.RandomGenerator;
+
+/** One round of upkeep of the regional catalogue. */
+public final class Upkeep {
+    private static final int ROWS_PER_BATCH = 5_000;
+    private static final int MAX_BATCHES = 100;
+
+    /** Replicas of versions that were deleted for good are refused for this long, also after a site was away. */
+    private static final Duration DELETION_MEMORY = Duration.ofDays(30);
+
+    /** Events that no webhook accepts for this long are dropped. */
+    private static final Duration EVENT_RETENTION = Duration.ofDays(3);
+
+    private final RegionalDatabase database;
+    private final RegionalUsageStore usage;
+    private final Optional<ReportedUsageRows> reported;
+    private final Duration commitRetention;
+    private final OverdueReclaimScheduler overdueReclaims;
+
+    public Upkeep(
+            RegionalDatabase database,
+            RegionalUsageStore usage,
+            Optional<ReportedUsageRows> reported,
+            Duration commitRetention) {
+        this.reported = reported;
+        this.database = database;
+        this.usage = usage;
+        this.commitRetention = commitRetention;
+        this.overdueReclaims = new OverdueReclaimScheduler(database, RandomGenerator.getDefault());
+    }
+
+    /** Executes all steps, also if one of them fails. Throws the first failure at the end. */
+    public void run() {
+        List<Runnable> steps = List.of(
+                usage::aggregate,
+                () -> database.call("select note_mass_deletions()"),
+                () -> repeat("forget_commits", commitRetention),
+                () -> repeat("forget_deleted_versions", DELETION_MEMORY),
+                () -> repeat("drop_events", EVENT_RETENTION),
+                this::releaseKeptBlobs,
+                overdueReclaims::scheduleReclaims,
+                this::advanceEpoch,
+                () -> reported.ifPresent(rows -> rows.report(usage)));
+        RuntimeException failure = null;
+        for (Runnable step : steps) {
+            try {
+                step.run();
+            } catch (RuntimeException e) {
+                if (failure == null) {
+                    failure = e;
+                }
+            }
+        }
+        if (failure != null) {
+            throw failure;
+        }
+    }
+
+    /** Records which drives the backups have lost. A node that is down for a while still has its shards. */
+    void noteDrivesOfBackups(ClusterView view) {
+        List<NodeView> nodes = view.nodes(NodeRole.STORAGE);
+        if (view.settling() || nodes.isEmpty()) {
+            return;
+        }
+        Object present = nodes.stream()
+                .filter(node -> !node.state().isWorseThan(NodeState.DOWN))
+                .flatMap(node -> node.drives().stream())
+                .filter(DriveView::readable)
+                .map(drive -> drive.id().value())
+                .toArray(UUID[]::new);
+        database.call("select note_drives_of_backups(?)", present);
+    }
+
+    private void releaseKeptBlobs() {
+        for (int batch = 0; batch < MAX_BATCHES; batch++) {
+            if (database.value(Integer.class, "select release_kept_blobs(?)", ROWS_PER_BATCH) == 0) {
+                return;
+            }
+        }
+    }
+
+    private void advanceEpoch() {
+        long _ = database.value(Long.class, "select advance_epoch()");
+    }
+
+    /** Calls a function that deletes old rows in batches and returns their number. */
+    private void repeat(String function, Duration retention) {
+        for (int batch = 0; batch < MAX_BATCHES; batch++) {
+            int deleted = database.value(
+                    Integer.class,
+                    "select " + function + "(?::interval, ?)",
+                    SqlValues.interval(retention),
+                    ROWS_PER_BATCH);
+            if (deleted < ROWS_PER_BATCH) {
+                return;
+            }
+        }
+    }
+}

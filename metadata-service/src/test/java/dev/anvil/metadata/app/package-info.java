@@ -1,4 +1,0 @@
-@NullMarked
-package dev.anvil.metadata.app;
-
-import org.jspecify.annotations.NullMarked;

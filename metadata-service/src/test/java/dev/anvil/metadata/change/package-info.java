@@ -1,4 +1,0 @@
-@NullMarked
-package dev.anvil.metadata.change;
-
-import org.jspecify.annotations.NullMarked;

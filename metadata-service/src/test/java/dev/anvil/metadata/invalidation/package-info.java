@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.metadata.invalidation;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.metadata.user;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,187 @@
+package dev.anvil.storage.rpc;
+
+import dev.anvil.model.DriveId;
+import dev.anvil.model.ShardId;
+import dev.anvil.runtime.failure.GrpcStatusConverter;
+import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.storage.drive.LocalDrives;
+import dev.anvil.storage.engine.Drive;
+import dev.anvil.storage.engine.StorageFailure;
+import dev.anvil.storage.engine.UnitData;
+import dev.anvil.storage.rpc.IncomingFrame.End;
+import dev.anvil.storage.v1.WriteAnswer;
+import io.grpc.stub.StreamObserver;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Handles one write stream. The next frame is requested only after the previous one has been written to the file, so
+ * gRPC's flow control slows down the senders of a slow drive and nothing is queued here. (Senders in the same process
+ * queue a few frames in the transport.) Responses are sent from the
+ * thread that syncs the drive. When the node stops, shards that have begun are completed, new ones are rejected, and
+ * then the stream ends.
+ */
+final class WriteStream implements StreamObserver<IncomingFrame> {
+    /** Limits the memory for failed shards whose senders never acknowledge the failure. */
+    private static final int MAX_FAILED = 10_000;
+
+    private final LocalDrives drives;
+    private final WriteResponseSender responses;
+    private @Nullable DriveId drive;
+
+    /**
+     * Shards that have begun and not ended. Guarded by this, like {@link #stopping}, because a shutdown comes from
+     * another thread.
+     */
+    private final Set<ShardId> open = new HashSet<>();
+
+    private boolean stopping;
+
+    /** Failed shards whose sender may not know yet. Further frames for them are ignored. */
+    private final Set<ShardId> failed = new LinkedHashSet<>();
+
+    private boolean closed;
+
+    WriteStream(LocalDrives drives, StreamObserver<WriteAnswer> out) {
+        this.drives = drives;
+        this.responses = new WriteResponseSender(out);
+    }
+
+    /** Ends the stream when the node stops. Otherwise clients would keep using it. */
+    synchronized void stop() {
+        stopping = true;
+        completeIfStopped();
+    }
+
+    @Override
+    public void onNext(IncomingFrame frame) {
+        try (frame) {
+            if (!closed) {
+                handle(driveOf(frame), frame);
+            }
+        } catch (StorageFailure e) {
+            dropOpenShards();
+            responses.fail(GrpcStatusConverter.toStatus(StorageFailureMapping.status(e)));
+        } catch (RuntimeException e) {
+            // This failure concerns the whole stream: an unknown drive or a violation of the protocol.
+            dropOpenShards();
+            responses.fail(GrpcStatusConverter.toStatus(e));
+        }
+    }
+
+    @Override
+    public void onError(Throwable cancelled) {
+        dropOpenShards();
+    }
+
+    /** The client has cancelled the call, so no response is sent. */
+    void cancelled() {
+        responses.abandon();
+    }
+
+    @Override
+    public void onCompleted() {
+        dropOpenShards();
+        responses.completeAfterPendingResponses();
+    }
+
+    private Drive driveOf(IncomingFrame frame) {
+        DriveId id = drive == null ? IdProtoConverter.drive(frame.driveId()) : drive;
+        // Looked up for every frame, because reopening a failed drive creates a new object.
+        Drive found = drives.find(id).orElseThrow(() -> StorageFailureMapping.unknownDrive(id));
+        if (drive == null) {
+            frame.catalogue().ifPresent(found::claimFor);
+            drive = id;
+        }
+        return found;
+    }
+
+    private void handle(Drive target, IncomingFrame frame) {
+        ShardId shard = frame.shard();
+        boolean ends = !(frame.end() instanceof End.None);
+        if (failed.contains(shard)) {
+            if (ends) {
+                failed.remove(shard);
+            }
+            return;
+        }
+        if (!begin(shard)) {
+            if (!ends) {
+                rememberFailed(shard);
+            }
+            responses.sendRejection(shard);
+            return;
+        }
+        try {
+            write(target, shard, frame.unit(), frame.end());
+            if (ends) {
+                finish(shard);
+            }
+        } catch (StorageFailure e) {
+            if (!ends) {
+                rememberFailed(shard);
+            }
+            responses.sendFailure(shard, e);
+            finish(shard);
+        }
+    }
+
+    /** Returns whether frames of this shard are accepted. */
+    private synchronized boolean begin(ShardId shard) {
+        return open.contains(shard) || !stopping && open.add(shard);
+    }
+
+    /** Called after the response was sent or prepared, because this may end the stream. */
+    private synchronized void finish(ShardId shard) {
+        open.remove(shard);
+        completeIfStopped();
+    }
+
+    private void completeIfStopped() {
+        if (stopping && open.isEmpty()) {
+            responses.completeAfterPendingResponses();
+        }
+    }
+
+    private void rememberFailed(ShardId shard) {
+        if (failed.size() == MAX_FAILED) {
+            failed.remove(failed.iterator().next());
+        }
+        failed.add(shard);
+    }
+
+    private void write(Drive target, ShardId shard, Optional<UnitData> unit, End end) {
+        switch (end) {
+            case End.None _ -> target.append(shard, requireUnit(unit));
+            case End.Abort abort -> target.abort(shard);
+            case End.Seal seal -> responses.sendWhenSealed(shard, sealed(target, shard, unit, seal));
+        }
+    }
+
+    private static CompletableFuture<Void> sealed(Drive target, ShardId shard, Optional<UnitData> unit, End.Seal seal) {
+        if (unit.isEmpty()) {
+            return target.seal(shard, seal.units(), seal.length());
+        }
+        if (seal.units() != unit.get().stripe() + 1) {
+            target.append(shard, unit.get());
+            return target.seal(shard, seal.units(), seal.length());
+        }
+        return target.appendLast(shard, unit.get(), seal.length());
+    }
+
+    private static UnitData requireUnit(Optional<UnitData> unit) {
+        return unit.orElseThrow(() -> ServiceFailure.invalid("a frame must contain a unit or the end"));
+    }
+
+    private synchronized void dropOpenShards() {
+        closed = true;
+        if (drive != null) {
+            drives.find(drive).ifPresent(target -> open.forEach(target::abort));
+        }
+        open.clear();
+    }
+}
