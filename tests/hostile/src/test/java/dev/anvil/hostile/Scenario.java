@@ -266,7 +266,7 @@ enum Scenario {
             "console history.*",
             "console object.BulkActionController",
             "console object.FolderListingController",
-            "console object.ObjectTagsAndMetadataController",
+            "console object.ObjectAttributesController",
             "console object.ObjectPageController",
             "console object.VersionController",
             "console object.UploadController",
