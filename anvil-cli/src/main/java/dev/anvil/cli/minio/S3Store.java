@@ -4,6 +4,7 @@ import dev.anvil.cli.connection.S3Profile;
 import dev.anvil.client.CaFile;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.model.FailureMessage;
+import dev.anvil.s3.xml.UrlEncoding;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -26,6 +27,7 @@ import software.amazon.awssdk.core.interceptor.Context;
 import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
 import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
 import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.endpoints.Endpoint;
 import software.amazon.awssdk.http.HttpStatusCode;
 import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.http.SdkHttpRequest;
@@ -48,6 +50,8 @@ import software.amazon.awssdk.retries.api.RetryStrategy;
 import software.amazon.awssdk.services.s3.DelegatingS3Client;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
+import software.amazon.awssdk.services.s3.endpoints.S3EndpointParams;
+import software.amazon.awssdk.services.s3.endpoints.S3EndpointProvider;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.S3Request;
 
@@ -113,6 +117,7 @@ final class S3Store implements AutoCloseable {
                 // With a slash at the end of the address, the SDK would drop a slash at the beginning of a key.
                 .endpointOverride(URI.create(profile.endpoint().getScheme() + "://"
                         + profile.endpoint().getRawAuthority()))
+                .endpointProvider(S3Store::endpoint)
                 .region(Region.of(profile.region()))
                 .serviceConfiguration(s3 -> s3.pathStyleAccessEnabled(true).expectContinueEnabled(false))
                 .credentialsProvider(profile::credentials)
@@ -124,6 +129,16 @@ final class S3Store implements AutoCloseable {
                         .defaultProfileFile(ProfileFile.aggregator().build())
                         .addExecutionInterceptor(new KeyRemover()))
                 .httpClient(http);
+    }
+
+    /**
+     * Puts every bucket into the path. The rules of the SDK would choose another host for a name that ends with
+     * {@code --x-s3}, and fail if the environment asks for the FIPS or dual-stack endpoints of AWS.
+     */
+    private static CompletableFuture<Endpoint> endpoint(S3EndpointParams request) {
+        String path = request.bucket() == null ? "" : "/" + UrlEncoding.encode(request.bucket());
+        return S3EndpointProvider.defaultProvider()
+                .resolveEndpoint(plain -> plain.region(request.region()).endpoint(request.endpoint() + path));
     }
 
     S3Client client() {

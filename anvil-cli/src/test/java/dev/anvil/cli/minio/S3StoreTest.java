@@ -105,6 +105,13 @@ class S3StoreTest {
     }
 
     @Test
+    void nameOfABucketChangesNeitherTheHostNorTheSignature() {
+        assertThat(store.document("files--x-s3", Map.of("policy", ""))).isEqualTo("<a/>");
+        assertThat(requests).extracting(Request::line).containsExactly("GET /files--x-s3?policy=");
+        assertThat(requests.getFirst().headers().getFirst("Authorization")).contains("/north/s3/aws4_request");
+    }
+
+    @Test
     void onlyTemporaryFailuresAreRepeated() {
         statuses.addAll(List.of(503, 403));
         assertThatThrownBy(() -> store.setting("files", "policy"))
