@@ -50,7 +50,8 @@ final class TrackedPeer {
         TrackedPeer peer = new TrackedPeer(last, heardAt);
         peer.hearsay = true;
         peer.left = last.status() == SelfReportedStatus.LEAVING;
-        if (peer.left || silence.compareTo(timings.downAfter()) >= 0) {
+        Duration downAfter = timings.downAfter().multipliedBy(Math.max(1, last.intervalFactor()));
+        if (peer.left || silence.compareTo(downAfter) >= 0) {
             peer.markUnhealthy(NodeState.DOWN, heardAt);
         } else {
             peer.markUnhealthy(NodeState.SUSPECT, now);
