@@ -2,6 +2,8 @@ package dev.anvil.cli.admin;
 
 import dev.anvil.admin.v1.AdminRole;
 import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
+import dev.anvil.admin.v1.App;
+import dev.anvil.admin.v1.AppWithSecret;
 import dev.anvil.admin.v1.ListAdministratorsRequest;
 import dev.anvil.cli.output.Table;
 import dev.anvil.status.EnumWords;
@@ -18,6 +20,16 @@ final class FormerAdministratorCommands extends FormerUserCommands {
     @Override
     String tenantName(TenantOption tenant, AdminServiceBlockingStub server) {
         return tenant.orElse("default");
+    }
+
+    /** Names the role, because it is given without an option. */
+    @Override
+    String text(AppWithSecret key) {
+        App user = key.getApp();
+        return "administrator " + user.getName() + " (" + EnumWords.of(user.getAdminRole()) + ")"
+                + "\nclientId      " + user.getClientId()
+                + "\nclientSecret  " + key.getClientSecret()
+                + "\nStore the secret now, for example with `anvil configure`: it cannot be shown again.";
     }
 
     /** Lists the administrators of all tenants. */

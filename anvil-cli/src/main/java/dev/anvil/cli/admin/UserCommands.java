@@ -79,8 +79,8 @@ public class UserCommands {
             @Option(
                             names = "--role",
                             paramLabel = "ROLE",
-                            description =
-                                    "Its administrative role: none, read-only-viewer or super-admin (default: none).")
+                            description = "Its administrative role: none, read-only-viewer or super-admin"
+                                    + " (default: none; with `admin users`: read-only-viewer).")
                     @Nullable
                     AdminRole role,
             @Mixin PermissionOptions permissions,
