@@ -157,7 +157,7 @@ class TenancyIT {
     @Test
     void deletesAUser() {
         createTenant();
-        String clientId = createApp("gone", "*", "*").getApp().getClientId();
+        String clientId = createApp("gone", "object:read", "*").getApp().getClientId();
         DeleteAppRequest request =
                 DeleteAppRequest.newBuilder().setTenant(tenant).setName("gone").build();
         users.deleteApp(request);
