@@ -66,7 +66,7 @@ management:
       probes:
         enabled: true
       show-details: always
-      # A node without configured members has no health indicator for membership.
+      # A node without configured peers has no health indicator for membership.
       validate-group-membership: false
       group:
         startup:

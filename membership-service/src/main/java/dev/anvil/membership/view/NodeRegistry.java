@@ -30,7 +30,7 @@ public final class NodeRegistry {
         return current;
     }
 
-    /** Advances the time, by which silent peers become suspect, down and forgotten. */
+    /** Advances the time, by which silent nodes become suspect, down and forgotten. */
     public void tick() {
         change(() -> registry.tick(clock.instant()));
     }

@@ -8,7 +8,7 @@ import java.time.Duration;
  * @param suspectAfter the silence after which a node is suspect
  * @param downAfter the silence after which it is down
  * @param pruneAfter the silence after which it is forgotten, or lost if it has drives
- * @param settleFor how long after its start a peer's view may lack peers that have not connected yet
+ * @param settleFor how long after its start a peer's view may lack nodes that have not connected yet
  * @param useEvery the minimum interval between two views that differ only in the usage of drives
  */
 public record SilentNodeTimeouts(

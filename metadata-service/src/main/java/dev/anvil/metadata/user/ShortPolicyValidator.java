@@ -4,7 +4,7 @@ import dev.anvil.model.BucketName;
 import dev.anvil.model.ShortPolicy;
 import java.util.Set;
 
-/** Refuses policies of users with unknown actions, and with resources that would match nothing. */
+/** Refuses short policies with unknown actions, and with resources that would match nothing. */
 public final class ShortPolicyValidator {
     private static final int MAX_RESOURCE_CHARACTERS = 1_200;
     private static final Set<String> ACTIONS = Set.of(

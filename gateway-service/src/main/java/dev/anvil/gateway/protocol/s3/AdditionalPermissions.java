@@ -14,7 +14,7 @@ import java.util.Set;
 /**
  * The permissions that a request needs in addition to that of its operation, as on AWS: {@code s3:PutObject} permits
  * storing content, but headers that also set tags, an access control list, retention or a legal hold need the
- * permission of the corresponding operation. In the policies of users, {@code object:write} includes these, but not the
+ * permission of the corresponding operation. In short policies, {@code object:write} includes these, but not the
  * permission to store replicas.
  */
 final class AdditionalPermissions {

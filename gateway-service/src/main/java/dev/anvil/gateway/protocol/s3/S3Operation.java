@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * All operations of S3 with their routes and permissions. The list includes unsupported ones, because their requests
  * could otherwise be mistaken for other operations.
  *
- * <p>The permission consists of the action in policies of users, the action in bucket policies if its name differs from
+ * <p>The permission consists of the action in short policies, the action in bucket policies if its name differs from
  * that of the operation, and the grant that also permits the operation: in the access control list of the bucket, or
  * with {@code afterLookup} in that of the object.
  */

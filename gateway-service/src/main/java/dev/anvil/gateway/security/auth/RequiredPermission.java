@@ -5,7 +5,7 @@ import java.util.Set;
 /**
  * The permission that an operation needs, in each of the three policy systems.
  *
- * @param action the action in policies of users
+ * @param action the action in short policies
  * @param policyAction the action in bucket policies, such as {@code s3:GetObject}
  * @param acl the permission in access control lists
  * @param dependsOnObject whether the operation checks again after looking up the object; conditions that depend on the
@@ -22,7 +22,7 @@ public record RequiredPermission(
         }
     }
 
-    /** For APIs that use only the policies of users. */
+    /** For APIs that use only short policies. */
     public static RequiredPermission of(ShortAction action) {
         String policyAction = switch (action) {
             case BUCKET_CREATE -> "s3:CreateBucket";

@@ -1,6 +1,6 @@
 package dev.anvil.gateway.security.auth;
 
-/** The actions that a user's policies can allow. */
+/** The actions that short policies can allow. */
 public enum ShortAction {
     BUCKET_CREATE("bucket:create"),
     BUCKET_READ("bucket:read"),

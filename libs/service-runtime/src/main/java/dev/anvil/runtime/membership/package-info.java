@@ -6,7 +6,7 @@
  * <p>A view is a hint. An outdated or wrong view cannot lose data, because the catalogue records where objects are. If
  * no peer can be reached, the last view remains in use, and no node is treated as down for lack of information.
  *
- * <p>A service takes part by providing a {@link AnnouncementSource} bean; the auto-configuration in {@code peer} does
+ * <p>A service takes part by providing an {@link AnnouncementSource} bean; the auto-configuration in {@code peer} does
  * the rest.
  */
 @NullMarked

@@ -205,7 +205,7 @@ class AdditionalPermissionsTest {
                         "2026-11-21T10:00:00Z");
     }
 
-    /** In the policies of users one permission covers everything that an upload can set. */
+    /** In short policies one permission covers everything that an upload can set. */
     @Test
     void writePermissionOfAUserIncludesTagsAndAcls() {
         gateway.as(MemoryGateway.user("acme", new ShortPolicy("object:write", "photos/*")));

@@ -16,7 +16,7 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.ContextClosedEvent;
 
-/** Creates a {@link MembershipLink} and registers the service if it has a {@link AnnouncementSource}. */
+/** Creates a {@link MembershipLink} and registers the service if it has an {@link AnnouncementSource}. */
 @AutoConfiguration(after = ServiceRuntimeAutoConfiguration.class)
 @ConditionalOnBean(AnnouncementSource.class)
 @EnableConfigurationProperties(MembershipLinkSettings.class)
