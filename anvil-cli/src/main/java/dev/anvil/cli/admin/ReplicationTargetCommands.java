@@ -1,12 +1,10 @@
 package dev.anvil.cli.admin;
 
 import dev.anvil.admin.v1.DeleteReplicationTargetRequest;
-import dev.anvil.admin.v1.GetCallerRequest;
 import dev.anvil.admin.v1.TenantReplicationTarget;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.Listings;
 import dev.anvil.client.Replications;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -19,8 +17,6 @@ import picocli.CommandLine.Parameters;
         description = "Offer buckets of other stores to a tenant, for PutBucketReplication and OpenTofu.",
         mixinStandardHelpOptions = true)
 final class ReplicationTargetCommands {
-    private static final String TENANT = "The tenant that may use the target (default: your own).";
-
     @Command(
             name = "create",
             description = "Define a target, or give it another access key.",
@@ -37,18 +33,14 @@ final class ReplicationTargetCommands {
             @Mixin AdminCommandMixin admin,
             @Parameters(paramLabel = "NAME", description = "The name of the target, in the form of a bucket name.")
                     String name,
-            @Option(names = "--tenant", paramLabel = "TENANT", description = TENANT) @Nullable String tenant,
+            @Mixin TenantOption tenant,
             @Mixin OtherStoreOptions store,
             @Option(names = "--object-lock", description = "The target is for buckets with object lock.")
                     boolean objectLock) {
         String secretKey = OtherStoreOptions.readSecret();
         return admin.run(
                 server -> server.putReplicationTarget(TenantReplicationTarget.newBuilder()
-                        .setTenant(
-                                tenant == null
-                                        ? server.getCaller(GetCallerRequest.getDefaultInstance())
-                                                .getTenant()
-                                        : tenant)
+                        .setTenant(tenant.name(server))
                         .setName(name)
                         .setTarget(Replications.target(name, store.url, store.region, store.accessKey, secretKey))
                         .setObjectLock(objectLock)
@@ -78,15 +70,11 @@ final class ReplicationTargetCommands {
             @Mixin AdminCommandMixin admin,
             @Parameters(paramLabel = "NAME", description = "The name of the target, in the form of a bucket name.")
                     String name,
-            @Option(names = "--tenant", paramLabel = "TENANT", description = TENANT) @Nullable String tenant) {
+            @Mixin TenantOption tenant) {
         return admin.delete(
                 name,
                 server -> server.deleteReplicationTarget(DeleteReplicationTargetRequest.newBuilder()
-                        .setTenant(
-                                tenant == null
-                                        ? server.getCaller(GetCallerRequest.getDefaultInstance())
-                                                .getTenant()
-                                        : tenant)
+                        .setTenant(tenant.name(server))
                         .setName(name)
                         .build()),
                 "deleted target " + name);

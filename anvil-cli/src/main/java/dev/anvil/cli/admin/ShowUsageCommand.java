@@ -6,6 +6,7 @@ import dev.anvil.admin.v1.GetBucketUsageRequest;
 import dev.anvil.admin.v1.GetTenantRequest;
 import dev.anvil.admin.v1.GetTenantUsageRequest;
 import dev.anvil.admin.v1.LookUpBucketRequest;
+import dev.anvil.admin.v1.Tenant;
 import dev.anvil.admin.v1.Usage;
 import dev.anvil.cli.output.HumanReadableBytes;
 import dev.anvil.cli.output.Table;
@@ -77,40 +78,28 @@ final class ShowUsageCommand implements Callable<Integer> {
 
     private List<Line> lines(AdminServiceBlockingStub server) {
         if (bucket != null) {
-            Bucket detail = server.getBucket(
-                    LookUpBucketRequest.newBuilder().setName(bucket).build());
-            return List.of(new Line(
-                    detail.getName(),
-                    server.getBucketUsage(GetBucketUsageRequest.newBuilder()
-                            .setBucket(detail.getName())
-                            .build()),
-                    QuotaProtoConverter.quota(detail.getQuota())));
+            var request = LookUpBucketRequest.newBuilder().setName(bucket);
+            return List.of(line(server, server.getBucket(request.build())));
         }
         if (tenant != null) {
-            Line total = new Line(
-                    "(all, with deleted buckets)",
-                    server.getTenantUsage(
-                            GetTenantUsageRequest.newBuilder().setName(tenant).build()),
-                    QuotaProtoConverter.quota(server.getTenant(GetTenantRequest.newBuilder()
-                                    .setName(tenant)
-                                    .build())
-                            .getQuota()));
-            Stream<Line> buckets = Listings.buckets(server, tenant, "").stream()
-                    .map(detail -> new Line(
-                            detail.getName(),
-                            server.getBucketUsage(GetBucketUsageRequest.newBuilder()
-                                    .setBucket(detail.getName())
-                                    .build()),
-                            QuotaProtoConverter.quota(detail.getQuota())));
+            var request = GetTenantRequest.newBuilder().setName(tenant);
+            Line total = line(server, server.getTenant(request.build()), "(all, with deleted buckets)");
+            Stream<Line> buckets = Listings.buckets(server, tenant, "").stream().map(each -> line(server, each));
             return Stream.concat(buckets, Stream.of(total)).toList();
         }
         return Listings.tenants(server).stream()
-                .map(owner -> new Line(
-                        owner.getName(),
-                        server.getTenantUsage(GetTenantUsageRequest.newBuilder()
-                                .setName(owner.getName())
-                                .build()),
-                        QuotaProtoConverter.quota(owner.getQuota())))
+                .map(each -> line(server, each, each.getName()))
                 .toList();
+    }
+
+    private static Line line(AdminServiceBlockingStub server, Bucket bucket) {
+        var request = GetBucketUsageRequest.newBuilder().setBucket(bucket.getName());
+        return new Line(
+                bucket.getName(), server.getBucketUsage(request.build()), QuotaProtoConverter.quota(bucket.getQuota()));
+    }
+
+    private static Line line(AdminServiceBlockingStub server, Tenant tenant, String label) {
+        var request = GetTenantUsageRequest.newBuilder().setName(tenant.getName());
+        return new Line(label, server.getTenantUsage(request.build()), QuotaProtoConverter.quota(tenant.getQuota()));
     }
 }
