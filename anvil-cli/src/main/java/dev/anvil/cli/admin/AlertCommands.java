@@ -130,10 +130,9 @@ public final class AlertCommands {
                 server -> {
                     if (!noTest) {
                         var _ = server.testAlerts(TestAlertsRequest.newBuilder()
-                                        .setName(name)
-                                        .putAllFields(fields)
-                                        .build())
-                                .getReceiversList();
+                                .setName(name)
+                                .putAllFields(fields)
+                                .build());
                     }
                     return server.putSetting(PutSettingRequest.newBuilder()
                             .setSetting(Setting.newBuilder()
@@ -200,7 +199,7 @@ public final class AlertCommands {
                 Instant.now().plus(duration).truncatedTo(ChronoUnit.SECONDS).toString();
         return admin.run(
                 server -> server.putSetting(PutSettingRequest.newBuilder()
-                        .setSetting(Setting.newBuilder().setName(MUTE + kind).putAllFields(Map.of("until", until)))
+                        .setSetting(Setting.newBuilder().setName(MUTE + kind).putFields("until", until))
                         .build()),
                 _ -> "muted " + kind + " until " + until);
     }

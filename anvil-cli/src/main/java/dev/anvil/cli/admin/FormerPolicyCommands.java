@@ -2,7 +2,6 @@ package dev.anvil.cli.admin;
 
 import dev.anvil.admin.v1.App;
 import dev.anvil.admin.v1.GetAppRequest;
-import dev.anvil.admin.v1.PolicyRequest;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.ShortPolicies;
@@ -23,11 +22,7 @@ final class FormerPolicyCommands {
     @Command(name = "grant", description = "Add a policy to an app.", mixinStandardHelpOptions = true)
     int grant(@Mixin AdminCommandMixin admin, @Mixin FormerPolicyOptions options) {
         return admin.run(
-                server -> server.grantPolicy(PolicyRequest.newBuilder()
-                        .setTenant(options.tenant().name(server))
-                        .setApp(options.user())
-                        .setPolicy(ShortPolicies.message(options.policy()))
-                        .build()),
+                server -> server.grantPolicy(options.request(server)),
                 user -> "policies of " + user.getName() + ": " + policies(user));
     }
 
@@ -43,11 +38,7 @@ final class FormerPolicyCommands {
                         throw new ClientFailure("app '" + user.getName() + "' has no policy " + options.policy()
                                 + "; its policies: " + policies(user));
                     }
-                    return server.revokePolicy(PolicyRequest.newBuilder()
-                            .setTenant(options.tenant().name(server))
-                            .setApp(options.user())
-                            .setPolicy(ShortPolicies.message(options.policy()))
-                            .build());
+                    return server.revokePolicy(options.request(server));
                 },
                 user -> "policies of " + user.getName() + ": " + policies(user));
     }

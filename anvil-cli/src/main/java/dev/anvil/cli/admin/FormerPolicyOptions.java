@@ -1,5 +1,8 @@
 package dev.anvil.cli.admin;
 
+import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
+import dev.anvil.admin.v1.PolicyRequest;
+import dev.anvil.client.ShortPolicies;
 import dev.anvil.model.ShortPolicy;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -38,5 +41,13 @@ final class FormerPolicyOptions {
 
     ShortPolicy policy() {
         return new ShortPolicy(action, resource);
+    }
+
+    PolicyRequest request(AdminServiceBlockingStub server) {
+        return PolicyRequest.newBuilder()
+                .setTenant(tenant.name(server))
+                .setApp(user)
+                .setPolicy(ShortPolicies.message(policy()))
+                .build();
     }
 }

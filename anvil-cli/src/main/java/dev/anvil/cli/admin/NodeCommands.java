@@ -57,7 +57,7 @@ final class NodeCommands {
             description = "List the nodes, as reported by the membership service.",
             mixinStandardHelpOptions = true)
     int list(@Mixin AdminCommandMixin admin) {
-        return admin.run(server -> Listings.nodes(server), nodes -> {
+        return admin.run(Listings::nodes, nodes -> {
             Table table =
                     new Table("NODE", "NAME", "STATE", "ROLES", "ADDRESS", "ZONE", "DRIVES", "USED", "FREE", "SINCE");
             nodes.forEach(node -> table.row(

@@ -50,7 +50,7 @@ final class VerifyCatalogueCommand implements Callable<Integer> {
 
     private Map<String, String> driveNames() {
         Map<String, String> names = new HashMap<>();
-        DriveCommands.drivesOf(admin.send(server -> Listings.nodes(server)))
+        DriveCommands.drivesOf(admin.send(Listings::nodes))
                 .forEach(listed ->
                         names.put(listed.drive().driveId(), listed.drive().location() + " of " + listed.node()));
         return names;

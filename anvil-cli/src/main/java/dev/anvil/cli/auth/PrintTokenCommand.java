@@ -36,7 +36,7 @@ final class PrintTokenCommand implements Callable<Integer> {
         try (GatewayConnection server = connection.open()) {
             token = server.token(scopes);
         }
-        output.show(new Issued(token.getAccessToken(), token.getExpiresIn()), () -> token.getAccessToken());
+        output.show(new Issued(token.getAccessToken(), token.getExpiresIn()), token::getAccessToken);
         return 0;
     }
 }

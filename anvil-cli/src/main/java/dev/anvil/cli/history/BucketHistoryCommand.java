@@ -74,19 +74,7 @@ public final class BucketHistoryCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         String cancelled = cancel ? history.send(this::cancelRunningChange) : "";
-        History state = history.send(server -> retention == null
-                ? server.getHistory(
-                        GetHistoryRequest.newBuilder().setBucket(bucket).build())
-                : retention
-                        .duration()
-                        .map(duration -> server.putHistorySettings(PutHistorySettingsRequest.newBuilder()
-                                .setBucket(bucket)
-                                .setRetention(MessageTimes.message(duration))
-                                .build()))
-                        .orElseGet(() -> server.putHistorySettings(PutHistorySettingsRequest.newBuilder()
-                                .setBucket(bucket)
-                                .setDefaultRetention(true)
-                                .build())));
+        History state = history.send(this::applyRetention);
         return history.show(
                 state,
                 () -> cancelled
@@ -95,19 +83,31 @@ public final class BucketHistoryCommand implements Callable<Integer> {
                         + (state.hasMassDeletion() ? massDeletion(state.getMassDeletion()) : ""));
     }
 
+    /** Sets the retention if the command names one, and returns the history. */
+    private History applyRetention(HistoryServiceBlockingStub server) {
+        if (retention == null) {
+            return read(server);
+        }
+        var request = PutHistorySettingsRequest.newBuilder().setBucket(bucket);
+        retention
+                .duration()
+                .map(MessageTimes::message)
+                .ifPresentOrElse(request::setRetention, () -> request.setDefaultRetention(true));
+        return server.putHistorySettings(request.build());
+    }
+
+    private History read(HistoryServiceBlockingStub server) {
+        return server.getHistory(
+                GetHistoryRequest.newBuilder().setBucket(bucket).build());
+    }
+
     /** Returns the paragraph that confirms the cancellation. */
     private String cancelRunningChange(HistoryServiceBlockingStub server) {
-        BucketChange running =
-                server
-                        .getHistory(
-                                GetHistoryRequest.newBuilder().setBucket(bucket).build())
-                        .getChangesList()
-                        .stream()
-                        .filter(change -> !HistoryMessages.hasEnded(change))
-                        .findFirst()
-                        .orElseThrow(() -> new ClientFailure(
-                                "nothing was cancelled: no restore or merge of " + bucket + " is running. `"
-                                        + history.command("history", bucket) + "` shows how to undo the last ones"));
+        BucketChange running = read(server).getChangesList().stream()
+                .filter(change -> !HistoryMessages.hasEnded(change))
+                .findFirst()
+                .orElseThrow(() -> new ClientFailure("nothing was cancelled: no restore or merge of " + bucket
+                        + " is running. `" + history.command("history", bucket) + "` shows how to undo the last ones"));
         var _ = server.cancelChange(CancelChangeRequest.newBuilder()
                 .setBucket(bucket)
                 .setChangeId(running.getChangeId())

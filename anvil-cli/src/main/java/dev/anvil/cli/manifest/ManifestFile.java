@@ -208,14 +208,11 @@ public final class ManifestFile {
     }
 
     static Map<String, Object> fields(Tenant tenant) {
+        var limits = QuotaProtoConverter.limits(tenant.getRetentionLimits());
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put(QuotaField.NAME, QuotaField.of(QuotaProtoConverter.quota(tenant.getQuota())));
-        fields.put(
-                "maxHistory",
-                format(QuotaProtoConverter.limits(tenant.getRetentionLimits()).history()));
-        fields.put(
-                "maxLock",
-                format(QuotaProtoConverter.limits(tenant.getRetentionLimits()).lock()));
+        fields.put("maxHistory", format(limits.history()));
+        fields.put("maxLock", format(limits.lock()));
         return withoutUnset(fields);
     }
 
