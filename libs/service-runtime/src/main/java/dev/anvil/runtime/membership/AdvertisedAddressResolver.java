@@ -83,8 +83,8 @@ public final class AdvertisedAddressResolver {
     }
 
     /**
-     * Resolves the machine's name. If that is a loopback address, which is common, uses the address of a network
-     * interface.
+     * Resolves the machine's name. If that fails or gives a loopback address, which is common, uses the address of a
+     * network interface.
      */
     private static String ownHost() {
         try {
@@ -93,11 +93,12 @@ public final class AdvertisedAddressResolver {
                     ? firstInterfaceAddress().orElse(localHost.getHostAddress())
                     : localHost.getHostAddress();
         } catch (UnknownHostException e) {
-            throw new InvalidSettingException(
-                    VARIABLE,
-                    "(not set)",
-                    "cannot determine the address of this machine (" + e.getMessage()
-                            + "): set the address at which other nodes reach it, as HOST:PORT");
+            return firstInterfaceAddress()
+                    .orElseThrow(() -> new InvalidSettingException(
+                            VARIABLE,
+                            "(not set)",
+                            "cannot determine the address of this machine (" + e.getMessage()
+                                    + "): set the address at which other nodes reach it, as HOST:PORT"));
         }
     }
 
