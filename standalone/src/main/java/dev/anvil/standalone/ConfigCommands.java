@@ -22,7 +22,9 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -90,10 +92,10 @@ final class ConfigCommands {
         /** The next start probably has the variables of the running node, which may not be those of this shell. */
         SettingSources nextStart(SettingsFile file) throws IOException {
             Map<String, String> variables = new HashMap<>(System.getenv());
-            Path running = Path.of("/proc/" + InstanceLock.holder(folder()).orElse(0), "environ");
-            if (Files.isReadable(running)) {
+            Optional<String> running = environmentOfRunningNode();
+            if (running.isPresent()) {
                 variables.clear();
-                Stream.of(new String(Files.readAllBytes(running), StandardCharsets.UTF_8).split("\0"))
+                Stream.of(running.get().split("\0"))
                         .map(variable -> variable.split("=", 2))
                         .filter(parts -> parts.length == 2)
                         .forEach(parts -> variables.put(parts[0], parts[1]));
@@ -101,6 +103,16 @@ final class ConfigCommands {
                 variables.putAll(new SettingsFile(PACKAGE_VARIABLES, Files.readAllLines(PACKAGE_VARIABLES)).values());
             }
             return SettingSources.of(new UpOptions(data, Map.of()), variables, file);
+        }
+
+        private Optional<String> environmentOfRunningNode() throws IOException {
+            Path file = Path.of("/proc/" + InstanceLock.holder(folder()).orElse(0), "environ");
+            try {
+                return Optional.of(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
+            } catch (NoSuchFileException | AccessDeniedException _) {
+                // Only root can read that of a process with a capability, such as the service of a package.
+                return Optional.empty();
+            }
         }
 
         List<InvalidSettingException> invalidIn(SettingsFile file, Map<String, String> variables) {
