@@ -27,6 +27,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -44,12 +47,16 @@ public final class BucketReplicationStore {
 
     private static final int MAX_PREFIXES = 100;
     private static final int MAX_PREFIX_BYTES = 8 * 1024;
+    private static final int MAX_WAIT_SECONDS = 5;
     private static final String NEW_ID = "(1 + random() * 1e15)::bigint";
     private static final String SELECT = """
             select r.*, b.name, b.region as own_region, coalesce(t.name, '') as target_name,
                 array(select f ->> 'prefix' from jsonb_array_elements(r.filters) f) as prefixes
             from replication r join bucket b using (bucket_id) left join replication_target t using (target_id)
             """;
+
+    /** Changes of rules wait here, because each one that waits for its bucket occupies a connection to the database. */
+    private final Lock ruleChanges = new ReentrantLock(true);
 
     private final JdbcClient jdbc;
     private final TransactionTemplate transactions;
@@ -96,6 +103,22 @@ public final class BucketReplicationStore {
     /** Replaces the tenant's replications of a bucket. One whose filters stay the same continues where it is. */
     public void putRules(BucketName name, BucketId id, ReplicationRules rules) {
         requireFew(rules.rules().stream().map(ReplicationRules.Rule::prefix).toList());
+        try {
+            if (!ruleChanges.tryLock(MAX_WAIT_SECONDS, TimeUnit.SECONDS)) {
+                throw RefusalReason.CONFLICT.failure("other requests are changing replication rules: try again");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw ServiceFailure.unavailable("the service is stopping", e);
+        }
+        try {
+            replaceRules(name, id, rules);
+        } finally {
+            ruleChanges.unlock();
+        }
+    }
+
+    private void replaceRules(BucketName name, BucketId id, ReplicationRules rules) {
         change(name, bucket -> {
             if (!bucket.id().equals(id)) {
                 throw RefusalReason.NO_SUCH_BUCKET.failure("unknown bucket '" + name + "'");
