@@ -28,7 +28,7 @@ curl -fsS --cacert fullchain.pem https://192.0.2.1/homepage/version | cmp - /opt
 await 'curl -fs -o /dev/null --cacert fullchain.pem https://192.0.2.1:9001/sign-in'
 sed -i s/500GiB/600GiB/ /etc/anvil/anvil.yml
 anvil apply /etc/anvil/anvil.yml --data /var/lib/anvil
-anvil export --data /var/lib/anvil | grep 'quota: 600'
+anvil export --data /var/lib/anvil | grep 600GiB
 
 disk /mnt/d8
 anvil admin drives replace /mnt/d2 /mnt/d8 --yes --data /var/lib/anvil
