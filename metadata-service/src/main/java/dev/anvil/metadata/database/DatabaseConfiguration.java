@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -56,10 +57,13 @@ class DatabaseConfiguration {
             @Global ObjectProvider<FailFastDataSource> global,
             @Regional ObjectProvider<FailFastDataSource> regional,
             InstantSource clock) {
+        List<FailFastDataSource> databases =
+                Stream.concat(regional.stream(), global.stream()).toList();
         return new DatabaseSpaceGuard(
-                Stream.concat(global.stream(), regional.stream())
+                databases.stream()
                         .<BooleanSupplier>map(database -> database::isFull)
                         .toList(),
+                () -> databases.getFirst().primaryNumber(),
                 clock);
     }
 

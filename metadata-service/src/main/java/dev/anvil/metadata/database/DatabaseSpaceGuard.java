@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,13 +20,21 @@ public final class DatabaseSpaceGuard {
     /** After this time, the next addition shows whether there is space again. */
     private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(30);
 
-    private final List<BooleanSupplier> reports;
-    private final InstantSource clock;
-    private volatile @Nullable Instant pauseEnd;
+    /** A failure says nothing about the disk of the next primary. */
+    private record Pause(int primary, Instant end) {}
 
-    /** @param reports whether each database has reported that its file system is nearly full */
-    public DatabaseSpaceGuard(List<BooleanSupplier> reports, InstantSource clock) {
+    private final List<BooleanSupplier> reports;
+    private final IntSupplier primary;
+    private final InstantSource clock;
+    private volatile @Nullable Pause pause;
+
+    /**
+     * @param reports whether each database has reported that its file system is nearly full
+     * @param primary a number that changes with the primary
+     */
+    public DatabaseSpaceGuard(List<BooleanSupplier> reports, IntSupplier primary, InstantSource clock) {
         this.reports = List.copyOf(reports);
+        this.primary = primary;
         this.clock = clock;
     }
 
@@ -41,16 +50,14 @@ public final class DatabaseSpaceGuard {
                 return true;
             }
         }
-        Instant end = pauseEnd;
-        if (end != null && !clock.instant().isBefore(end)) {
-            pauseEnd = null;
-            return false;
-        }
-        return end != null;
+        Pause last = pause;
+        return last != null
+                && last.primary() == primary.getAsInt()
+                && clock.instant().isBefore(last.end());
     }
 
     /** Called when a statement failed because the disk is full. */
     public void noteFailure() {
-        pauseEnd = clock.instant().plus(PAUSE_AFTER_FAILURE);
+        pause = new Pause(primary.getAsInt(), clock.instant().plus(PAUSE_AFTER_FAILURE));
     }
 }

@@ -155,6 +155,10 @@ final class FailFastDataSource extends DelegatingDataSource implements AutoClose
         return whyNoPrimary;
     }
 
+    int primaryNumber() {
+        return primaryNumber;
+    }
+
     /** Returns whether the server has reported that its file system is nearly full. */
     boolean isFull() {
         return full;

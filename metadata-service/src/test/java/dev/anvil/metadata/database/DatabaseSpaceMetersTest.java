@@ -16,7 +16,8 @@ class DatabaseSpaceMetersTest {
     Path folder;
 
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
-    private final DatabaseSpaceGuard space = new DatabaseSpaceGuard(List.of(), InstantSource.system());
+    private final DatabaseSpaceGuard space =
+            new DatabaseSpaceGuard(List.of(), () -> PrimaryWait.NOT_ELECTED, InstantSource.system());
 
     @Test
     void freeSpaceIsKnownWhilePostgresRunsOnThisMachine() throws IOException {

@@ -23,7 +23,8 @@ import org.springframework.transaction.CannotCreateTransactionException;
 class GrpcDatabaseExceptionHandlerTest {
     private final SQLExceptionTranslator spring = new JdbcTemplate().getExceptionTranslator();
     private Instant now = Instant.EPOCH;
-    private final DatabaseSpaceGuard space = new DatabaseSpaceGuard(List.of(), () -> now);
+    private int primary = 1;
+    private final DatabaseSpaceGuard space = new DatabaseSpaceGuard(List.of(), () -> primary, () -> now);
     private final GrpcDatabaseExceptionHandler failures = new GrpcDatabaseExceptionHandler(space);
 
     /**
@@ -83,5 +84,15 @@ class GrpcDatabaseExceptionHandlerTest {
     private Status.@Nullable Code code(Exception failure) {
         StatusException told = failures.handleException(failure);
         return told == null ? null : told.getStatus().getCode();
+    }
+
+    @Test
+    void aFullDiskOfTheFormerPrimaryDoesNotStopAdditions() {
+        space.noteFailure();
+        assertThat(space.isFull()).isTrue();
+
+        primary++;
+
+        assertThat(space.isFull()).isFalse();
     }
 }

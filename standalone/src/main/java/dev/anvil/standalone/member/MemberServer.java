@@ -243,10 +243,14 @@ final class MemberServer {
 
     /**
      * Does the slow parts of a handover while the primary still serves. A standby that changes to another primary
-     * receives the current segment of the log twice more, so that segment should be nearly empty.
+     * receives the current segment of the log twice more, so that segment should be nearly empty. A full disk has no
+     * room for a new one.
      */
     void checkpoint() throws SQLException, InterruptedException {
         session().checkpoint();
+        if (isFull()) {
+            return;
+        }
         session().beginSegment();
         long end = session().flushed();
         long deadline = System.nanoTime() + HANDOVER_TIMEOUT.toNanos();
