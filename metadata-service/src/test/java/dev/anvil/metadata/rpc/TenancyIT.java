@@ -157,7 +157,9 @@ class TenancyIT {
     @Test
     void deletesAUser() {
         createTenant();
-        String clientId = createApp("gone", "object:read", "*").getApp().getClientId();
+        // The last administrator cannot be deleted.
+        createApp("stays", "*", "*");
+        String clientId = createApp("gone", "*", "*").getApp().getClientId();
         DeleteAppRequest request =
                 DeleteAppRequest.newBuilder().setTenant(tenant).setName("gone").build();
         users.deleteApp(request);
