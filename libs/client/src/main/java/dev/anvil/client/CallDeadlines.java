@@ -26,7 +26,7 @@ final class CallDeadlines implements ClientInterceptor {
             // These count the shards of a node, which scans the whole catalogue.
             case "CountNodeShards", "GetDrainPreview", "SetNodeState" -> 600;
             case "CallIamBatch", "CompleteUpload", "ConfigureBucket", "CopyObject", "RotateKeys" -> 300;
-            case "DeleteReplication", "PutReplication", "PutReplicationTarget" -> 90;
+            case "DeleteReplication", "PutReplication", "PutReplicationTarget", "ReadEvents" -> 90;
             default ->
                 switch (String.valueOf(method.getServiceName())) {
                     case HistoryServiceGrpc.SERVICE_NAME, ObjectServiceGrpc.SERVICE_NAME -> 60;

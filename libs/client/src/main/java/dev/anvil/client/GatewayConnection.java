@@ -6,6 +6,8 @@ import dev.anvil.api.v1.AuthServiceGrpc;
 import dev.anvil.api.v1.AuthServiceGrpc.AuthServiceBlockingStub;
 import dev.anvil.api.v1.BucketServiceGrpc;
 import dev.anvil.api.v1.BucketServiceGrpc.BucketServiceBlockingStub;
+import dev.anvil.api.v1.FeedServiceGrpc;
+import dev.anvil.api.v1.FeedServiceGrpc.FeedServiceBlockingStub;
 import dev.anvil.api.v1.GetAccessTokenRequest;
 import dev.anvil.api.v1.GetAccessTokenResponse;
 import dev.anvil.api.v1.HistoryServiceGrpc;
@@ -98,6 +100,10 @@ public final class GatewayConnection implements AutoCloseable {
 
     public HistoryServiceBlockingStub history() {
         return HistoryServiceGrpc.newBlockingStub(channel).withCallCredentials(credentials);
+    }
+
+    public FeedServiceBlockingStub feed() {
+        return FeedServiceGrpc.newBlockingStub(channel).withCallCredentials(credentials);
     }
 
     public RequestServiceBlockingStub requests() {
