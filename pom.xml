@@ -68,6 +68,7 @@
     <module>tests/applications</module>
     <module>tests/architecture</module>
     <module>tests/benchmarks</module>
+    <module>tests/brokers</module>
     <module>tests/cluster</module>
     <module>tests/console</module>
     <module>tests/deploy</module>
@@ -105,6 +106,7 @@
     <java-diff-utils.version>4.18</java-diff-utils.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jmdns.version>3.6.5</jmdns.version>
+    <jnats.version>2.22.0</jnats.version>
     <jspecify.version>1.0.0</jspecify.version>
     <marked.version>18.1.3</marked.version>
     <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
