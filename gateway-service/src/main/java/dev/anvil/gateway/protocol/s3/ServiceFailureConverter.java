@@ -62,7 +62,7 @@ public final class ServiceFailureConverter {
             case QUOTA_EXCEEDED -> S3ErrorCode.QUOTA_EXCEEDED;
             case ACCESS_DENIED, OBJECT_LOCKED -> S3ErrorCode.ACCESS_DENIED;
 
-            case INVALID_ARGUMENT, BORN_IN_FUTURE -> S3ErrorCode.INVALID_ARGUMENT;
+            case INVALID_ARGUMENT, BORN_IN_FUTURE, CURSOR_EXPIRED -> S3ErrorCode.INVALID_ARGUMENT;
             case STORAGE_FULL -> S3ErrorCode.INSUFFICIENT_STORAGE;
             case OBJECT_LOST -> S3ErrorCode.OBJECT_LOST;
             // The upload took so long that its shards are too old. A new upload succeeds.

@@ -39,6 +39,7 @@ public enum RefusalReason {
             "the catalogue was restored from a backup and may not contain all shards; no shards are deleted until"
                     + " `anvil admin sweep resume`"),
     EPOCH_WENT_BACK(Kind.PRECONDITION, "the drive has recorded a later epoch of this catalogue"),
+    CURSOR_EXPIRED(Kind.INVALID, "the change feed does not continue from this cursor"),
 
     BUCKET_EXISTS(Kind.CONFLICT, "the bucket name is used by another tenant"),
     BUCKET_ALREADY_OWNED(Kind.CONFLICT, "the tenant already owns this bucket"),
