@@ -5,8 +5,9 @@
 --   upload, part, staged row        pending_bytes                      metadata_bytes
 --   history that a time holds       history_bytes and snapshot_bytes   metadata_bytes
 --   other history                   history_bytes                      history_metadata_bytes
+--   numbered event of the feed                                         history_metadata_bytes
 --
--- Quotas refuse writes because of the first three. The last one is deleted early instead.
+-- Quotas refuse writes because of the first three. The others are deleted early instead.
 
 -- What a version or a part counts without its texts: roughly its row, that of its blob, and their index entries.
 create or replace function row_size() returns bigint language sql immutable parallel safe as $$ select 1024::bigint $$;

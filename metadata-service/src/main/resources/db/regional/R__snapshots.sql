@@ -14,7 +14,7 @@ begin
         >= most then
         perform refuse('LIMIT_EXCEEDED', format('a bucket can have %s snapshots: delete some first', most));
     end if;
-    insert into snapshot values (p_bucket, p_name, at, p_locked_until, p_expires)
+    insert into snapshot values (p_bucket, p_name, at, p_locked_until, p_expires, feed_end(p_bucket))
     on conflict do nothing returning * into created;
     if not found then
         perform refuse('ALREADY_EXISTS', format('the bucket already has a snapshot with the name "%s"', p_name));

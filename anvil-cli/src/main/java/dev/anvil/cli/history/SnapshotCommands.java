@@ -64,9 +64,11 @@ public final class SnapshotCommands {
                             converter = Expiry.Converter.class,
                             description = "Lock the snapshot until " + LOCK_END + ". A lock cannot be shortened.")
                     @Nullable
-                    Expiry lock) {
+                    Expiry lock,
+            @Option(names = "--cursor", description = "Switch the change feed on, and show the cursor of the snapshot.")
+                    boolean withCursor) {
         Instant lockedUntil = lock == null ? null : endOf(lock);
-        var request = CreateSnapshotRequest.newBuilder().setBucket(bucket).setName(name);
+        var request = CreateSnapshotRequest.newBuilder().setBucket(bucket).setName(name).setWithCursor(withCursor);
         if (lockedUntil != null) {
             request.setLockedUntil(MessageTimes.message(lockedUntil));
         }
@@ -77,7 +79,8 @@ public final class SnapshotCommands {
                         + (lockedUntil == null ? "" : ", locked until " + HistoryOutputFormatter.time(lockedUntil))
                         + (snapshot.getBucketName().isEmpty()
                                 ? "\nS3 clients read it with the header x-anvil-at: " + snapshot.getName()
-                                : "\nS3 clients read it as the bucket " + snapshot.getBucketName()));
+                                : "\nS3 clients read it as the bucket " + snapshot.getBucketName())
+                        + (withCursor ? "\nThe change feed continues from the cursor " + snapshot.getCursor() : ""));
     }
 
     private static Instant endOf(Expiry lock) {

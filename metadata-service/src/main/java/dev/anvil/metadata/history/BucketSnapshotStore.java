@@ -1,9 +1,11 @@
 package dev.anvil.metadata.history;
 
+import dev.anvil.catalogue.feed.FeedCursor;
 import dev.anvil.metadata.bucket.HistorySettings;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.SqlValues;
+import dev.anvil.metadata.feed.FeedStore;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.HistoryLimits;
 import dev.anvil.model.PointInTime;
@@ -36,12 +38,17 @@ public final class BucketSnapshotStore {
     private static final DateTimeFormatter DEFAULT_NAME =
             DateTimeFormatter.ofPattern("'manual-'uuuuMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-    /** Only the snapshots of a schedule expire. */
+    /**
+     * Only the snapshots of a schedule expire.
+     *
+     * @param cursor from which the change feed has all later events; null if it was off, or has lost some of them
+     */
     public record Snapshot(
             PointInTime.SnapshotName name,
             Instant created,
             @Nullable Instant lockedUntil,
-            @Nullable Instant expires) {}
+            @Nullable Instant expires,
+ @Nullable FeedCursor cursor) {}
 
     /** With {@code locked}, the snapshots are locked for as long as they are kept. */
     public record Schedule(Duration every, Duration keep, boolean locked) implements HistoryLimits.Schedule {
@@ -51,10 +58,12 @@ public final class BucketSnapshotStore {
     }
 
     private final RegionalDatabase database;
+    private final FeedStore feeds;
     private final InstantSource clock;
 
-    public BucketSnapshotStore(RegionalDatabase database, InstantSource clock) {
+    public BucketSnapshotStore(RegionalDatabase database, FeedStore feeds, InstantSource clock) {
         this.database = database;
+        this.feeds = feeds;
         this.clock = clock;
     }
 
@@ -69,6 +78,11 @@ public final class BucketSnapshotStore {
         return call("create_snapshot", bucket, name, lockedUntil);
     }
 
+    /** Switches the change feed on, so that the following snapshots have cursors. */
+    public void startFeed(BucketId bucket) {
+        var _ = feeds.open(bucket, null);
+    }
+
     public Snapshot lock(BucketId bucket, PointInTime.SnapshotName name, Instant until) {
         return call("lock_snapshot", bucket, name, until);
     }
@@ -78,19 +92,29 @@ public final class BucketSnapshotStore {
         if (lock != null && (lock.isBefore(now) || lock.isAfter(now.plus(HistorySettings.MAX_RETENTION)))) {
             throw ServiceFailure.invalid("a lock must end within the next 10 years, not at " + lock);
         }
-        return database.statement(jdbc -> jdbc.sql("select * from " + function + "(?, ?, ?::timestamptz)")
-                .params(bucket.value(), name.value())
-                .param(SqlValues.timestamp(lock))
-                .query(BucketSnapshotStore::snapshot)
-                .single());
+        String row = database.value(
+                String.class,
+                "select " + function + "(?, ?, ?::timestamptz)::text",
+                bucket.value(), name.value(), SqlValues.timestamp(lock));
+        return withCursors(bucket, "unnest(array[?::snapshot])", row).getFirst();
     }
 
     /** Returns all snapshots, the newest first. */
     public List<Snapshot> list(BucketId bucket) {
-        return database.statement(jdbc -> jdbc.sql("select * from snapshot where bucket_id = ? order by at desc")
-                .param(bucket.value())
-                .query(BucketSnapshotStore::snapshot)
-                .list());
+        return withCursors(bucket, "snapshot where bucket_id = ? order by at desc", bucket.value());
+    }
+
+    /** A position has a stamp once its event is numbered. Writers would have to wait if a snapshot did that itself. */
+    private List<Snapshot> withCursors(BucketId bucket, String snapshots, Object parameter) {
+        if (database.value(Boolean.class, """
+                select exists (
+                    select from feed join snapshot using (bucket_id) where bucket_id = ? and feed_position > head)""", bucket.value())) {
+            feeds.numberAllEvents(bucket);
+        }
+        return database.list(
+                BucketSnapshotStore::snapshot,
+                "select *, stamp_at(bucket_id, feed_position) as stamp from " + snapshots,
+                parameter);
     }
 
     public void delete(BucketId bucket, PointInTime.SnapshotName name) {
@@ -147,6 +171,7 @@ public final class BucketSnapshotStore {
                 new PointInTime.SnapshotName(row.getString("name")),
                 SqlValues.instant(row, "at"),
                 SqlValues.instantOrNull(row, "locked_until"),
-                SqlValues.instantOrNull(row, "expires"));
+                SqlValues.instantOrNull(row, "expires"),
+ row.getObject("stamp") == null ? null : FeedStore.cursor(row));
     }
 }

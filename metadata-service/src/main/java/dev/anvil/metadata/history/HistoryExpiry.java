@@ -86,15 +86,23 @@ public final class HistoryExpiry {
                         and state = 'PREPARING' and kind in ('RESTORE', 'UNDELETE'))""", bucket.value());
     }
 
-    /** Deletes the oldest history of one bucket while the condition holds, for some seconds at most. */
+    /** Deletes the oldest history and events of one bucket while the condition holds, for some seconds at most. */
     void dropWhile(BucketId bucket, BooleanSupplier condition) {
         LoopDeadline limit = LoopDeadline.of(DROP_TIME);
         int rows = FIRST_STEP;
         while (!limit.isReached()
                 && condition.getAsBoolean()
-                && step(bucket.value(), null, rows).rows() > 0) {
+                && dropOldest(bucket.value(), rows) > 0) {
             rows = Math.min(2 * rows, ROWS_PER_STEP);
         }
+    }
+
+    /** The history and the change feed end at about the same time, so that neither displaces the other. */
+    private int dropOldest(UUID bucket, int rows) {
+        int events = database.value(Integer.class, """
+                select shorten_feed(
+                    ?, (select min(until) from object_history where bucket_id = ? and held_at = '-infinity'), ?)""", bucket, bucket, rows);
+        return events > 0 ? events : step(bucket, null, rows).rows();
     }
 
     /**

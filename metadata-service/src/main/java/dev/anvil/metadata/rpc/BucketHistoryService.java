@@ -307,6 +307,9 @@ final class BucketHistoryService extends HistoryServiceImplBase {
             if (lock != null) {
                 requireLockAllowed(bucket, lock);
             }
+            if (request.getWithCursor()) {
+                snapshots.startFeed(bucket.id());
+            }
             String detail = lock == null ? name.value() : name + ", locked until " + lock;
             BucketSnapshotStore.Snapshot created = audit.attempt(
                     "snapshot.create", bucket.name().value(), detail, () -> snapshots.create(bucket.id(), name, lock));

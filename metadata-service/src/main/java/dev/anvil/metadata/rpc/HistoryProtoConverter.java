@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -105,6 +106,7 @@ final class HistoryProtoConverter {
                         snapshot.name().nameOf(bucket).map(BucketName::value).orElse(""));
         setIfPresent(snapshot.lockedUntil(), message::setLockedUntil);
         setIfPresent(snapshot.expires(), message::setExpires);
+        message.setCursor(Objects.toString(snapshot.cursor(), ""));
         return message.build();
     }
 

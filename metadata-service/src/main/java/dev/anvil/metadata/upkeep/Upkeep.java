@@ -2,6 +2,7 @@ package dev.anvil.metadata.upkeep;
 
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.SqlValues;
+import dev.anvil.metadata.feed.FeedUpkeep;
 import dev.anvil.metadata.usage.RegionalUsageStore;
 import dev.anvil.metadata.usage.ReportedUsageRows;
 import dev.anvil.runtime.membership.ClusterView;
@@ -22,9 +23,6 @@ public final class Upkeep {
 
     /** Replicas of versions that were deleted for good are refused for this long, also after a site was away. */
     private static final Duration DELETION_MEMORY = Duration.ofDays(30);
-
-    /** Events that no webhook accepts for this long are dropped. */
-    private static final Duration EVENT_RETENTION = Duration.ofDays(3);
 
     private final RegionalDatabase database;
     private final RegionalUsageStore usage;
@@ -47,11 +45,11 @@ public final class Upkeep {
     /** Executes all steps, also if one of them fails. Throws the first failure at the end. */
     public void run() {
         List<Runnable> steps = List.of(
+                new FeedUpkeep(database)::run,
                 usage::aggregate,
                 () -> database.call("select note_mass_deletions()"),
                 () -> repeat("forget_commits", commitRetention),
                 () -> repeat("forget_deleted_versions", DELETION_MEMORY),
-                () -> repeat("drop_events", EVENT_RETENTION),
                 this::releaseKeptBlobs,
                 overdueReclaims::scheduleReclaims,
                 this::advanceEpoch,

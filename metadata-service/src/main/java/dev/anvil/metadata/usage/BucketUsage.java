@@ -13,7 +13,7 @@ import java.sql.SQLException;
  * @param historyBytes the size of the deleted and overwritten objects that are still kept
  * @param snapshotBytes the part of the history that snapshots and branches keep
  * @param metadataBytes what the rows in the catalogue count, without those of history that can be deleted early
- * @param historyMetadataBytes what the rows of that history count
+ * @param historyMetadataBytes what the rows of that history and the events of the change feed count
  */
 public record BucketUsage(
         long objects,
