@@ -1,5 +1,19 @@
 -- How the row of a version is built and stored. Functions pass whole rows, so a new column is added only here.
 
+-- Whether an author matches a filter: a user, a role or ROLE/SESSION, each with or without "ACCOUNT:", an access key, or
+-- the whole id. An unknown author matches no filter.
+create or replace function is_by(p_author text, p_by text) returns boolean language sql immutable parallel safe as $$
+    select coalesce(
+        starts_with(p_author || ':', p_by || ':') or starts_with(p_author, p_by || '/') or p_by in (
+            split_part(p_author, ':', 2), split_part(split_part(p_author, ':', 2), '/', 1),
+            split_part(p_author, ':', 3)),
+        false)
+$$;
+
+-- Whether a put has other extras than its author.
+create or replace function has_rare_extras(p_put put) returns boolean language sql immutable parallel safe
+as $$ select coalesce(p_put.extras - 'author' <> '{}', false) $$;
+
 -- The row for a put. It gets its place among the versions of its key from place_version.
 create or replace function new_version(p_put put) returns object_version language plpgsql stable as $$
 declare
@@ -8,7 +22,7 @@ begin
     fresh.bucket_id := p_put.bucket_id;
     fresh.key := p_put.key;
     fresh.commit_id := p_put.commit_id;
-    fresh.written_by := p_put.written_by;
+    fresh.author := p_put.extras ->> 'author';
     fresh.blob_id := (p_put.blob).blob_id;
     fresh.size := p_put.size;
     fresh.etag := p_put.etag;
@@ -18,14 +32,14 @@ begin
     fresh.part_count := 0;
     fresh.delete_marker := false;
     fresh.copied := false;
-    if p_put.extras is not null then
+    if has_rare_extras(p_put) then
         fresh := jsonb_populate_record(fresh, p_put.extras);
     end if;
     return fresh;
 end $$;
 
-create or replace function delete_marker_of(p_bucket uuid, p_key text, p_commit uuid) returns object_version
-language plpgsql stable as $$
+create or replace function delete_marker_of(p_bucket uuid, p_key text, p_commit uuid, p_author text)
+returns object_version language plpgsql stable as $$
 declare
     nothing put;
     marker object_version;
@@ -37,6 +51,7 @@ begin
     nothing.etag := '';
     marker := new_version(nothing);
     marker.delete_marker := true;
+    marker.author := p_author;
     return marker;
 end $$;
 
@@ -48,7 +63,7 @@ begin
     on conflict (bucket_id, key) where latest do update set
         version_id = excluded.version_id, commit_id = excluded.commit_id, origin = excluded.origin,
         ordinal = excluded.ordinal, modified = excluded.modified, since = excluded.since,
-        written_by = excluded.written_by, delete_marker = excluded.delete_marker, copied = excluded.copied,
+        author = excluded.author, delete_marker = excluded.delete_marker, copied = excluded.copied,
         blob_id = excluded.blob_id, part_count = excluded.part_count, size = excluded.size, etag = excluded.etag,
         checksums = excluded.checksums, encryption = excluded.encryption, attributes = excluded.attributes,
         tags = excluded.tags, tags_changed = excluded.tags_changed,

@@ -36,6 +36,21 @@ begin
     end if;
 end $$;
 
+-- Like note_usage, for edits that count for their author (edit_count).
+create or replace function note_edits(
+    p_bucket uuid, p_author text, p_changed timestamptz, p_written integer default 0, p_deleted integer default 0,
+    p_removed integer default 0, p_objects bigint default 0, p_versions bigint default 0, p_bytes bigint default 0,
+    p_metadata_bytes bigint default 0
+) returns void language plpgsql as $$
+begin
+    insert into usage_delta (
+        bucket_id, objects, versions, bytes, pending_bytes, metadata_bytes, changed, removed,
+        author, first_changed, written, deleted)
+    values (
+        p_bucket, p_objects, p_versions, p_bytes, 0, p_metadata_bytes, p_changed, p_removed,
+        p_author, case when p_written + p_deleted > 0 then p_changed end, p_written, p_deleted);
+end $$;
+
 -- Records that rows have entered the history or, with negative sizes, that they have left it.
 create or replace function note_history(p_bucket uuid, p_held boolean, p_bytes bigint, p_metadata_bytes bigint)
 returns void language plpgsql as $$

@@ -10,7 +10,8 @@
 
 -- Returns the id of the new change, or null if another one is running.
 create or replace function begin_change(
-    r change_request, p_retention_mode smallint, p_retain_until timestamptz, p_most_bytes bigint, p_most_objects bigint
+    r change_request, p_authors change_authors, p_retention_mode smallint, p_retain_until timestamptz,
+    p_most_bytes bigint, p_most_objects bigint
 ) returns uuid
 language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 declare
@@ -26,7 +27,7 @@ begin
         return null;
     end if;
     source_cut := case when r.source_id = r.bucket_id then bucket_cut else cut_bucket(r.source_id) end;
-    c := new_change(r);
+    c := new_change(r, p_authors);
     if r.kind = 'RESTORE' and r.source_id <> r.bucket_id and exists (
             select from list_layers(r.bucket_id, null, r.prefix, '', '', 1, 10000) l where l.key < c.below_key) then
         perform refuse('BUCKET_NOT_EMPTY', 'the target already has objects with this prefix: choose an empty bucket');
@@ -34,18 +35,18 @@ begin
     perform require_room_for_metadata(r.bucket_id), forget_changes(r.bucket_id);
     insert into bucket_change (
         change_id, bucket_id, kind, state, phase, prefix, from_key, below_key, cut,
-        source_id, source_at, overwrite, restrictions,
+        source_id, source_at, overwrite, restrictions, author, undo_by, undo_until,
         retention_mode, retain_until, most_bytes, most_objects)
     values (
         c.change_id, c.bucket_id, c.kind, 'PREPARING', 'STAGING', c.prefix, c.from_key, c.below_key, bucket_cut,
-        c.source_id, least(c.source_at, source_cut), c.overwrite, c.restrictions,
+        c.source_id, least(c.source_at, source_cut), c.overwrite, c.restrictions, c.author, c.undo_by, c.undo_until,
         p_retention_mode, p_retain_until, p_most_bytes, p_most_objects);
     update bucket set change_id = c.change_id where bucket_id = r.bucket_id;
     return c.change_id;
 end $$;
 
 -- Checks a request, and returns its change without storing it. The caller sets the cut.
-create or replace function new_change(r change_request) returns bucket_change
+create or replace function new_change(r change_request, p_authors change_authors) returns bucket_change
 language plpgsql stable as $$
 declare
     c bucket_change;
@@ -70,6 +71,7 @@ begin
         else require_reliable_time(r.source_id, coalesce(r.source_at::timestamptz, '-infinity')) end;
     c.overwrite := r.overwrite;
     c.restrictions := r.restrictions;
+    c.author := p_authors.author;
     return c;
 end $$;
 
@@ -169,9 +171,10 @@ begin
             continue;
         end if;
         if d.kind = 'DELETED' then
-            staged := without_versioning(delete_marker_of(c.change_id, d.key, gen_random_uuid()));
+            staged := without_versioning(delete_marker_of(c.change_id, d.key, gen_random_uuid(), c.author));
         else
             staged := without_versioning(clone_version(d.wanted, c.change_id));
+            staged.author := c.author;
             staged.retention_mode := c.retention_mode;
             staged.retain_until := c.retain_until;
             blobs := blobs || blobs_of(staged);
@@ -319,10 +322,13 @@ begin
         mass_deletion = case when c.kind in ('MERGE', 'EXTRACT') then mass_deletion end
     where bucket_id = c.bucket_id;
     update bucket set merged_at = c.source_at where bucket_id = c.source_id and c.kind = 'MERGE';
+    perform note_edits(
+        c.bucket_id, c.author, c.published, p_written => (c.added + c.replaced)::integer,
+        p_deleted => c.deleted::integer,
+        -- For note_mass_deletions, an archive is as many puts as it has files.
+        p_removed => case when c.kind = 'EXTRACT' then c.replaced::integer else 0 end);
     if c.kind = 'EXTRACT' then
         update bucket set expires = now() where bucket_id = c.source_id;
-        -- For note_mass_deletions, an archive is as many puts as it has files.
-        perform note_usage(c.bucket_id, p_changed => c.published, p_removed => c.replaced::integer);
     elsif restores_whole_bucket(c) then
         perform rewind_merges(c.bucket_id, c.source_at);
     end if;
@@ -436,6 +442,7 @@ begin
     if staged.delete_marker and p_bucket.versioning = versioning_off() and p_bucket.base_id is null then
         delete from object_version where bucket_id = p_bucket.bucket_id and key = p_key and latest;
         if found then
+            present.removed_by := staged.author;
             perform add_to_history(present, p_bucket.published), add_event(present, true),
                 note_usage(
                     p_bucket.bucket_id, p_objects => -1, p_versions => -1, p_bytes => -present.size,
@@ -479,7 +486,8 @@ begin
     if staged is null then
         return;
     end if;
-    perform remove_ordinary_rows(p_bucket.bucket_id, array(select key from unnest(staged)), p_bucket.published);
+    perform remove_ordinary_rows(
+        p_bucket.bucket_id, array(select key from unnest(staged)), p_bucket.published, staged[1].author);
     foreach v in array staged loop
         v.bucket_id := p_bucket.bucket_id;
         v.since := p_bucket.published;
@@ -494,10 +502,11 @@ begin
 end $$;
 
 -- Moves the rows of these keys to the history, for apply_ordinary_rows.
-create or replace function remove_ordinary_rows(p_bucket uuid, p_keys text[], p_until timestamptz) returns void
-language plpgsql as $$
+create or replace function remove_ordinary_rows(p_bucket uuid, p_keys text[], p_until timestamptz, p_author text)
+returns void language plpgsql as $$
 declare
     last_held timestamptz := last_held_time(p_bucket, p_until);
+    removal jsonb := jsonb_build_object('removed_by', p_author);
     total record;
 begin
     for total in
@@ -508,7 +517,7 @@ begin
         ), kept as (
             insert into object_history (bucket_id, since, until, held_at, key, version)
             select p_bucket, since_of(version), p_until,
-                case when held then last_held else '-infinity' end, key, version
+                case when held then last_held else '-infinity' end, key, jsonb_populate_record(version, removal)
             from gone
         )
         select held, count(*) as objects, sum(size)::bigint as bytes, sum(metadata_size(version))::bigint as metadata

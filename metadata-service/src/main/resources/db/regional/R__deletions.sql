@@ -1,5 +1,5 @@
--- Executes deletions that have arrived together, in the way of commit_objects.
-create or replace function delete_objects(p_deletions deletion[], p_reclaim_delay interval)
+-- Executes deletions that have arrived together, in the way of commit_objects. p_authors has the author of each.
+create or replace function delete_objects(p_deletions deletion[], p_authors text[], p_reclaim_delay interval)
 returns table (outcome text, version_id uuid, delete_marker boolean, existed boolean, versioned boolean)
 language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 declare
@@ -16,7 +16,7 @@ begin
     end loop;
     locked := lock_keys(buckets, keys);
     for b in select * from bucket k where k.bucket_id = any (buckets) and is_ordinary(k) loop
-        done := done || delete_ordinary_objects(b, p_deletions, keys, locked);
+        done := done || delete_ordinary_objects(b, p_deletions, p_authors, keys, locked);
     end loop;
     for i in 1 .. cardinality(p_deletions) loop
         if i = any (done) then
@@ -27,7 +27,7 @@ begin
             versioned := false;
         elsif locked[i] then
             select * into outcome, version_id, delete_marker, existed, versioned
-            from delete_object(p_deletions[i], cardinality(p_deletions) > 1, p_reclaim_delay);
+            from delete_object(p_deletions[i], p_authors[i], cardinality(p_deletions) > 1, p_reclaim_delay);
         else
             outcome := 'BUSY';
         end if;
@@ -38,7 +38,7 @@ end $$;
 -- DeleteObject: with a version id it deletes that version for good. Without one it adds a delete marker, or deletes the
 -- object where the bucket never had versioning. The caller holds the lock of the key.
 create or replace function delete_object(
-    p_deletion deletion, p_in_batch boolean, p_reclaim_delay interval,
+    p_deletion deletion, p_author text, p_in_batch boolean, p_reclaim_delay interval,
     out outcome text, out version_id uuid, out delete_marker boolean, out existed boolean, out versioned boolean
 ) language plpgsql as $$
 declare
@@ -66,11 +66,12 @@ begin
     end if;
     outcome := 'OK';
     if versioned and p_deletion.version_id is null then
-        marker := place_version(b.versioning, target, marker_for(p_deletion), '{}', '{}', p_reclaim_delay);
+        marker := place_version(b.versioning, target, marker_for(p_deletion, p_author), '{}', '{}', p_reclaim_delay);
         version_id := marker.version_id;
         delete_marker := true;
         existed := is_object(target);
     elsif target.key is not null then
+        target.removed_by := p_author;
         outcome := delete_version(b, p_deletion, target, p_reclaim_delay);
         version_id := target.version_id;
         delete_marker := target.delete_marker;
@@ -143,16 +144,17 @@ begin
     -- The replica of a delete marker has no settings to merge, so it need not be sent again.
     if not named and p_deletion.original_modified is not null and check_replica(
             p_bucket.bucket_id, p_deletion.key,
-            to_jsonb(marker_for(p_deletion)) || jsonb_build_object('restores', p_deletion.restores)) is not null then
+            to_jsonb(marker_for(p_deletion, null))
+                || jsonb_build_object('restores', p_deletion.restores)) is not null then
         return 'PRECONDITION_FAILED';
     end if;
     return null;
 end $$;
 
 -- The delete marker that a deletion adds. A replica has the id and the time of its original.
-create or replace function marker_for(p_deletion deletion) returns object_version language plpgsql as $$
+create or replace function marker_for(p_deletion deletion, p_author text) returns object_version language plpgsql as $$
 declare
-    marker object_version := delete_marker_of(p_deletion.bucket_id, p_deletion.key, p_deletion.marker_id);
+    marker object_version := delete_marker_of(p_deletion.bucket_id, p_deletion.key, p_deletion.marker_id, p_author);
 begin
     if p_deletion.original_modified is not null then
         marker.commit_id := gen_random_uuid();
@@ -162,7 +164,7 @@ begin
     return marker;
 end $$;
 
--- Deletes an existing version unless it is held, and returns the outcome.
+-- Deletes an existing version unless it is held, and returns the outcome. The caller has set its removed_by.
 create or replace function delete_version(
     p_bucket bucket, p_deletion deletion, p_target object_version, p_reclaim_delay interval
 ) returns text language plpgsql as $$
@@ -170,7 +172,8 @@ begin
     if p_bucket.base_id is not null then
         -- The marker hides the object of the bucket from which the branch was created.
         perform place_version(
-            p_bucket.versioning, p_target, delete_marker_of(p_bucket.bucket_id, p_target.key, gen_random_uuid()),
+            p_bucket.versioning, p_target,
+            delete_marker_of(p_bucket.bucket_id, p_target.key, gen_random_uuid(), p_target.removed_by),
             '{}', '{}', p_reclaim_delay);
     elsif is_held(p_target, coalesce(p_deletion.bypass_governance, false)) then
         return 'OBJECT_LOCKED';
@@ -205,8 +208,9 @@ begin
         delete from object_version
         where bucket_id = p_gone.bucket_id and key = p_gone.key and ordinal = p_gone.ordinal and not latest;
     end if;
-    perform add_to_history(p_gone, changed), note_usage(
-        p_gone.bucket_id,
+    perform add_to_history(p_gone, changed), note_edits(
+        p_gone.bucket_id, p_gone.removed_by,
+        p_deleted => 1,
         p_objects => is_object(heir)::integer - (p_gone.latest and is_object(p_gone))::integer,
         p_versions => -is_object(p_gone)::integer,
         p_bytes => -p_gone.size,

@@ -207,7 +207,7 @@ create or replace function preview_differences(r change_request, p_from text, p_
 returns table (key text, kind text, size bigint, conflict boolean, encryption_refused boolean, grants_removed boolean)
 language plpgsql stable as $$
 declare
-    c bucket_change := new_change(r);
+    c bucket_change := new_change(r, null);
 begin
     c.cut := resolve_time(r.bucket_id, r.bucket_at);
     c.from_key := greatest(c.from_key, p_from);

@@ -66,6 +66,7 @@ begin
     clone.commit_id := gen_random_uuid();
     clone.origin := content_id(p_version);
     clone.copied := true;
+    clone.removed_by := null;
     if clone.part_count > 0 then
         insert into version_part (bucket_id, commit_id, part_number, start, size, blob_id, etag, checksums)
         select p_bucket, clone.commit_id, part_number, start, size, blob_id, etag, checksums
@@ -80,14 +81,15 @@ end $$;
 
 -- Called before the tags or the access control list of a version change: keeps the former ones in the history. The
 -- caller holds the lock of the key, and stores the result in `since`.
-create or replace function keep_former_settings(p_stored object_version) returns timestamptz
+create or replace function keep_former_settings(p_stored object_version, p_author text) returns timestamptz
 language plpgsql as $$
 declare
     changed timestamptz := next_time((select cut from bucket where bucket_id = p_stored.bucket_id), p_stored.since);
     former object_version := clone_version(p_stored, p_stored.bucket_id);
 begin
+    former.removed_by := p_author;
     perform insert_history(former, changed), take_references(blobs_of(former)),
-        note_usage(p_stored.bucket_id, p_changed => changed);
+        note_edits(p_stored.bucket_id, p_author, changed, p_written => 1);
     return changed;
 end $$;
 

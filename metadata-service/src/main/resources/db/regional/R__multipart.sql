@@ -105,6 +105,7 @@ create or replace function complete_upload(
     out outcome text, out version_id uuid, out modified timestamptz
 ) language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 declare
+    author text := p_put.extras ->> 'author';
     b bucket;
     present object_version;
     fresh object_version;
@@ -135,6 +136,7 @@ begin
         checksums
     from upload_part where bucket_id = b.bucket_id and upload_id = p_upload and part_number = any (p_parts);
     fresh := new_version(p_put);
+    fresh.author := author;
     fresh.part_count := cardinality(p_parts);
     fresh := place_version(b.versioning, present, fresh, '{}', unused, p_reclaim_delay);
     delete from upload_part where bucket_id = b.bucket_id and upload_id = p_upload;

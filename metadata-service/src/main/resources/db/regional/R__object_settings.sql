@@ -72,13 +72,13 @@ begin
 end $$;
 
 -- Stores the tags, the attributes and the object lock of an existing version. The caller holds the lock of the key.
-create or replace function store_settings(p_stored object_version, p_changed object_version) returns void
-language plpgsql as $$
+create or replace function store_settings(p_stored object_version, p_changed object_version, p_author text)
+returns void language plpgsql as $$
 begin
     -- Locks protect a version and are no part of its state.
     if not is_same_state(p_stored, p_changed) then
         perform require_room_for_metadata(p_stored.bucket_id);
-        p_changed.since := keep_former_settings(p_stored);
+        p_changed.since := keep_former_settings(p_stored, p_author);
         perform note_usage(
             p_stored.bucket_id, p_metadata_bytes => metadata_size(p_changed) - metadata_size(p_stored));
     end if;
@@ -104,7 +104,7 @@ end $$;
 -- again. p_etag and p_modified are those of tag_object.
 create or replace function merge_replica(
     p_bucket uuid, p_key text, p_version uuid, p_tags jsonb, p_extras jsonb, p_bypass_governance boolean,
-    p_etag text, p_modified timestamptz,
+    p_etag text, p_modified timestamptz, p_author text,
     out outcome text, out version_id uuid
 ) language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 #variable_conflict use_column
@@ -135,7 +135,7 @@ begin
         return;
     end if;
     if merged is distinct from stored then
-        perform store_settings(stored, merged);
+        perform store_settings(stored, merged, p_author);
     end if;
     outcome := 'OK';
     version_id := stored.version_id;
@@ -172,8 +172,7 @@ end $$;
 -- Replaces the tags of a version; null removes them. Data, entity tag and time of modification stay. If p_etag and
 -- p_modified are given, a version that was overwritten since then is not changed.
 create or replace function tag_object(
-    p_bucket uuid, p_key text, p_version uuid, p_tags jsonb,
-    p_etag text default null, p_modified timestamptz default null,
+    p_bucket uuid, p_key text, p_version uuid, p_tags jsonb, p_etag text, p_modified timestamptz, p_author text,
     out outcome text, out version_id uuid
 ) language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 #variable_conflict use_column
@@ -191,7 +190,7 @@ begin
     changed := stored;
     changed.tags := p_tags;
     changed.tags_changed := time_of_change(stored.tags_changed);
-    perform store_settings(stored, changed);
+    perform store_settings(stored, changed, p_author);
     -- Also if they are the same as before: other tags, set earlier at another site, may still arrive.
     perform add_unreplicated_version(stored, true, true);
     outcome := 'OK';
@@ -202,8 +201,7 @@ end $$;
 -- copied, completed and returned with them. Data, entity tag and time of modification stay. p_etag and p_modified are
 -- those of tag_object.
 create or replace function put_object_acl(
-    p_bucket uuid, p_key text, p_version uuid, p_acl text,
-    p_etag text default null, p_modified timestamptz default null,
+    p_bucket uuid, p_key text, p_version uuid, p_acl text, p_etag text, p_modified timestamptz, p_author text,
     out outcome text, out version_id uuid
 ) language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 #variable_conflict use_column
@@ -223,7 +221,7 @@ begin
         case when p_acl = '' then stored.attributes - 'acl'
             else coalesce(stored.attributes, '{}') || jsonb_build_object('acl', p_acl) end,
         '{}');
-    perform store_settings(stored, changed);
+    perform store_settings(stored, changed, p_author);
     outcome := 'OK';
     version_id := stored.version_id;
 end $$;
@@ -232,7 +230,7 @@ end $$;
 -- hold leaves the present one.
 create or replace function hold_object(
     p_bucket uuid, p_key text, p_version uuid, p_set_retention boolean, p_mode smallint, p_until timestamptz,
-    p_legal_hold boolean, p_bypass_governance boolean,
+    p_legal_hold boolean, p_bypass_governance boolean, p_author text,
     out outcome text, out version_id uuid
 ) language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 #variable_conflict use_column
@@ -260,7 +258,7 @@ begin
         v.legal_hold := p_legal_hold;
         v.legal_hold_changed := time_of_change(v.legal_hold_changed);
     end if;
-    perform store_settings(v, v), add_unreplicated_version(v, true, true);
+    perform store_settings(v, v, p_author), add_unreplicated_version(v, true, true);
     outcome := 'OK';
     version_id := v.version_id;
 end $$;

@@ -11,7 +11,7 @@ create or replace function is_ordinary(p_bucket bucket) returns boolean language
 $$;
 
 create or replace function is_ordinary(p_put put) returns boolean language sql immutable parallel safe as $$
-    select (p_put.blob).blob_id is not null and p_put.conditions is null and p_put.extras is null
+    select (p_put.blob).blob_id is not null and p_put.conditions is null and not has_rare_extras(p_put)
 $$;
 
 create or replace function is_ordinary(p_deletion deletion) returns boolean language sql immutable parallel safe as $$
@@ -87,12 +87,13 @@ end $$;
 
 -- Executes the ordinary deletions of a bucket, and returns their places in the batch.
 create or replace function delete_ordinary_objects(
-    p_bucket bucket, p_deletions deletion[], p_keys text[], p_locked boolean[]
+    p_bucket bucket, p_deletions deletion[], p_authors text[], p_keys text[], p_locked boolean[]
 ) returns integer[] language plpgsql as $$
 declare
     one deletion;
     keys text[];
     deleted object_version[];
+    removed object_version;
     places integer[];
 begin
     for i in 1 .. cardinality(p_deletions) loop
@@ -108,13 +109,18 @@ begin
         returning o::object_version as version, key)
     select array_agg(version), array_agg(array_position(p_keys, key)) into deleted, places from gone;
     if deleted is not null then
+        for i in 1 .. cardinality(deleted) loop
+            removed := deleted[i];
+            removed.removed_by := p_authors[places[i]];
+            deleted[i] := removed;
+        end loop;
         perform store_ordinary_writes(p_bucket, null, deleted);
     end if;
     return places;
 end $$;
 
 -- Stores p_added[i] in place of p_removed[i], which goes to the history, and records the usage of all in one row. A new
--- key has no removed row, and deletions, whose rows are gone already, have no added ones.
+-- key has no removed row, and deletions, whose rows are gone already and have their removed_by, have no added ones.
 create or replace function store_ordinary_writes(p_bucket bucket, p_added object_version[], p_removed object_version[])
 returns void language plpgsql as $$
 declare
@@ -131,15 +137,23 @@ declare
     held_bytes bigint := 0;
     released_metadata bigint := 0;
     objects integer;
+    authors text[];
+    times timestamptz[];
+    first_changed timestamptz;
+    one_author boolean;
 begin
     for i in 1 .. cardinality(p_removed) loop
         fresh := p_added[i];
         gone := p_removed[i];
         until := coalesce(fresh.since, next_time(p_bucket.cut, gone.since));
         changed := greatest(changed, until);
+        first_changed := least(first_changed, until);
+        times[i] := until;
+        authors[i] := coalesce(fresh.author, gone.removed_by);
         added_bytes := added_bytes + coalesce(fresh.size, 0);
         added_metadata := added_metadata + metadata_size(fresh);
         continue when gone.key is null;
+        gone.removed_by := authors[i];
         if last_held is null and since_of(gone) <= p_bucket.cut then
             last_held := last_held_time(p_bucket.bucket_id, 'infinity');
         end if;
@@ -158,10 +172,28 @@ begin
         perform store_latest(p_added) where p_added is not null;
     end if;
     objects := coalesce(cardinality(p_added), 0) - cardinality(history);
+    one_author := array_remove(authors, authors[1]) = '{}';
     insert into usage_delta (
         bucket_id, objects, versions, bytes, pending_bytes, history_bytes, snapshot_bytes,
-        metadata_bytes, history_metadata_bytes, changed, removed)
+        metadata_bytes, history_metadata_bytes, changed, removed, author, first_changed, written, deleted)
     values (
         p_bucket.bucket_id, objects, objects, added_bytes - removed_bytes, 0, removed_bytes, held_bytes,
-        added_metadata - released_metadata, released_metadata, changed, cardinality(history));
+        added_metadata - released_metadata, released_metadata, changed, one_author::integer * cardinality(history),
+        authors[1], case when one_author then first_changed end,
+        coalesce(cardinality(p_added), 0), (p_added is null)::integer * cardinality(history));
+    if not one_author then
+        perform note_ordinary_edits(p_bucket.bucket_id, authors, times, p_removed, p_added is null);
+    end if;
+end $$;
+
+-- Counts the edits of a batch with several authors, in a row for each of them.
+create or replace function note_ordinary_edits(
+    p_bucket uuid, p_authors text[], p_times timestamptz[], p_removed object_version[], p_deletions boolean
+) returns void language plpgsql as $$
+begin
+    insert into usage_delta (
+        bucket_id, objects, versions, bytes, pending_bytes, author, first_changed, changed, removed, written, deleted)
+    select p_bucket, 0, 0, 0, 0, edit.author, min(edit.at), max(edit.at), count(p_removed[edit.place].key),
+        count(*) filter (where not p_deletions), count(*) filter (where p_deletions)
+    from unnest(p_authors, p_times) with ordinality as edit (author, at, place) group by edit.author;
 end $$;

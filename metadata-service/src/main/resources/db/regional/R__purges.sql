@@ -5,7 +5,8 @@
 -- in running changes. A delete marker is deleted after the objects that it hides, so no state shows one of them in
 -- between. Returns how many of the rows of the bucket itself were objects, plus the objects that only branches had.
 create or replace function purge_object(
-    p_bucket uuid, p_key text, p_limit integer, p_reclaim_delay interval, out objects integer, out more boolean
+    p_bucket uuid, p_key text, p_author text, p_limit integer, p_reclaim_delay interval,
+    out objects integer, out more boolean
 ) language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 declare
     family uuid[];
@@ -39,7 +40,7 @@ begin
         -- Each change of the tags has left a row. The next page finds those of the bucket itself that remain.
         gone := gone || purge_history(
             member, p_key, contents, markers, p_limit => case when member = p_bucket then next_rows.page_limit end);
-        gone := gone || purge_versions(member, p_key, contents, markers, p_staged => member <> all (family));
+        gone := gone || purge_versions(member, p_key, contents, markers, p_author, p_staged => member <> all (family));
     end loop;
     objects := (select count(*) from unnest(gone) where bucket_id = p_bucket and not delete_marker) + (
         select count(*) from (
@@ -227,7 +228,8 @@ end $$;
 create or replace function purge_marker_for(p_purged object_version) returns object_version
 language plpgsql as $$
 declare
-    marker object_version := without_versioning(delete_marker_of(p_purged.bucket_id, p_purged.key, gen_random_uuid()));
+    marker object_version := without_versioning(
+        delete_marker_of(p_purged.bucket_id, p_purged.key, gen_random_uuid(), p_purged.author));
 begin
     marker.modified := p_purged.modified;
     marker.since := p_purged.since;
@@ -267,7 +269,7 @@ end $$;
 
 -- Deletes the versions of a member with these contents, and returns them. The current one stays while older ones do.
 create or replace function purge_versions(
-    p_member uuid, p_key text, p_contents uuid[], p_markers boolean, p_staged boolean
+    p_member uuid, p_key text, p_contents uuid[], p_markers boolean, p_author text, p_staged boolean
 ) returns object_version[]
 language plpgsql as $$
 declare
@@ -278,6 +280,7 @@ begin
         delete from object_version o
         where bucket_id = p_member and key = p_key and not latest and content_id(o) = any (p_contents) returning *
     loop
+        v.removed_by := p_author;
         gone := gone || v;
         perform note_purged_version(v);
     end loop;
@@ -286,6 +289,7 @@ begin
         and not exists (select from object_version where bucket_id = p_member and key = p_key and not latest)
     returning * into v;
     if found then
+        v.removed_by := p_author;
         gone := gone || v;
         if p_markers then
             insert into object_version select * from purge_marker_for(v);

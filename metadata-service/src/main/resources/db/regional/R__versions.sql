@@ -147,8 +147,11 @@ begin
     if cardinality(p_taken) > 0 or cardinality(p_dropped) > 0 then
         perform change_references(p_taken, p_dropped, p_reclaim_delay);
     end if;
-    perform note_usage(
-        p_fresh.bucket_id,
+    perform note_edits(
+        p_fresh.bucket_id, p_fresh.author,
+        -- A change counts its rows when it is published.
+        p_written => (is_object(p_fresh) and not staged)::integer,
+        p_deleted => (p_fresh.delete_marker and not staged)::integer,
         p_objects => case when p_fresh.latest
             then is_object(p_fresh)::integer - is_object(p_current)::integer else 0 end,
         p_versions => is_object(p_fresh)::integer - is_object(replaced)::integer,
@@ -218,6 +221,7 @@ begin
         if is_held(replaced, false) then
             raise exception 'a held version of % would be overwritten', p_fresh.key using errcode = 'AN001';
         end if;
+        replaced.removed_by := p_fresh.author;
         perform add_to_history(replaced, p_fresh.since);
     end if;
     if p_current.version_id = null_version() then

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.anvil.model;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The user, role or part of Anvil that made a change. The catalogue stores its {@link #id()} in the rows, so the name
+ * outlives the user (docs/adr/0060-authors-and-undo.md).
+ *
+ * @param accountId the account of the user or role; empty for anonymous clients and for parts of Anvil
+ * @param name the name of the user, or {@code ROLE/SESSION}
+ * @param accessKeyId the permanent access key that signed the request or started its session; empty for roles
+ */
+public record Author(String accountId, String name, String accessKeyId) {
+    public static final Author ANONYMOUS = new Author("", "anonymous", "");
+    public static final Author LIFECYCLE = new Author("", "lifecycle", "");
+    public static final Author ACCESS_LOG = new Author("", "access-log", "");
+
+    public static final int MAX_ID_LENGTH = 512;
+
+    /** Reads an {@link #id()}. Returns null if there is none, as in the rows of releases that recorded no authors. */
+    public static @Nullable Author parse(@Nullable String id) {
+        if (id == null || id.isEmpty()) {
+            return null;
+        }
+        String[] parts = id.split(":", 3);
+        if (parts.length < 3 || id.length() > MAX_ID_LENGTH || id.indexOf(0) >= 0) {
+            throw new IllegalArgumentException("an author must have the form ACCOUNT:NAME:ACCESS_KEY");
+        }
+        return new Author(parts[0], parts[1], parts[2]);
+    }
+
+    /** Returns the id of an author that may be unknown. */
+    public static @Nullable String idOf(@Nullable Author author) {
+        return author == null ? null : author.id();
+    }
+
+    /** Returns {@code ACCOUNT:NAME:ACCESS_KEY}. */
+    public String id() {
+        return accountId + ":" + name + ":" + accessKeyId;
+    }
+}
