@@ -203,11 +203,11 @@ begin
 end $$;
 
 -- A dry run: the differences that a change would make, from a key on.
-create or replace function preview_differences(r change_request, p_from text, p_limit integer)
+create or replace function preview_differences(r change_request, p_authors change_authors, p_from text, p_limit integer)
 returns table (key text, kind text, size bigint, conflict boolean, encryption_refused boolean, grants_removed boolean)
 language plpgsql stable as $$
 declare
-    c bucket_change := new_change(r, null);
+    c bucket_change := new_change(r, p_authors);
 begin
     c.cut := resolve_time(r.bucket_id, r.bucket_at);
     c.from_key := greatest(c.from_key, p_from);

@@ -247,6 +247,7 @@ declare
     restored timestamptz;
     usual bigint;
     unusual record;
+    began timestamptz;
 begin
     delete from removal_count where ctid = any (array(
         select ctid from removal_count where minute < now() - interval '8 days' limit 100000));
@@ -265,10 +266,12 @@ begin
         if unusual.objects >= least(1000, greatest(100, (
                 select (objects + unusual.objects) / 10 from bucket_usage where bucket_id = active))) then
             -- The deletions may have begun in the last seconds of the minute before.
-            update bucket set mass_deletion = (
-                select min(first_change) from removal_count
-                where bucket_id = active and minute >= unusual.minute - interval '1 minute' and first_change > restored)
-            where bucket_id = active and not coalesce(mass_deletion > greatest(restored, history_from), false);
+            select min(first_change) into began from removal_count
+            where bucket_id = active and minute >= unusual.minute - interval '1 minute' and first_change > restored;
+            -- The first deletions may be counted after later ones, so a known beginning can still move back.
+            update bucket set mass_deletion = began
+            where bucket_id = active
+                and not coalesce(mass_deletion > greatest(restored, history_from) and mass_deletion <= began, false);
         end if;
     end loop;
 end $$;

@@ -262,7 +262,7 @@ begin
         former := restore_history(p_stored, p_replica);
     else
         -- The past keeps the former blobs, whose drives may return.
-        restored.since := keep_former_settings(p_stored);
+        restored.since := keep_former_settings(p_stored, p_replica.author);
     end if;
     perform change_references('{}', p_dropped, p_reclaim_delay), remember_commit(p_stored),
         release_versions(former || p_stored, p_reclaim_delay);

@@ -33,7 +33,7 @@ begin
             changed = greatest(u.changed, excluded.changed)
     ), removals as (
         insert into removal_count as r
-        select bucket_id, date_trunc('minute', changed), min(changed), sum(removed)
+        select bucket_id, date_trunc('minute', changed), min(coalesce(first_changed, changed)), sum(removed)
         from counted where removed > 0 group by 1, 2 order by 1, 2
         on conflict (bucket_id, minute) do update set
             first_change = least(r.first_change, excluded.first_change), objects = r.objects + excluded.objects

@@ -15,6 +15,7 @@ import dev.anvil.metadata.v1.CreateStagingBucketRequest;
 import dev.anvil.metadata.v1.HistoryCatalogueGrpc;
 import dev.anvil.metadata.v1.PublishStagingBucketRequest;
 import dev.anvil.metadata.v1.StagingBucket;
+import dev.anvil.model.Author;
 import dev.anvil.model.BucketId;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.credential.AuditActorContext;
@@ -75,10 +76,10 @@ final class GrpcStagingBucketCatalogue implements StagingBucketCatalogue {
     }
 
     @Override
-    public void publish(BucketId staging, Bucket target, @Nullable Retention retention, String caller) {
+    public void publish(BucketId staging, Bucket target, @Nullable Retention retention, Author author, String caller) {
         // From now on the change keeps the bucket.
         leased.remove(staging);
-        BucketChange change = start(staging, target, retention, caller);
+        BucketChange change = start(staging, target, retention, author, caller);
         GetChangeRequest progress = GetChangeRequest.newBuilder()
                 .setBucket(target.name().value())
                 .setTenantId(target.tenant().toString())
@@ -94,8 +95,8 @@ final class GrpcStagingBucketCatalogue implements StagingBucketCatalogue {
         }
     }
 
-    private BucketChange start(BucketId staging, Bucket target, @Nullable Retention retention, String caller) {
-        ChangeOptions.Builder options = ChangeOptions.newBuilder();
+    private BucketChange start(BucketId staging, Bucket target, @Nullable Retention retention, Author author, String caller) {
+        ChangeOptions.Builder options = ChangeOptions.newBuilder().setAuthor(author.id());
         if (retention != null) {
             Instant until = retention.until();
             options.setComplianceMode(retention.mode() == RetentionMode.COMPLIANCE)

@@ -5,6 +5,7 @@ import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.bucket.NewBucket;
 import dev.anvil.gateway.backend.catalogue.StagingBucketCatalogue;
 import dev.anvil.memorycatalogue.MemoryObjects;
+import dev.anvil.model.Author;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
 import java.util.HashMap;
@@ -37,7 +38,7 @@ public final class MemoryStagingBuckets implements StagingBucketCatalogue {
     }
 
     @Override
-    public void publish(BucketId staging, Bucket target, @Nullable Retention retention, String caller) {
+    public void publish(BucketId staging, Bucket target, @Nullable Retention retention, Author author, String caller) {
         objects.addAll(staging, target.id(), retention);
         delete(staging);
     }

@@ -21,6 +21,7 @@ import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.gc.expire.LifecycleCatalogue;
 import dev.anvil.metadata.v1.BucketCatalogueGrpc;
 import dev.anvil.metadata.v1.BucketCatalogueGrpc.BucketCatalogueBlockingStub;
+import dev.anvil.model.Author;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.VersionId;
@@ -82,9 +83,11 @@ final class GrpcLifecycleCatalogue implements LifecycleCatalogue {
 
     @Override
     public int delete(BucketId bucket, List<DeletionRequest> deletions) {
+        List<DeletionRequest> expirations =
+                deletions.stream().map(deletion -> deletion.by(Author.LIFECYCLE)).toList();
         return deletions.isEmpty()
                 ? 0
-                : (int) objects.deleteAll(bucket, deletions).stream()
+                : (int) objects.deleteAll(bucket, expirations).stream()
                         .filter(DeletionSucceeded.class::isInstance)
                         .count();
     }

@@ -1,5 +1,6 @@
 package dev.anvil.catalogue;
 
+import dev.anvil.model.Author;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.VersionId;
 import org.jspecify.annotations.Nullable;
@@ -15,12 +16,26 @@ public record DeletionRequest(
         @Nullable VersionId version,
         WritePreconditions preconditions,
         boolean bypassGovernance,
-        @Nullable Original original) {
+        @Nullable Original original,
+        @Nullable Author author) {
+    public DeletionRequest(
+            ObjectKey key,
+            @Nullable VersionId version,
+            WritePreconditions preconditions,
+            boolean bypassGovernance,
+            @Nullable Original original) {
+        this(key, version, preconditions, bypassGovernance, original, null);
+    }
+
     public DeletionRequest(ObjectKey key, @Nullable VersionId version, WritePreconditions preconditions) {
         this(key, version, preconditions, false, null);
     }
 
     public DeletionRequest bypassingGovernance() {
-        return new DeletionRequest(key, version, preconditions, true, original);
+        return new DeletionRequest(key, version, preconditions, true, original, author);
+    }
+
+    public DeletionRequest by(@Nullable Author other) {
+        return new DeletionRequest(key, version, preconditions, bypassGovernance, original, other);
     }
 }

@@ -8,6 +8,7 @@ import dev.anvil.catalogue.listing.ObjectPage;
 import dev.anvil.catalogue.listing.PageLimit;
 import dev.anvil.catalogue.listing.VersionPage;
 import dev.anvil.catalogue.listing.VersionQuery;
+import dev.anvil.model.Author;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ByteSelection;
@@ -51,10 +52,10 @@ public interface ObjectCatalogue {
     CommittedVersion copy(ObjectCopyCommit copy);
 
     /** Replaces the tags of exactly this version and returns its id. Refused if it was overwritten in the meantime. */
-    VersionId putTags(BucketId bucket, ObjectVersion version, List<Tag> tags);
+    VersionId putTags(BucketId bucket, ObjectVersion version, List<Tag> tags, @Nullable Author author);
 
     /** Changes the object lock of the given version, or of the current one, and returns its id. */
-    VersionId changeObjectLock(BucketId bucket, ObjectKey key, @Nullable VersionId version, ObjectLockChange change);
+    VersionId changeObjectLock(BucketId bucket, ObjectKey key, @Nullable VersionId version, ObjectLockChange change, @Nullable Author author);
 
     /**
      * Merges the tags and the object lock of a replica into the version, which is stored already. Of each setting, the
@@ -62,13 +63,13 @@ public interface ObjectCatalogue {
      *
      * @param bypassGovernance whether the replica may shorten or remove retention in governance mode
      */
-    void mergeReplica(BucketId bucket, ObjectVersion stored, ObjectAttributes replica, boolean bypassGovernance);
+    void mergeReplica(BucketId bucket, ObjectVersion stored, ObjectAttributes replica, boolean bypassGovernance, @Nullable Author author);
 
     /**
      * Replaces the access control list of exactly this version, and returns its id. Refused if it was overwritten since
      * the look-up. Null makes the object private to the bucket's owner.
      */
-    VersionId putAcl(BucketId bucket, ObjectVersion version, @Nullable String acl);
+    VersionId putAcl(BucketId bucket, ObjectVersion version, @Nullable String acl, @Nullable Author author);
 
     /** Returns up to {@code limit} parts of a multipart object after the given number. Other objects have no parts. */
     ObjectPartPage parts(BucketId bucket, ObjectKey key, @Nullable VersionId version, int after, int limit);

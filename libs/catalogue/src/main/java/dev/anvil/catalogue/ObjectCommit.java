@@ -1,9 +1,9 @@
 package dev.anvil.catalogue;
 
 import dev.anvil.catalogue.attribute.ObjectAttributes;
+import dev.anvil.model.Author;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
-import dev.anvil.model.UserId;
 import dev.anvil.model.VersionId;
 import org.jspecify.annotations.Nullable;
 
@@ -19,5 +19,5 @@ public record ObjectCommit(
         UncommittedContent content,
         ObjectAttributes attributes,
         WritePreconditions preconditions,
-        @Nullable UserId writtenBy,
+        @Nullable Author author,
         @Nullable Original original) {}

@@ -2,9 +2,9 @@ package dev.anvil.catalogue;
 
 import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.attribute.Tag;
+import dev.anvil.model.Author;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
-import dev.anvil.model.UserId;
 import dev.anvil.model.VersionId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -21,4 +21,4 @@ public record ObjectCopyCommit(
         @Nullable ObjectAttributes attributes,
         @Nullable List<Tag> tags,
         WritePreconditions preconditions,
-        @Nullable UserId writtenBy) {}
+        @Nullable Author author) {}

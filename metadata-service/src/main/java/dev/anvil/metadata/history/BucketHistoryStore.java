@@ -5,6 +5,7 @@ import dev.anvil.metadata.bucket.HistorySettings;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.SqlValues;
+import dev.anvil.model.Author;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.WipeSchedule;
@@ -154,13 +155,15 @@ public final class BucketHistoryStore {
     }
 
     /** Deletes all current and earlier versions of a key for good, and returns their number. */
-    public long purge(BucketId bucket, ObjectKey key) {
+    public long purge(BucketId bucket, ObjectKey key, @Nullable Author author) {
         record Purged(int objects, boolean more) {}
         long objects = 0;
         Purged purged;
         do {
-            purged = database.statement(jdbc -> jdbc.sql("select * from purge_object(?, ?, ?, ?::interval)")
-                    .params(bucket.value(), key.value(), ROWS_PER_PURGE, SqlValues.interval(reclaimDelay))
+            purged = database.statement(jdbc -> jdbc.sql("select * from purge_object(?, ?, ?, ?, ?::interval)")
+                    .params(bucket.value(), key.value())
+                    .param(Author.idOf(author))
+                    .params(ROWS_PER_PURGE, SqlValues.interval(reclaimDelay))
                     .query((row, _) -> new Purged(row.getInt("objects"), row.getBoolean("more")))
                     .single());
             objects += purged.objects();

@@ -37,7 +37,8 @@ public record Change(
         RESTORE,
         UNDELETE,
         MERGE,
-        EXTRACT
+        EXTRACT,
+        UNDO
     }
 
     /** Named as in the table and in the contract. */

@@ -74,7 +74,7 @@ public final class MultipartUploadStore {
                 .with(
                         "tags",
                         ObjectMetadataJsonCodec.ofTags(newUpload.attributes().tags()))
-                .with("extras", ProtectionJsonCodec.toJson(newUpload.attributes(), newUpload.original()));
+                .with("extras", ProtectionJsonCodec.toJson(newUpload.attributes(), newUpload.original(), null));
         return jdbc.sql("select * from create_upload(?::put, ?, ?, ?)")
                 .param(upload.literal())
                 .param(id.value())

@@ -7,6 +7,7 @@ import dev.anvil.catalogue.ObjectCommit;
 import dev.anvil.catalogue.ObjectCopyCommit;
 import dev.anvil.catalogue.UncommittedContent;
 import dev.anvil.catalogue.WritePreconditions;
+import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.attribute.StoredChecksum;
 import dev.anvil.metadata.blob.BlobSqlParameters;
 import dev.anvil.metadata.database.ChangedKey;
@@ -21,6 +22,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.OffsetDateTime;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 
 /** Makes versions visible, with newly written bytes or with those of another version. */
@@ -46,7 +48,7 @@ public final class ObjectVersionCommitter {
                 COMMIT,
                 commit -> new ChangedKey(commit.bucket(), commit.key()),
                 ObjectVersionCommitter::put,
-                blobs.ageLimits(),
+                _ -> blobs.ageLimits(),
                 (row, commit) -> {
                     UncommittedContent content = commit.content();
                     return committed(row, content.etag(), content.size(), content.checksums());
@@ -68,11 +70,11 @@ public final class ObjectVersionCommitter {
     private static SqlRecord put(ObjectCommit commit) {
         CommitId id = CommitId.of(commit.version());
         SqlRecord put =
-                PutRecords.ofVersion(commit.bucket(), commit.key(), id, commit.preconditions(), commit.writtenBy());
+                PutRecords.ofVersion(commit.bucket(), commit.key(), id, commit.preconditions());
         return PutRecords.withContent(put, commit.content())
                 .with("attributes", ObjectMetadataJsonCodec.of(commit.attributes()))
                 .with("tags", ObjectMetadataJsonCodec.ofTags(commit.attributes().tags()))
-                .with("extras", ProtectionJsonCodec.toJson(commit.attributes(), commit.original()));
+                .with("extras", ProtectionJsonCodec.toJson(commit.attributes(), commit.original(), commit.author()));
     }
 
     /**
@@ -81,12 +83,11 @@ public final class ObjectVersionCommitter {
      */
     public CommittedVersion copy(ObjectCopyCommit copy) {
         CommitId id = read(copy.version(), CommitId::of);
-        SqlRecord put = PutRecords.ofVersion(copy.bucket(), copy.key(), id, copy.preconditions(), copy.writtenBy())
+        SqlRecord put = PutRecords.ofVersion(copy.bucket(), copy.key(), id, copy.preconditions())
                 .with("tags", copy.tags() == null ? null : ObjectMetadataJsonCodec.ofTags(copy.tags()));
-        if (copy.attributes() != null) {
-            put.with("attributes", ObjectMetadataJsonCodec.of(copy.attributes()))
-                    .with("extras", ProtectionJsonCodec.toJson(copy.attributes().protection()));
-        }
+        ObjectAttributes attributes = Objects.requireNonNullElse(copy.attributes(), ObjectAttributes.NONE);
+        put.with("attributes", ObjectMetadataJsonCodec.of(attributes))
+                .with("extras", ProtectionJsonCodec.toJson(attributes.protection(), copy.author()));
         return database.changeKey(
                 new ChangedKey(copy.bucket(), copy.key()),
                 () -> database.statement(jdbc -> jdbc.sql(COPY)

@@ -11,6 +11,7 @@ import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.SqlRecord;
 import dev.anvil.metadata.database.VersionUuidConverter;
+import dev.anvil.model.Author;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.VersionId;
 import dev.anvil.runtime.failure.RefusalReason;
@@ -19,7 +20,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
@@ -29,6 +32,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.dao.ConcurrencyFailureException;
 
 /**
@@ -37,7 +41,7 @@ import org.springframework.dao.ConcurrencyFailureException;
  */
 @RegionalComponent
 public final class ObjectVersionDeleter {
-    private static final String DELETE = "select * from delete_objects(:writes::deletion[], :reclaimDelay::interval)";
+    private static final String DELETE = "select * from delete_objects(:writes::deletion[], :authors::text[], :reclaimDelay::interval)";
 
     /** The number of concurrent transactions of one request, so that a large one does not occupy all connections. */
     private static final int MAX_CONCURRENT = 4;
@@ -54,12 +58,22 @@ public final class ObjectVersionDeleter {
                 DELETE,
                 deletion -> new ChangedKey(deletion.bucket(), deletion.request().key()),
                 this::toRecord,
-                blobs.ageLimits(),
+                batch -> parameters(batch, blobs),
                 (row, _) -> succeeded(row));
     }
 
     public DeletionSucceeded delete(BucketId bucket, DeletionRequest deletion) {
         return deletions.execute(new Deletion(bucket, deletion));
+    }
+
+    private static Map<String, ?> parameters(List<Deletion> batch, BlobSqlParameters blobs) {
+        @Nullable String[] authors = new String[batch.size()];
+        for (int i = 0; i < authors.length; i++) {
+            authors[i] = Author.idOf(batch.get(i).request().author());
+        }
+        Map<String, Object> parameters = new HashMap<>(blobs.ageLimits());
+        parameters.put("authors", authors);
+        return parameters;
     }
 
     private SqlRecord toRecord(Deletion deletion) {

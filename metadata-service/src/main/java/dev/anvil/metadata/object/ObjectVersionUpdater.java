@@ -10,6 +10,7 @@ import dev.anvil.metadata.database.ChangedKey;
 import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.VersionUuidConverter;
+import dev.anvil.model.Author;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.VersionId;
@@ -38,10 +39,10 @@ public final class ObjectVersionUpdater {
             ObjectKey key,
             @Nullable VersionId version,
             @Nullable VersionFingerprint content,
-            List<Tag> tags) {
-        Map<String, @Nullable Object> parameters = parameters(bucket, key, version, content);
+            List<Tag> tags, @Nullable Author author) {
+        Map<String, @Nullable Object> parameters = parameters(bucket, key, version, content, author);
         parameters.put("tags", ObjectMetadataJsonCodec.ofTags(tags));
-        return update(bucket, key, "tag_object(:bucket, :key, :version, :tags::jsonb, :etag, :modified)", parameters);
+        return update(bucket, key, "tag_object(:bucket, :key, :version, :tags::jsonb, :etag, :modified, :author)", parameters);
     }
 
     /** Only gateways interpret access control lists. An empty text removes the list. */
@@ -50,15 +51,15 @@ public final class ObjectVersionUpdater {
             ObjectKey key,
             @Nullable VersionId version,
             @Nullable VersionFingerprint content,
-            String acl) {
-        Map<String, @Nullable Object> parameters = parameters(bucket, key, version, content);
+            String acl, @Nullable Author author) {
+        Map<String, @Nullable Object> parameters = parameters(bucket, key, version, content, author);
         parameters.put("acl", acl);
-        return update(bucket, key, "put_object_acl(:bucket, :key, :version, :acl, :etag, :modified)", parameters);
+        return update(bucket, key, "put_object_acl(:bucket, :key, :version, :acl, :etag, :modified, :author)", parameters);
     }
 
     /** A retention that has not expired can be shortened or removed only if its mode allows it. */
-    public VersionId putLock(BucketId bucket, ObjectKey key, @Nullable VersionId version, ObjectLockChange change) {
-        Map<String, @Nullable Object> parameters = parameters(bucket, key, version, null);
+    public VersionId putLock(BucketId bucket, ObjectKey key, @Nullable VersionId version, ObjectLockChange change, @Nullable Author author) {
+        Map<String, @Nullable Object> parameters = parameters(bucket, key, version, null, author);
         switch (change) {
             case ObjectLockChange.LegalHoldChange legal -> putLock(parameters, null, legal.on(), false);
             case ObjectLockChange.RetentionChange retention ->
@@ -68,7 +69,7 @@ public final class ObjectVersionUpdater {
                 bucket,
                 key,
                 "hold_object(:bucket, :key, :version, :setsRetention, :mode::smallint, :until, :legalHold::boolean,"
-                        + " :bypass)",
+                        + " :bypass, :author)",
                 parameters);
     }
 
@@ -84,15 +85,16 @@ public final class ObjectVersionUpdater {
             @Nullable VersionId version,
             @Nullable VersionFingerprint content,
             ObjectAttributes replica,
-            boolean bypassGovernance) {
-        Map<String, @Nullable Object> parameters = parameters(bucket, key, version, content);
+            boolean bypassGovernance, @Nullable Author author) {
+        Map<String, @Nullable Object> parameters = parameters(bucket, key, version, content, author);
         parameters.put("tags", ObjectMetadataJsonCodec.ofTags(replica.tags()));
-        parameters.put("extras", ProtectionJsonCodec.toJson(replica, null));
+        parameters.put("extras", ProtectionJsonCodec.toJson(replica, null, null));
         parameters.put("bypass", bypassGovernance);
         return update(
                 bucket,
                 key,
-                "merge_replica(:bucket, :key, :version, :tags::jsonb, :extras::jsonb, :bypass, :etag, :modified)",
+                "merge_replica(:bucket, :key, :version, :tags::jsonb, :extras::jsonb, :bypass, :etag, :modified,"
+                        + " :author)",
                 parameters);
     }
 
@@ -110,13 +112,14 @@ public final class ObjectVersionUpdater {
     }
 
     private static Map<String, @Nullable Object> parameters(
-            BucketId bucket, ObjectKey key, @Nullable VersionId version, @Nullable VersionFingerprint content) {
+            BucketId bucket, ObjectKey key, @Nullable VersionId version, @Nullable VersionFingerprint content, @Nullable Author author) {
         Map<String, @Nullable Object> parameters = new HashMap<>();
         parameters.put("bucket", bucket.value());
         parameters.put("key", key.value());
         parameters.put("version", version == null ? null : VersionUuidConverter.toUuid(version));
         parameters.put("etag", content == null ? null : content.etag().value());
         parameters.put("modified", content == null ? null : content.modified().atOffset(ZoneOffset.UTC));
+        parameters.put("author", Author.idOf(author));
         return parameters;
     }
 

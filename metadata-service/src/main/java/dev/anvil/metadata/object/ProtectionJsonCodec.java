@@ -10,6 +10,7 @@ import dev.anvil.catalogue.attribute.Protection;
 import dev.anvil.catalogue.attribute.Retention;
 import dev.anvil.catalogue.attribute.RetentionMode;
 import dev.anvil.metadata.database.VersionUuidConverter;
+import dev.anvil.model.Author;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.TenantId;
 import java.time.Instant;
@@ -26,6 +27,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class ProtectionJsonCodec {
     private static final JsonMapper JSON = JsonMapper.builder().build();
+    private static final String AUTHOR = "author";
     private static final String LEGAL_HOLD = "legal_hold";
     private static final String RETENTION_MODE = "retention_mode";
     private static final String RETAIN_UNTIL = "retain_until";
@@ -47,16 +49,16 @@ public final class ProtectionJsonCodec {
 
     private ProtectionJsonCodec() {}
 
-    /** Returns null if there is neither a lock nor encryption. */
-    public static @Nullable String toJson(Protection protection) {
-        return toJson(JSON.createObjectNode(), protection);
+    /** Returns null if there is no lock, no encryption and no author. */
+    public static @Nullable String toJson(Protection protection, @Nullable Author author) {
+        return toJson(JSON.createObjectNode(), protection, author);
     }
 
     /**
      * Also contains the times of changes, and the id and time of the original, if the version is a replica. The latter
      * are not parsed.
      */
-    public static @Nullable String toJson(ObjectAttributes attributes, @Nullable Original original) {
+    public static @Nullable String toJson(ObjectAttributes attributes, @Nullable Original original, @Nullable Author author) {
         ObjectNode node = JSON.createObjectNode();
         if (original != null) {
             node.put(VERSION_ID, VersionUuidConverter.toUuid(original.id()).toString());
@@ -73,7 +75,7 @@ public final class ProtectionJsonCodec {
         put(node, TAGS_CHANGED, times.tags());
         put(node, RETENTION_CHANGED, times.retention());
         put(node, LEGAL_HOLD_CHANGED, times.legalHold());
-        return toJson(node, attributes.protection());
+        return toJson(node, attributes.protection(), author);
     }
 
     private static void put(ObjectNode node, String name, @Nullable Instant time) {
@@ -82,7 +84,10 @@ public final class ProtectionJsonCodec {
         }
     }
 
-    private static @Nullable String toJson(ObjectNode node, Protection protection) {
+    private static @Nullable String toJson(ObjectNode node, Protection protection, @Nullable Author author) {
+        if (author != null) {
+            node.put(AUTHOR, author.id());
+        }
         Retention retention = protection.retention();
         if (retention != null) {
             node.put(RETENTION_MODE, number(retention.mode()));

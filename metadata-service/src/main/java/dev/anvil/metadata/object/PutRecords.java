@@ -8,8 +8,6 @@ import dev.anvil.model.BlobLayout;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.Checksum;
 import dev.anvil.model.ObjectKey;
-import dev.anvil.model.UserId;
-import org.jspecify.annotations.Nullable;
 
 /** Builds values of the SQL type {@code put}, which objects, copies, parts and completed uploads share. */
 public final class PutRecords {
@@ -22,11 +20,10 @@ public final class PutRecords {
     }
 
     public static SqlRecord ofVersion(
-            BucketId bucket, ObjectKey key, CommitId id, WritePreconditions conditions, @Nullable UserId writer) {
+            BucketId bucket, ObjectKey key, CommitId id, WritePreconditions conditions) {
         return ofKey(bucket, key)
                 .with("commit_id", id.value())
                 .with("created", id.createdAt())
-                .with("written_by", writer == null ? null : writer.value())
                 .with("conditions", conditions.equals(WritePreconditions.NONE) ? null : conditions(conditions));
     }
 

@@ -50,6 +50,7 @@ import dev.anvil.metadata.history.ChangeRequest;
 import dev.anvil.metadata.history.HistoryExpiry;
 import dev.anvil.metadata.history.HistoryQuotaEnforcer;
 import dev.anvil.metadata.usage.RegionalUsageStore;
+import dev.anvil.model.Author;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.ObjectKey;
@@ -220,7 +221,8 @@ final class BucketHistoryService extends HistoryServiceImplBase {
 
     private ChangeResponse execute(
             ChangeRequest request, ChangeOptions options, String action, Bucket target, String detail) {
-        ChangeRequest change = request.with(read(options, HistoryProtoConverter::restrictions));
+        ChangeRequest change = request.with(read(options, HistoryProtoConverter::restrictions))
+                .by(HistoryProtoConverter.author(options.getAuthor()));
         if (options.getDryRun()) {
             return ChangeResponse.newBuilder()
                     .setDryRun(preview(change, options.getPageToken()))
@@ -283,8 +285,9 @@ final class BucketHistoryService extends HistoryServiceImplBase {
         respond(observer, () -> {
             Bucket bucket = bucket(request.getBucket(), request.getTenantId());
             ObjectKey key = read(request.getKey(), ObjectKey::new);
+            Author author = HistoryProtoConverter.author(request.getAuthor());
             long versions = audit.attempt(
-                    "object.purge", bucket.name().value(), key.value(), () -> histories.purge(bucket.id(), key));
+                    "object.purge", bucket.name().value(), key.value(), () -> histories.purge(bucket.id(), key, author));
             List<BucketId> remaining = histories.branchesWithKey(bucket.id(), key);
             PurgeObjectResponse.Builder response = PurgeObjectResponse.newBuilder();
             histories.wipeDeadline().ifPresent(time -> response.setWipedBy(HistoryProtoConverter.message(time)));

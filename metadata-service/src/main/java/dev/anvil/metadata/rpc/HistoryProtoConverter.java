@@ -22,8 +22,10 @@ import dev.anvil.metadata.history.Change;
 import dev.anvil.metadata.history.ChangeRequest;
 import dev.anvil.metadata.history.DifferencePage;
 import dev.anvil.metadata.usage.BucketUsage;
+import dev.anvil.model.Author;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.PointInTime;
+import dev.anvil.runtime.failure.ServiceFailure;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -89,6 +91,14 @@ final class HistoryProtoConverter {
             message.setNextPageToken(Base64.getUrlEncoder().encodeToString(next.getBytes(StandardCharsets.UTF_8)));
         }
         return message.build();
+    }
+
+    static @Nullable Author author(String id) {
+        try {
+            return Author.parse(id);
+        } catch (IllegalArgumentException e) {
+            throw ServiceFailure.invalid(String.valueOf(e.getMessage()));
+        }
     }
 
     /** Returns the least key of a page. */

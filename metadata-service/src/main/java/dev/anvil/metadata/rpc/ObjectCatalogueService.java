@@ -40,6 +40,7 @@ import dev.anvil.metadata.v1.ObjectCatalogueGrpc.ObjectCatalogueImplBase;
 import dev.anvil.metadata.v1.ObjectVersion;
 import dev.anvil.metadata.v1.UpdateObjectRequest;
 import dev.anvil.metadata.v1.UpdateObjectResponse;
+import dev.anvil.model.Author;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.VersionId;
@@ -148,6 +149,7 @@ final class ObjectCatalogueService extends ObjectCatalogueImplBase {
             VersionId version = request.hasVersionId() ? read(request.getVersionId(), VersionId::new) : null;
             VersionFingerprint content =
                     request.hasContent() ? read(request.getContent(), ObjectProtoConverter::content) : null;
+            Author author = HistoryProtoConverter.author(request.getAuthor());
             VersionId changed;
             if (request.hasReplica()) {
                 changed = updates.mergeReplica(
@@ -156,16 +158,16 @@ final class ObjectCatalogueService extends ObjectCatalogueImplBase {
                         version,
                         content,
                         read(request.getReplica(), AttributeProtoConverter::attributes),
-                        request.getBypassGovernance());
+                        request.getBypassGovernance(), author);
             } else if (changesLock) {
                 changed = updates.putLock(
-                        bucket, key, version, read(request, ProtectionProtoConverter::objectLockChange));
+                        bucket, key, version, read(request, ProtectionProtoConverter::objectLockChange), author);
             } else if (request.hasAcl()) {
                 String acl = PostgresTextValidator.of("the access control list", request.getAcl());
-                changed = updates.putAcl(bucket, key, version, content, acl);
+                changed = updates.putAcl(bucket, key, version, content, acl, author);
             } else {
                 List<Tag> tags = read(request.getTags().getTagsList(), AttributeProtoConverter::tags);
-                changed = updates.putTags(bucket, key, version, content, tags);
+                changed = updates.putTags(bucket, key, version, content, tags, author);
             }
             return UpdateObjectResponse.newBuilder()
                     .setVersionId(changed.value())

@@ -222,7 +222,7 @@ class AccountingIT {
         assertRefused(
                 "metadata alone",
                 () -> service.bean(ObjectVersionUpdater.class)
-                        .putTags(bucket.id(), new ObjectKey("k"), null, null, List.of(new Tag("t", "v"))));
+                        .putTags(bucket.id(), new ObjectKey("k"), null, null, List.of(new Tag("t", "v")), null));
         assertRefused("metadata alone", () -> startUndeletion(bucket));
         delete(bucket, "k");
 

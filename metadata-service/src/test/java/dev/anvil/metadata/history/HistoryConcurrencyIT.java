@@ -260,7 +260,7 @@ class HistoryConcurrencyIT {
                 clients.repeat(
                         () -> ifKeyExists(() -> history.tag(branch, any(KEYS), "v" + counter.incrementAndGet())));
                 clients.repeat(this::upkeep);
-                generation(1).keySet().forEach(key -> history.histories.purge(bucket, new ObjectKey(key)));
+                generation(1).keySet().forEach(key -> history.histories.purge(bucket, new ObjectKey(key), null));
             }
 
             assertThat(history.sizes(branch)).isEmpty();

@@ -114,7 +114,7 @@ final class HistoryFixture implements AutoCloseable {
     }
 
     void tag(BucketId bucket, String key, String value) {
-        catalogue.updates.putTags(bucket, new ObjectKey(key), null, null, List.of(new Tag("t", value)));
+        catalogue.updates.putTags(bucket, new ObjectKey(key), null, null, List.of(new Tag("t", value)), null);
     }
 
     Change run(ChangeRequest request) {

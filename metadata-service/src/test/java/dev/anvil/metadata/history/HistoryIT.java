@@ -28,6 +28,7 @@ import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -116,13 +117,13 @@ class HistoryIT {
         assertThat(CATALOGUE.get(bucket, "k").version()).isEqualTo(published.version());
         assertThat(versions(bucket)).containsExactly("k 1", "k 2", "k 1", "new 0", "new 3");
         refused(RefusalReason.OBJECT_LOCKED, () -> CATALOGUE.delete(bucket, "k", published.version()));
-        refused(RefusalReason.OBJECT_LOCKED, () -> HISTORY.histories.purge(bucket, new ObjectKey("k")));
+        refused(RefusalReason.OBJECT_LOCKED, () -> HISTORY.histories.purge(bucket, new ObjectKey("k"), null));
     }
 
     @Test
     void aRestoreIntoAnotherBucketNeedsAnEmptyPrefixAndCopiesNoAcl() {
         CATALOGUE.put(bucket, "a/k", 1);
-        CATALOGUE.updates.putAcl(bucket, new ObjectKey("a/k"), null, null, "public");
+        CATALOGUE.updates.putAcl(bucket, new ObjectKey("a/k"), null, null, "public", null);
         BucketId target = HISTORY.bucket(Versioning.OFF);
         CATALOGUE.put(target, "other", 2);
 
@@ -425,7 +426,7 @@ class HistoryIT {
 
         refused(RefusalReason.OBJECT_LOCKED, () -> HISTORY.snapshots.delete(branch, name));
         refused(RefusalReason.OBJECT_LOCKED, () -> HISTORY.snapshots.lock(branch, name, tomorrow.minusSeconds(1)));
-        refused(RefusalReason.OBJECT_LOCKED, () -> HISTORY.histories.purge(bucket, new ObjectKey("k")));
+        refused(RefusalReason.OBJECT_LOCKED, () -> HISTORY.histories.purge(bucket, new ObjectKey("k"), null));
         refused(RefusalReason.OBJECT_LOCKED, () -> HISTORY.discard(branch));
         refused(RefusalReason.BUCKET_NOT_EMPTY, () -> CATALOGUE.buckets.markDeletedIfEmpty(branch));
         refused(RefusalReason.BUCKET_NOT_EMPTY, () -> CATALOGUE.buckets.markDeletedIfEmpty(bucket));
@@ -447,9 +448,9 @@ class HistoryIT {
         HISTORY.tag(tagged, "k", "v");
         BucketId overwritten = HISTORY.branch(bucket);
         CATALOGUE.put(overwritten, "k", 3);
-        refused(RefusalReason.INVALID_BUCKET_STATE, () -> HISTORY.histories.purge(tagged, new ObjectKey("k")));
+        refused(RefusalReason.INVALID_BUCKET_STATE, () -> HISTORY.histories.purge(tagged, new ObjectKey("k"), null));
 
-        assertThat(HISTORY.histories.purge(bucket, new ObjectKey("k"))).isEqualTo(2);
+        assertThat(HISTORY.histories.purge(bucket, new ObjectKey("k"), null)).isEqualTo(2);
 
         assertThat(List.of(bucket, snapshot, tagged))
                 .allSatisfy(state -> assertThat(HISTORY.sizes(state)).isEmpty());
@@ -589,6 +590,21 @@ class HistoryIT {
 
         assertThat(HISTORY.changes.await(bucket, change, Duration.ofMinutes(1)).replaced())
                 .isEqualTo(1);
+    }
+
+    @Test
+    void aMassDeletionBeginsWithTheFirstDeletionOfItsFirstBatch() {
+        IntStream.range(0, 100).forEach(i -> CATALOGUE.put(bucket, "k" + i, 1));
+        CATALOGUE.database.call("""
+                select count(*) from delete_objects(array(
+                    select jsonb_populate_record(null::deletion, jsonb_build_object('bucket_id', bucket_id, 'key', key))
+                    from object_version where bucket_id = ?), null, '30s')""", bucket.value());
+        OffsetDateTime first = CATALOGUE.database.value(
+                OffsetDateTime.class, "select min(until) from object_history where bucket_id = ?", bucket.value());
+
+        assertThat(massDeletion())
+                .extracting(BucketHistoryStore.MassDeletion::started)
+                .isEqualTo(first.toInstant());
     }
 
     @Test

@@ -60,7 +60,7 @@ class HistoryInterleavingIT {
         assertThat(purgePage(bucket, 2)).isTrue();
         assertThat(historyRows(bucket)).isEqualTo(3);
 
-        history.histories.purge(bucket, new ObjectKey("key"));
+        history.histories.purge(bucket, new ObjectKey("key"), null);
         assertThat(historyRows(bucket)).isZero();
     }
 
@@ -73,7 +73,7 @@ class HistoryInterleavingIT {
         history.changes.advance(change, 10, Duration.ZERO);
         catalogue.expiry.dropWhile(bucket, () -> true);
 
-        history.histories.purge(bucket, new ObjectKey("key"));
+        history.histories.purge(bucket, new ObjectKey("key"), null);
 
         assertThat(history.changes.await(bucket, change, Duration.ofMinutes(1)).isRunning())
                 .isFalse();
@@ -155,7 +155,7 @@ class HistoryInterleavingIT {
     }
 
     private boolean purgePage(BucketId bucket, int rows) {
-        return catalogue.database.statement(jdbc -> jdbc.sql("select more from purge_object(?, 'key', ?, '30 seconds')")
+        return catalogue.database.statement(jdbc -> jdbc.sql("select more from purge_object(?, 'key', null, ?, '30s')")
                 .params(bucket.value(), rows)
                 .query(Boolean.class)
                 .single());

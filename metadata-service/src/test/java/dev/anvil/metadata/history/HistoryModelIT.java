@@ -209,7 +209,7 @@ class HistoryModelIT {
     private void deleteOldestVersion(ModelBucket bucket, String key) {
         if (bucket.change == null && bucket.versionsOf(key).size() > 1) {
             catalogue.database.call("""
-                    select delete_objects(array[jsonb_populate_record(null::deletion, to_jsonb(o))], '30s')
+                    select delete_objects(array[jsonb_populate_record(null::deletion, to_jsonb(o))], null, '30s')
                     from (select * from object_version where bucket_id = ? and key = ? order by ordinal limit 1) as o""", bucket.id.value(), key);
             bucket.versionsOf(key).removeLast();
         }
@@ -408,7 +408,7 @@ class HistoryModelIT {
             if (bucket.base != null) {
                 history.discard(bucket.id);
             } else {
-                KEYS.forEach(key -> history.histories.purge(bucket.id, new ObjectKey(key)));
+                KEYS.forEach(key -> history.histories.purge(bucket.id, new ObjectKey(key), null));
             }
             catalogue.expireHistory();
         }

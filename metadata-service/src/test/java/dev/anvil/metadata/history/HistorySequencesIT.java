@@ -108,7 +108,7 @@ class HistorySequencesIT {
         catalogue.put(bucket, "key", 5);
         catalogue.expiry.dropWhile(bucket, () -> true);
 
-        assertThat(history.histories.purge(bucket, KEY)).isEqualTo(3);
+        assertThat(history.histories.purge(bucket, KEY, null)).isEqualTo(3);
 
         assertThat(List.of(snapshot, merged))
                 .allSatisfy(state -> assertThat(history.sizes(state)).isEmpty());
@@ -130,7 +130,7 @@ class HistorySequencesIT {
         history.run(ChangeRequest.merge(middle, late, true));
         List.of(bucket, middle).forEach(each -> catalogue.expiry.dropWhile(each, () -> true));
 
-        history.histories.purge(bucket, KEY);
+        history.histories.purge(bucket, KEY, null);
 
         assertThat(history.sizes(merged)).isEmpty();
         assertThat(List.of(late, middle))
@@ -146,7 +146,7 @@ class HistorySequencesIT {
         undo(bucket, merge(bucket, branch));
         catalogue.expiry.dropWhile(bucket, () -> true);
 
-        history.histories.purge(bucket, KEY);
+        history.histories.purge(bucket, KEY, null);
 
         merge(bucket, branch);
         assertThat(history.sizes(bucket)).isEmpty();
@@ -165,7 +165,7 @@ class HistorySequencesIT {
         catalogue.commits.copy(RegionalCatalogue.copy(branch, "key", branch, "key"));
         catalogue.commits.copy(RegionalCatalogue.copy(branch, "key", branch, "other"));
 
-        history.histories.purge(bucket, KEY);
+        history.histories.purge(bucket, KEY, null);
 
         assertThat(history.sizes(branch)).containsOnlyKeys("other");
     }
@@ -189,7 +189,7 @@ class HistorySequencesIT {
         BucketId snapshot = history.snapshot(branch, "copied");
         catalogue.delete(branch, "key");
 
-        history.histories.purge(bucket, KEY);
+        history.histories.purge(bucket, KEY, null);
 
         assertThat(history.sizes(snapshot)).isEqualTo(removed ? Map.of() : Map.of("key", size));
         assertThat(history.histories.branchesWithKey(bucket, KEY)).isEqualTo(removed ? List.of() : List.of(branch));
@@ -241,7 +241,7 @@ class HistorySequencesIT {
         }
         List.of(bucket, middle).forEach(each -> catalogue.expiry.dropWhile(each, () -> true));
 
-        history.histories.purge(bucket, KEY);
+        history.histories.purge(bucket, KEY, null);
 
         assertThat(history.sizes(snapshot)).isEmpty();
         assertThat(history.histories.branchesWithKey(bucket, KEY))
@@ -266,7 +266,7 @@ class HistorySequencesIT {
             history.changes.advance(change, 10, Duration.ZERO);
         }
 
-        history.histories.purge(inTarget ? bucket : branch, KEY);
+        history.histories.purge(inTarget ? bucket : branch, KEY, null);
 
         history.changes.await(bucket, change, Duration.ofMinutes(1));
         assertThat(List.of(bucket, branch))
@@ -286,7 +286,7 @@ class HistorySequencesIT {
         UUID change = history.changes.start(ChangeRequest.merge(bucket, branch, false), null, new Quota(2_000L, null));
         history.changes.advance(change, 10, Duration.ZERO);
 
-        history.histories.purge(bucket, KEY);
+        history.histories.purge(bucket, KEY, null);
         Change merged = history.changes.await(bucket, change, Duration.ofMinutes(1));
 
         assertThat(List.of(merged.added(), merged.replaced(), merged.bytes())).containsExactly(1L, 0L, 2L);
@@ -304,7 +304,7 @@ class HistorySequencesIT {
         history.advanceWhile(Change.State.PREPARING, branch, change);
         assertThat(history.sizes(branch)).isEqualTo(Map.of("key", 1L));
 
-        history.histories.purge(bucket, KEY);
+        history.histories.purge(bucket, KEY, null);
         history.changes.await(branch, change, Duration.ofMinutes(1));
 
         assertThat(history.sizes(branch)).isEmpty();
@@ -318,7 +318,7 @@ class HistorySequencesIT {
         UUID change = history.changes.start(ChangeRequest.restore(target, bucket, "", false), null);
         history.changes.advance(change, 10, Duration.ZERO);
 
-        history.histories.purge(bucket, KEY);
+        history.histories.purge(bucket, KEY, null);
 
         history.changes.await(target, change, Duration.ofMinutes(1));
         assertThat(history.sizes(target)).containsOnlyKeys("other");
@@ -412,7 +412,7 @@ class HistorySequencesIT {
         catalogue.delete(branch, "key");
 
         assertThatExceptionOfType(ServiceFailure.class)
-                .isThrownBy(() -> history.histories.purge(branch, KEY))
+                .isThrownBy(() -> history.histories.purge(branch, KEY, null))
                 .withMessageContaining("purge it there first");
 
         merge(bucket, branch);
@@ -524,7 +524,7 @@ class HistorySequencesIT {
             catalogue.delete(branch, "key");
         }
 
-        history.histories.purge(bucket, KEY);
+        history.histories.purge(bucket, KEY, null);
         history.run(ChangeRequest.undelete(branch, null, "", false));
 
         assertThat(List.of(branch, after))

@@ -93,7 +93,7 @@ class KeptBlobsIT {
         CATALOGUE.deleteForGood(otherBucket, "secret");
         assertThat(kept()).hasSize(3);
 
-        long _ = HISTORY.histories.purge(bucket, new ObjectKey("secret"));
+        long _ = HISTORY.histories.purge(bucket, new ObjectKey("secret"), null);
 
         assertThat(kept()).containsExactly(other);
         assertThat(valueOf("losses", before)).isEqualTo("{}");
@@ -145,7 +145,7 @@ class KeptBlobsIT {
         BlobId retired = kept().getFirst();
         // A worker has reclaimed the shard of the full drive meanwhile.
         reclaim(CATALOGUE.reclaims().getLast());
-        long _ = HISTORY.histories.purge(bucket, new ObjectKey("k"));
+        long _ = HISTORY.histories.purge(bucket, new ObjectKey("k"), null);
         reclaim(blob);
         assertThat(kept()).isEmpty();
         assertThat(CATALOGUE.reclaims()).contains(retired);

@@ -113,7 +113,7 @@ abstract class CatalogueContract {
                 new Protection(ended, null, new Encryption.ServiceKey("id", "wrapped")),
                 new Protection(null, false, new Encryption.CustomerKeyCheck("salt", "check")))) {
             requireStored(content(1), attributes("first").with(protection), versioning);
-            objects.putTags(bucket, current(), List.of(new Tag("changed", "")));
+            objects.putTags(bucket, current(), List.of(new Tag("changed", "")), null);
             requireStored(content(2), attributes("second"), versioning);
             requireStored(RegionalCatalogue.commit(bucket, "k", 3).content(), ObjectAttributes.NONE, versioning);
         }
@@ -210,9 +210,9 @@ abstract class CatalogueContract {
         bucket = catalogue.bucket(Versioning.ENABLED);
         VersionId version = put().version();
         DeletionRequest bypassing = new DeletionRequest(KEY, version, NONE).bypassingGovernance();
-        objects.changeObjectLock(bucket, KEY, null, new ObjectLockChange.LegalHoldChange(true));
+        objects.changeObjectLock(bucket, KEY, null, new ObjectLockChange.LegalHoldChange(true), null);
         refused(RefusalReason.OBJECT_LOCKED, () -> objects.delete(bucket, bypassing));
-        objects.changeObjectLock(bucket, KEY, version, new ObjectLockChange.LegalHoldChange(false));
+        objects.changeObjectLock(bucket, KEY, version, new ObjectLockChange.LegalHoldChange(false), null);
         retain(new Retention(RetentionMode.GOVERNANCE, FUTURE));
 
         refused(RefusalReason.OBJECT_LOCKED, () -> delete(version));
@@ -227,17 +227,17 @@ abstract class CatalogueContract {
         put();
         ObjectVersion read = current();
         List<Tag> tags = List.of(new Tag("a", "b"));
-        objects.putTags(bucket, read, tags);
-        objects.putAcl(bucket, read, "acl");
-        objects.mergeReplica(bucket, read, attributes("older").with(new AttributeChangeTimes(PAST, null, null)), false);
+        objects.putTags(bucket, read, tags, null);
+        objects.putAcl(bucket, read, "acl", null);
+        objects.mergeReplica(bucket, read, attributes("older").with(new AttributeChangeTimes(PAST, null, null)), false, null);
         assertThat(current().attributes())
                 .isEqualTo(read.attributes().withTags(tags).withAcl("acl"));
 
         put();
 
-        refused(RefusalReason.CONFLICT, () -> objects.putTags(bucket, read, tags));
-        refused(RefusalReason.CONFLICT, () -> objects.putAcl(bucket, read, null));
-        refused(RefusalReason.CONFLICT, () -> objects.mergeReplica(bucket, read, ObjectAttributes.NONE, false));
+        refused(RefusalReason.CONFLICT, () -> objects.putTags(bucket, read, tags, null));
+        refused(RefusalReason.CONFLICT, () -> objects.putAcl(bucket, read, null, null));
+        refused(RefusalReason.CONFLICT, () -> objects.mergeReplica(bucket, read, ObjectAttributes.NONE, false, null));
     }
 
     @Test
@@ -486,7 +486,7 @@ abstract class CatalogueContract {
     }
 
     private void retain(@Nullable Retention retention) {
-        objects.changeObjectLock(bucket, KEY, null, new ObjectLockChange.RetentionChange(retention, false));
+        objects.changeObjectLock(bucket, KEY, null, new ObjectLockChange.RetentionChange(retention, false), null);
     }
 
     private UploadRef upload(ObjectAttributes attributes, long... sizes) {

@@ -11,10 +11,10 @@ import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.Invariants;
 import dev.anvil.metadata.RegionalCatalogue;
+import dev.anvil.model.Author;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.Checksum;
 import dev.anvil.model.ObjectKey;
-import dev.anvil.model.UserId;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The fast paths of {@code commit_objects} write the same row as the general one, also in internal columns. */
 class CommitPathsIT {
     private static final RegionalCatalogue CATALOGUE = new RegionalCatalogue();
-    private static final UserId WRITER = UserId.create();
+    private static final Author WRITER = new Author("1", "writer", "KEY");
 
     @AfterAll
     static void close() {
@@ -41,7 +41,7 @@ class CommitPathsIT {
             // Every column that a row can have without leaving the fast paths.
             CATALOGUE.jdbc.sql("""
                     update object_version set
-                        written_by = gen_random_uuid(), origin = gen_random_uuid(), part_count = 1, checksums = '[]',
+                        author = '1:former:', origin = gen_random_uuid(), part_count = 1, checksums = '[]',
                         attributes = '{}', tags = '[]', encryption = '{}', tags_changed = now(),
                         retention_changed = now(), legal_hold_changed = now()
                     where bucket_id = ?""").param(bucket.value()).update();

@@ -34,11 +34,11 @@ class ObjectAclsIT {
         VersionId older = CATALOGUE.commits.commit(commit(bucket, "key", 10)).version();
         VersionId newer = CATALOGUE.commits.commit(commit(bucket, "key", 20)).version();
         ResolvedVersion before = CATALOGUE.lookups.lookUp(bucket, KEY, newer, ByteSelection.ALL);
-        assertThat(UPDATES.putAcl(bucket, KEY, older, null, "{\"old\":1}")).isEqualTo(older);
-        assertThat(UPDATES.putAcl(bucket, KEY, null, null, "{\"new\":1}")).isEqualTo(newer);
+        assertThat(UPDATES.putAcl(bucket, KEY, older, null, "{\"old\":1}", null)).isEqualTo(older);
+        assertThat(UPDATES.putAcl(bucket, KEY, null, null, "{\"new\":1}", null)).isEqualTo(newer);
         assertThat(acl(bucket, older)).isEqualTo("{\"old\":1}");
         assertThat(acl(bucket, newer)).isEqualTo("{\"new\":1}");
-        UPDATES.putAcl(bucket, KEY, null, null, "");
+        UPDATES.putAcl(bucket, KEY, null, null, "", null);
         assertThat(CATALOGUE.lookups.lookUp(bucket, KEY, newer, ByteSelection.ALL))
                 .isEqualTo(before);
     }
@@ -46,7 +46,7 @@ class ObjectAclsIT {
     @Test
     void missingVersionIsRefused() {
         BucketId bucket = CATALOGUE.bucket(Versioning.OFF);
-        assertThatThrownBy(() -> UPDATES.putAcl(bucket, KEY, null, null, "x"))
+        assertThatThrownBy(() -> UPDATES.putAcl(bucket, KEY, null, null, "x", null))
                 .isInstanceOfSatisfying(
                         ServiceFailure.class, e -> assertThat(e.reason()).isEqualTo("NO_SUCH_KEY"));
     }
@@ -58,11 +58,11 @@ class ObjectAclsIT {
         VersionFingerprint authorized = CATALOGUE.get(bucket, "key").content();
         VersionFingerprint inMilliseconds =
                 new VersionFingerprint(authorized.etag(), authorized.modified().truncatedTo(ChronoUnit.MILLIS));
-        assertThat(UPDATES.putAcl(bucket, KEY, VersionId.NULL, inMilliseconds, "{\"mine\":1}"))
+        assertThat(UPDATES.putAcl(bucket, KEY, VersionId.NULL, inMilliseconds, "{\"mine\":1}", null))
                 .isEqualTo(VersionId.NULL);
         VersionFingerprint earlier = new VersionFingerprint(
                 authorized.etag(), inMilliseconds.modified().minusMillis(1));
-        assertThatThrownBy(() -> UPDATES.putAcl(bucket, KEY, VersionId.NULL, earlier, "{}"))
+        assertThatThrownBy(() -> UPDATES.putAcl(bucket, KEY, VersionId.NULL, earlier, "{}", null))
                 .isInstanceOfSatisfying(
                         ServiceFailure.class, e -> assertThat(e.reason()).isEqualTo("CONFLICT"));
         assertThat(acl(bucket, VersionId.NULL)).isEqualTo("{\"mine\":1}");

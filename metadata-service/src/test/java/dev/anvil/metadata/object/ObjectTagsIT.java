@@ -44,13 +44,13 @@ class ObjectTagsIT {
         BucketId bucket = CATALOGUE.bucket(Versioning.OFF);
         CATALOGUE.commits.commit(commit(bucket, "key", 10));
         ObjectVersion before = CATALOGUE.get(bucket, "key");
-        assertThat(UPDATES.putTags(bucket, KEY, null, null, List.of(new Tag("a", "1"), new Tag("b", ""))))
+        assertThat(UPDATES.putTags(bucket, KEY, null, null, List.of(new Tag("a", "1"), new Tag("b", "")), null))
                 .isEqualTo(VersionId.NULL);
         ObjectVersion after = CATALOGUE.get(bucket, "key");
         assertThat(after.attributes().tags()).containsExactly(new Tag("a", "1"), new Tag("b", ""));
         assertThat(after.modified()).isEqualTo(before.modified());
         assertThat(after.parts()).isEqualTo(before.parts());
-        UPDATES.putTags(bucket, KEY, null, null, List.of());
+        UPDATES.putTags(bucket, KEY, null, null, List.of(), null);
         assertThat(CATALOGUE.lookups.lookUp(bucket, KEY, null, ByteSelection.ALL))
                 .isEqualTo(before);
     }
@@ -60,9 +60,9 @@ class ObjectTagsIT {
         BucketId bucket = CATALOGUE.bucket(Versioning.ENABLED);
         VersionId older = CATALOGUE.commits.commit(commit(bucket, "key", 10)).version();
         VersionId newer = CATALOGUE.commits.commit(commit(bucket, "key", 20)).version();
-        assertThat(UPDATES.putTags(bucket, KEY, older, null, List.of(new Tag("age", "old"))))
+        assertThat(UPDATES.putTags(bucket, KEY, older, null, List.of(new Tag("age", "old")), null))
                 .isEqualTo(older);
-        assertThat(UPDATES.putTags(bucket, KEY, null, null, List.of(new Tag("age", "new"))))
+        assertThat(UPDATES.putTags(bucket, KEY, null, null, List.of(new Tag("age", "new")), null))
                 .isEqualTo(newer);
         assertThat(tags(bucket, older)).containsExactly(new Tag("age", "old"));
         assertThat(tags(bucket, newer)).containsExactly(new Tag("age", "new"));
@@ -74,7 +74,7 @@ class ObjectTagsIT {
         CATALOGUE.commits.commit(commit(bucket, "key", 10));
         VersionFingerprint other =
                 new VersionFingerprint(CATALOGUE.get(bucket, "key").etag(), Instant.EPOCH);
-        assertThatThrownBy(() -> UPDATES.putTags(bucket, KEY, VersionId.NULL, other, List.of(new Tag("a", "b"))))
+        assertThatThrownBy(() -> UPDATES.putTags(bucket, KEY, VersionId.NULL, other, List.of(new Tag("a", "b")), null))
                 .isInstanceOfSatisfying(
                         ServiceFailure.class,
                         refused -> assertThat(refused.reason()).isEqualTo("CONFLICT"));
@@ -95,11 +95,11 @@ class ObjectTagsIT {
         assertRefused("METHOD_NOT_ALLOWED", bucket, marker);
         assertRefused("NO_SUCH_VERSION", bucket, VersionId.NULL);
         assertRefused("NO_SUCH_BUCKET", BucketId.create(), version);
-        assertThat(UPDATES.putTags(bucket, KEY, version, null, List.of())).isEqualTo(version);
+        assertThat(UPDATES.putTags(bucket, KEY, version, null, List.of(), null)).isEqualTo(version);
     }
 
     private static void assertRefused(String reason, BucketId bucket, @Nullable VersionId version) {
-        ThrowingCallable call = () -> UPDATES.putTags(bucket, KEY, version, null, List.of(new Tag("a", "b")));
+        ThrowingCallable call = () -> UPDATES.putTags(bucket, KEY, version, null, List.of(new Tag("a", "b")), null);
         assertThatThrownBy(call)
                 .isInstanceOfSatisfying(
                         ServiceFailure.class,

@@ -26,6 +26,7 @@ import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.Invariants;
 import dev.anvil.metadata.RegionalCatalogue;
+import dev.anvil.model.Author;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.BucketId;
@@ -34,7 +35,6 @@ import dev.anvil.model.Checksum;
 import dev.anvil.model.ObjectBlobOffsets;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.ShardPlacement;
-import dev.anvil.model.UserId;
 import dev.anvil.model.VersionId;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.time.Duration;
@@ -90,7 +90,7 @@ class ObjectsIT {
                 new UncommittedContent(1234, etag("x"), List.of(checksum), blob),
                 attributes,
                 WritePreconditions.NONE,
-                UserId.create(),
+                Author.ANONYMOUS,
                 null);
 
         CommittedVersion committed = CATALOGUE.commits.commit(commit);

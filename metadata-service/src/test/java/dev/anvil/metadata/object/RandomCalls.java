@@ -143,8 +143,8 @@ final class RandomCalls {
             }
             case 8 ->
                 random.nextBoolean()
-                        ? objects.putTags(bucket, object(key), tags())
-                        : objects.putAcl(bucket, object(key), sometimes(this::text));
+                        ? objects.putTags(bucket, object(key), tags(), null)
+                        : objects.putAcl(bucket, object(key), sometimes(this::text), null);
             case 9, 10 -> initial == Versioning.ENABLED ? lock(key) : changeVersioning();
             default -> continueUpload(key);
         };
@@ -207,7 +207,7 @@ final class RandomCalls {
         if (random.nextInt(3) == 0) {
             Supplier<Instant> time = () -> oneOf(PAST, FUTURE).plusMillis(random.nextInt(1 << 30));
             AttributeChangeTimes times = new AttributeChangeTimes(sometimes(time), sometimes(time), sometimes(time));
-            objects.mergeReplica(bucket, object(key), attributes().with(times), random.nextBoolean());
+            objects.mergeReplica(bucket, object(key), attributes().with(times), random.nextBoolean(), null);
             return "merged";
         }
         return objects.changeObjectLock(
@@ -216,7 +216,7 @@ final class RandomCalls {
                 version(key),
                 random.nextBoolean()
                         ? new ObjectLockChange.LegalHoldChange(random.nextBoolean())
-                        : new ObjectLockChange.RetentionChange(retention(), random.nextBoolean()));
+                        : new ObjectLockChange.RetentionChange(retention(), random.nextBoolean()), null);
     }
 
     private Object continueUpload(ObjectKey key) {

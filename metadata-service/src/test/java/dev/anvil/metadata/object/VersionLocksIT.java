@@ -66,7 +66,7 @@ final class VersionLocksIT {
     }
 
     private void retain(VersionId version, @Nullable Retention retention, boolean bypass) {
-        CATALOGUE.updates.putLock(bucket, KEY, version, new ObjectLockChange.RetentionChange(retention, bypass));
+        CATALOGUE.updates.putLock(bucket, KEY, version, new ObjectLockChange.RetentionChange(retention, bypass), null);
     }
 
     private static void assertLocked(Runnable change) {
@@ -120,9 +120,9 @@ final class VersionLocksIT {
     @Test
     void legalHoldLastsUntilItIsRemoved() {
         VersionId version = put(Protection.NONE);
-        CATALOGUE.updates.putLock(bucket, KEY, null, new ObjectLockChange.LegalHoldChange(true));
+        CATALOGUE.updates.putLock(bucket, KEY, null, new ObjectLockChange.LegalHoldChange(true), null);
         assertLocked(() -> delete(version, true));
-        CATALOGUE.updates.putLock(bucket, KEY, version, new ObjectLockChange.LegalHoldChange(false));
+        CATALOGUE.updates.putLock(bucket, KEY, version, new ObjectLockChange.LegalHoldChange(false), null);
         delete(version, false);
     }
 
@@ -137,7 +137,7 @@ final class VersionLocksIT {
     void lockedVersionIsNeverOverwritten() {
         BucketId plain = CATALOGUE.bucket(Versioning.OFF);
         CATALOGUE.put(plain, "k", 1);
-        CATALOGUE.updates.putLock(plain, KEY, null, new ObjectLockChange.LegalHoldChange(true));
+        CATALOGUE.updates.putLock(plain, KEY, null, new ObjectLockChange.LegalHoldChange(true), null);
         assertThatThrownBy(() -> CATALOGUE.put(plain, "k", 2)).hasMessageContaining("held version");
         assertThat(CATALOGUE.get(plain, "k").size()).isEqualTo(1);
     }

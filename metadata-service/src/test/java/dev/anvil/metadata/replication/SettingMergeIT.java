@@ -95,8 +95,8 @@ final class SettingMergeIT {
         switch (random.nextInt(5)) {
             case 0, 1 ->
                 CATALOGUE.updates.putTags(
-                        site, KEY, version, null, List.of(new Tag("n", String.valueOf(random.nextInt(5)))));
-            case 2 -> CATALOGUE.updates.putLock(site, KEY, version, new LegalHoldChange(random.nextBoolean()));
+                        site, KEY, version, null, List.of(new Tag("n", String.valueOf(random.nextInt(5)))), null);
+            case 2 -> CATALOGUE.updates.putLock(site, KEY, version, new LegalHoldChange(random.nextBoolean()), null);
             case 3 -> retain(site, version, random);
             // The clock of a third site is ahead.
             default ->
@@ -116,7 +116,7 @@ final class SettingMergeIT {
         Retention retention =
                 random.nextInt(4) == 0 ? null : new Retention(mode, now.plusSeconds(3600L * (1 + random.nextInt(5))));
         try {
-            CATALOGUE.updates.putLock(site, KEY, version, new RetentionChange(retention, true));
+            CATALOGUE.updates.putLock(site, KEY, version, new RetentionChange(retention, true), null);
         } catch (ServiceFailure e) {
             assertThat(e.reason()).as("compliance mode").isEqualTo("OBJECT_LOCKED");
         }
@@ -126,8 +126,8 @@ final class SettingMergeIT {
     void laterHoldRemainsWhenTheOtherSiteChangesTags() {
         sites.forEach(site -> store(site, version, held(false)));
         BucketId second = sites.getLast();
-        CATALOGUE.updates.putLock(second, KEY, version, new LegalHoldChange(true));
-        CATALOGUE.updates.putTags(sites.getFirst(), KEY, version, null, List.of(new Tag("state", "new")));
+        CATALOGUE.updates.putLock(second, KEY, version, new LegalHoldChange(true), null);
+        CATALOGUE.updates.putTags(sites.getFirst(), KEY, version, null, List.of(new Tag("state", "new")), null);
         deliver(new Replica(second, settings(sites.getFirst(), version)), version);
         ObjectAttributes merged = settings(second, version);
         assertThat(merged.protection().legalHold()).isTrue();
@@ -183,9 +183,9 @@ final class SettingMergeIT {
         sites.forEach(site -> store(site, version, retained(longer, null)));
         BucketId first = sites.getFirst();
         BucketId second = sites.getLast();
-        CATALOGUE.updates.putLock(second, KEY, version, new RetentionChange(longer, true));
+        CATALOGUE.updates.putLock(second, KEY, version, new RetentionChange(longer, true), null);
         Replica earlier = new Replica(first, settings(second, version));
-        CATALOGUE.updates.putLock(first, KEY, version, new RetentionChange(shorter, true));
+        CATALOGUE.updates.putLock(first, KEY, version, new RetentionChange(shorter, true), null);
         deliver(new Replica(second, settings(first, version)), version, true);
         deliver(earlier, version, true);
         assertThat(sites)
@@ -201,7 +201,7 @@ final class SettingMergeIT {
         deliver(new Replica(site, held(true)), version);
         deliver(new Replica(site, held(false)), version);
         assertThat(settings(site, version).protection().legalHold()).isFalse();
-        CATALOGUE.updates.putLock(site, KEY, version, new LegalHoldChange(true));
+        CATALOGUE.updates.putLock(site, KEY, version, new LegalHoldChange(true), null);
         deliver(new Replica(site, held(false)), version);
         assertThat(settings(site, version).protection().legalHold()).isTrue();
         Retention longer = new Retention(RetentionMode.GOVERNANCE, now.plusSeconds(7200));
@@ -244,6 +244,6 @@ final class SettingMergeIT {
     }
 
     private static void deliver(Replica replica, VersionId version, boolean bypassGovernance) {
-        CATALOGUE.updates.mergeReplica(replica.target(), KEY, version, null, replica.attributes(), bypassGovernance);
+        CATALOGUE.updates.mergeReplica(replica.target(), KEY, version, null, replica.attributes(), bypassGovernance, null);
     }
 }

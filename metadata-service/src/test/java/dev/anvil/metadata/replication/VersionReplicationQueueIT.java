@@ -476,7 +476,7 @@ final class VersionReplicationQueueIT {
                     .with("key", key)
                     .with("version_id", version == null ? null : VersionUuidConverter.toUuid(version))
                     .with("marker_id", VersionUuidConverter.toUuid(RegionalCatalogue.versionId()));
-            return jdbc.sql("select outcome from delete_objects(array[?::deletion], '1 hour')")
+            return jdbc.sql("select outcome from delete_objects(array[?::deletion], null, '1 hour')")
                     .param(deletion.literal())
                     .query(String.class)
                     .single();
@@ -489,12 +489,12 @@ final class VersionReplicationQueueIT {
         VersionId version = put("a");
         versions.complete(lease().getFirst(), LEASE);
         List<Tag> tags = List.of(new Tag("state", "new"));
-        CATALOGUE.updates.putTags(bucket, new ObjectKey("a"), version, null, tags);
+        CATALOGUE.updates.putTags(bucket, new ObjectKey("a"), version, null, tags, null);
         assertThat(lease())
                 .singleElement()
                 .returns(version, UnreplicatedVersion::version)
                 .matches(UnreplicatedVersion::settingsOnly);
-        CATALOGUE.updates.putLock(bucket, new ObjectKey("a"), version, new ObjectLockChange.LegalHoldChange(true));
+        CATALOGUE.updates.putLock(bucket, new ObjectKey("a"), version, new ObjectLockChange.LegalHoldChange(true), null);
         assertThat(versions.progress(bucket, 0).orElseThrow().pending())
                 .as("the tags and the legal hold")
                 .isEqualTo(2);
@@ -506,7 +506,7 @@ final class VersionReplicationQueueIT {
         VersionId version = put("a");
         versions.complete(lease().getFirst(), LEASE);
         ObjectAttributes replica = ObjectAttributes.NONE.withTags(List.of(new Tag("state", "new")));
-        CATALOGUE.updates.mergeReplica(bucket, new ObjectKey("a"), version, null, replica, false);
+        CATALOGUE.updates.mergeReplica(bucket, new ObjectKey("a"), version, null, replica, false, null);
         assertThat(CATALOGUE.get(bucket, "a").attributes().tags()).isEqualTo(replica.tags());
         assertThat(lease()).isEmpty();
     }
@@ -536,7 +536,7 @@ final class VersionReplicationQueueIT {
         Instant written = Instant.now().truncatedTo(ChronoUnit.MILLIS);
         CATALOGUE.commits.commit(replica("a", new Original(VersionId.NULL, written, false)));
         CATALOGUE.updates.putLock(
-                bucket, new ObjectKey("a"), VersionId.NULL, new ObjectLockChange.LegalHoldChange(true));
+                bucket, new ObjectKey("a"), VersionId.NULL, new ObjectLockChange.LegalHoldChange(true), null);
         assertRefused("OBJECT_LOCKED", replica("a", new Original(VersionId.NULL, written.plusMillis(1), false)));
     }
 
@@ -639,7 +639,7 @@ final class VersionReplicationQueueIT {
         for (VersionId id : List.of(RegionalCatalogue.versionId(), VersionId.NULL)) {
             Original original = new Original(id, Instant.now().truncatedTo(ChronoUnit.MILLIS), false);
             CATALOGUE.commits.commit(replica("a", original));
-            CATALOGUE.updates.putLock(bucket, new ObjectKey("a"), id, new ObjectLockChange.LegalHoldChange(false));
+            CATALOGUE.updates.putLock(bucket, new ObjectKey("a"), id, new ObjectLockChange.LegalHoldChange(false), null);
             ObjectVersion lost = CATALOGUE.get(bucket, "a", id);
             put("a");
             ObjectCommit other = replica("a", new Original(id, original.modified(), false, blobOf(lost)));

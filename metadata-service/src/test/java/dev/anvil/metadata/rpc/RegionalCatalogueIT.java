@@ -289,7 +289,7 @@ class RegionalCatalogueIT {
                         .putUserMetadata("colour", "grün")
                         .addTags(Tag.newBuilder().setKey("k").setValue("v")))
                 .setBlob(blob(100))
-                .setWrittenBy(UUID.randomUUID().toString())
+                .setAuthor("1:writer:KEY")
                 .build();
     }
 

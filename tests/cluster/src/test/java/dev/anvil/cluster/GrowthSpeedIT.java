@@ -70,9 +70,9 @@ class GrowthSpeedIT {
                 select target.bucket_id, copies * count(*), copies * count(*), copies * sum(size), 0
                 from target, original group by target.bucket_id, copies)
             insert into object_version (
-                bucket_id, version_id, commit_id, blob_id, written_by, size, ordinal, modified, part_count, latest,
+                bucket_id, version_id, commit_id, blob_id, author, size, ordinal, modified, part_count, latest,
                 delete_marker, copied, key, etag, checksums, attributes, encryption, since)
-            select target.bucket_id, version_id, commit_id, blob_id, written_by, size, ordinal, modified, part_count,
+            select target.bucket_id, version_id, commit_id, blob_id, author, size, ordinal, modified, part_count,
                 true, false, true, 'object-' || lpad(i::text, 6, '0') || right(key, 3), etag, checksums, attributes,
                 encryption, since
             from target, generate_series(0, copies - 1) as i,

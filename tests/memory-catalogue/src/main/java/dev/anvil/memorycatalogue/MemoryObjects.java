@@ -32,6 +32,7 @@ import dev.anvil.catalogue.listing.ObjectPage;
 import dev.anvil.catalogue.listing.VersionPage;
 import dev.anvil.catalogue.listing.VersionQuery;
 import dev.anvil.memorycatalogue.StoredVersion.Content;
+import dev.anvil.model.Author;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.BucketId;
@@ -376,26 +377,26 @@ public final class MemoryObjects implements ObjectCatalogue {
 
     @Override
     public synchronized VersionId changeObjectLock(
-            BucketId bucket, ObjectKey key, @Nullable VersionId version, ObjectLockChange change) {
+            BucketId bucket, ObjectKey key, @Nullable VersionId version, ObjectLockChange change, @Nullable Author author) {
         StoredVersion found = findObject(bucket, key, version);
         return replace(bucket, found, found.with(settings(found).lock(change))).id();
     }
 
     @Override
-    public synchronized VersionId putTags(BucketId bucket, ObjectVersion version, List<Tag> tags) {
+    public synchronized VersionId putTags(BucketId bucket, ObjectVersion version, List<Tag> tags, @Nullable Author author) {
         StoredVersion found = findUnchanged(bucket, version);
         return replace(bucket, found, found.with(settings(found).tag(tags))).id();
     }
 
     @Override
     public synchronized void mergeReplica(
-            BucketId bucket, ObjectVersion stored, ObjectAttributes replica, boolean bypassGovernance) {
+            BucketId bucket, ObjectVersion stored, ObjectAttributes replica, boolean bypassGovernance, @Nullable Author author) {
         StoredVersion found = findUnchanged(bucket, stored);
         replace(bucket, found, found.with(settings(found).merge(replica, bypassGovernance)));
     }
 
     @Override
-    public synchronized VersionId putAcl(BucketId bucket, ObjectVersion version, @Nullable String acl) {
+    public synchronized VersionId putAcl(BucketId bucket, ObjectVersion version, @Nullable String acl, @Nullable Author author) {
         StoredVersion found = findUnchanged(bucket, version);
         return replace(bucket, found, found.with(found.attributes().withAcl(acl)))
                 .id();

@@ -2,6 +2,7 @@ package dev.anvil.gateway.backend.catalogue;
 
 import dev.anvil.catalogue.attribute.Retention;
 import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.model.Author;
 import dev.anvil.model.BucketId;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +20,7 @@ public interface StagingBucketCatalogue {
      * @param retention of the new versions, or null
      * @param caller for the audit log
      */
-    void publish(BucketId staging, Bucket target, @Nullable Retention retention, String caller);
+    void publish(BucketId staging, Bucket target, @Nullable Retention retention, Author author, String caller);
 
     void delete(BucketId staging);
 }

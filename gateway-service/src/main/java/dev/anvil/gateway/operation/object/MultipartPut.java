@@ -99,7 +99,7 @@ public final class MultipartPut {
                         admitted.attributes(),
                         checksum,
                         fullObject,
-                        admitted.writer(),
+                        requester.id(),
                         admitted.original(),
                         object.conditions())));
         return new Begun(upload.id(), admitted.encryption());
@@ -178,7 +178,7 @@ public final class MultipartPut {
                         completion.conditions(),
                         completion.checksums(),
                         completion.size(),
-                        requester.id(),
+                        requester.author(),
                         completion.modified())));
     }
 

@@ -243,7 +243,7 @@ public final class ObjectCopy {
                             attributes,
                             attributes.tags(),
                             target.conditions(),
-                            copy.writer())));
+                            copy.author())));
             return Optional.of(new ObjectPut.Stored(
                     committed, found.attributes().protection().encryption()));
         } catch (ServiceFailure e) {

@@ -30,6 +30,7 @@ import dev.anvil.gateway.operation.encryption.EncryptedRanges;
 import dev.anvil.gateway.operation.encryption.NewDataKey;
 import dev.anvil.gateway.security.admission.QuotaGuard;
 import dev.anvil.gateway.security.auth.Caller;
+import dev.anvil.model.Author;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.BucketId;
@@ -37,7 +38,6 @@ import dev.anvil.model.Checksum.Algorithm;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.RedundancyScheme;
-import dev.anvil.model.UserId;
 import dev.anvil.model.VersionId;
 import dev.anvil.model.io.LimitedInputStream;
 import dev.anvil.placement.PlacementView;
@@ -77,10 +77,10 @@ public final class ObjectPut {
             NewObject object,
             ObjectAttributes attributes,
             @Nullable NewDataKey dataKey,
-            @Nullable UserId writer,
+            Author author,
             @Nullable Original original) {
         Admitted with(ObjectAttributes other) {
-            return new Admitted(object, other, dataKey, writer, original);
+            return new Admitted(object, other, dataKey, author, original);
         }
 
         @Nullable
@@ -137,7 +137,7 @@ public final class ObjectPut {
         NewDataKey dataKey = createDataKey(object);
         ObjectAttributes attributes =
                 object.attributes().with(lockOf(object).with(dataKey == null ? null : dataKey.encryption()));
-        Admitted admitted = new Admitted(object, attributes, dataKey, requester.id(), null);
+        Admitted admitted = new Admitted(object, attributes, dataKey, requester.author(), null);
         return object.replica() == null ? admitted : replicas.admit(requester, admitted, object.replica());
     }
 
@@ -192,7 +192,7 @@ public final class ObjectPut {
                         written,
                         admitted.attributes(),
                         object.conditions(),
-                        admitted.writer(),
+                        admitted.author(),
                         admitted.original())));
         return new Stored(committed, admitted.encryption());
     }
@@ -381,6 +381,7 @@ public final class ObjectPut {
                         staging,
                         bucket,
                         BucketObjectLock.defaultRetention(bucket, clock.instant()),
+                        caller.author(),
                         caller.description());
             } catch (ServiceFailure e) {
                 if (e.kind() != ServiceFailure.Kind.UNAVAILABLE && e.kind() != ServiceFailure.Kind.INTERNAL) {

@@ -60,7 +60,7 @@ final class Replicas {
                 requireMayReplace(requester, object.bucket(), object.key());
             }
             return new ObjectPut.Admitted(
-                    object, admitted.attributes(), admitted.dataKey(), admitted.writer(), original);
+                    object, admitted.attributes(), admitted.dataKey(), admitted.author(), original);
         }
         if (stored instanceof ObjectVersion version && isOriginal(original, version)) {
             merge(requester, object, replica, version);
@@ -80,7 +80,7 @@ final class Replicas {
                 admitted.object(),
                 admitted.attributes().with(admitted.attributes().protection().with(encryption)),
                 dataKeys.reuse(encryption),
-                admitted.writer(),
+                admitted.author(),
                 new Original(original.id(), original.modified(), false, lost));
     }
 
@@ -165,7 +165,7 @@ final class Replicas {
                         legalHold.times().legalHold()));
         boolean mayBypass = requester.allows(ObjectPermissions.BYPASS_GOVERNANCE, object.bucket(), object.key());
         try {
-            objects.mergeReplica(object.bucket().id(), stored, settings, mayBypass);
+            objects.mergeReplica(object.bucket().id(), stored, settings, mayBypass, requester.author());
         } catch (ServiceFailure e) {
             if (e.is(RefusalReason.OBJECT_LOCKED)) {
                 // The state of the replication contains this message.

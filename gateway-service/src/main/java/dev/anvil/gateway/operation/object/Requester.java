@@ -3,6 +3,7 @@ package dev.anvil.gateway.operation.object;
 import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.security.auth.RequiredPermission;
+import dev.anvil.model.Author;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.UserId;
 import dev.anvil.s3.error.S3ErrorException;
@@ -13,9 +14,11 @@ import org.jspecify.annotations.Nullable;
  * them with what only it knows: the condition keys of the request, and the scopes of a token.
  */
 public interface Requester {
-    /** Returns the user who is recorded as the writer, or null if there is none. */
+    /** Returns the user who is recorded as the initiator of an upload, or null if there is none. */
     @Nullable
     UserId id();
+
+    Author author();
 
     /** Throws if the permission is denied. A decision that depends on the object may wait for {@link #confirm}. */
     void require(RequiredPermission permission, Bucket bucket, ObjectKey key);

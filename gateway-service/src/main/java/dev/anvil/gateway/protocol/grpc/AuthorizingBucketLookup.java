@@ -11,6 +11,7 @@ import dev.anvil.gateway.security.auth.HistoryPermission;
 import dev.anvil.gateway.security.auth.RequiredPermission;
 import dev.anvil.gateway.security.auth.Resource;
 import dev.anvil.gateway.security.auth.ShortAction;
+import dev.anvil.model.Author;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.PointInTime;
@@ -46,6 +47,11 @@ public final class AuthorizingBucketLookup {
             @Override
             public UserId id() {
                 return caller.user().id();
+            }
+
+            @Override
+            public Author author() {
+                return caller.user().author();
             }
 
             @Override

@@ -317,7 +317,8 @@ final class HistoryApi {
         Bucket bucket = buckets.findOwn(caller, request.getBucket());
         require(caller, HistoryPermission.of(BUCKET_PURGE, new Resource.OfBucket(bucket)));
         require(caller, HistoryPermission.toDestroy(new Selection(request.getKey(), true).in(bucket)));
-        return forward(caller, stub -> stub.purgeObject(request));
+        String author = caller.user().author().id();
+        return forward(caller, stub -> stub.purgeObject(request.toBuilder().setAuthor(author).build()));
     }
 
     private Snapshot createSnapshot(ApiCaller caller, CreateSnapshotRequest request) {
@@ -529,7 +530,7 @@ final class HistoryApi {
     /** Adds what the settings of the target demand of new objects, because only gateways interpret these settings. */
     private ChangeOptions options(ApiCaller caller, ChangeOptions requested, Bucket target) {
         requireOnlyOptionsOfClients(requested);
-        ChangeOptions.Builder options = requested.toBuilder();
+        ChangeOptions.Builder options = requested.toBuilder().setAuthor(caller.user().author().id());
         if (requested.getKeepEncryption()) {
             // Such a caller could also remove the setting for the time of the change.
             require(caller, HistoryPermission.of(SET_ENCRYPTION, new Resource.OfBucket(target)));

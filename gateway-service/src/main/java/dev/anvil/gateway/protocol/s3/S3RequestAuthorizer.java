@@ -17,6 +17,7 @@ import dev.anvil.gateway.security.auth.RequiredAclPermission;
 import dev.anvil.gateway.security.auth.RequiredPermission;
 import dev.anvil.gateway.security.auth.Resource;
 import dev.anvil.gateway.security.auth.ShortAction;
+import dev.anvil.model.Author;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.UserId;
@@ -317,6 +318,11 @@ public final class S3RequestAuthorizer {
         @Override
         public @Nullable UserId id() {
             return context.caller() instanceof Caller.User user ? user.id() : null;
+        }
+
+        @Override
+        public Author author() {
+            return context.caller().author();
         }
 
         @Override

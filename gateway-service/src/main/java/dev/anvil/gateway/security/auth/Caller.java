@@ -2,6 +2,7 @@ package dev.anvil.gateway.security.auth;
 
 import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.gateway.backend.catalogue.Tenant;
+import dev.anvil.model.Author;
 import dev.anvil.model.UserId;
 import dev.anvil.policy.EffectivePermissions;
 import dev.anvil.policy.RequestPrincipal;
@@ -17,11 +18,19 @@ public sealed interface Caller {
     /** Returns the caller for the audit log. */
     String description();
 
+    /** Returns the caller as the catalogue records it with each change of an object. */
+    Author author();
+
     /** The request was not signed. */
     record Anonymous() implements Caller {
         @Override
         public String description() {
             return "anonymous";
+        }
+
+        @Override
+        public Author author() {
+            return Author.ANONYMOUS;
         }
     }
 
@@ -69,6 +78,17 @@ public sealed interface Caller {
         @Override
         public String description() {
             return arn + startedBy();
+        }
+
+        /** A session counts for the key that started it, so that a stolen key cannot hide behind temporary ones. */
+        @Override
+        public Author author() {
+            String key = accessKeyId;
+            if (session != null) {
+                StsSession.Parent parent = session.parent();
+                key = parent == null ? "" : parent.accessKeyId();
+            }
+            return new Author(tenant.accountId(), name, key);
         }
 
         /** Returns " started by" and an identity if this is the session of a role, otherwise an empty string. */

@@ -2,7 +2,7 @@ package dev.anvil.catalogue.multipart;
 
 import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.attribute.StoredChecksum;
-import dev.anvil.model.UserId;
+import dev.anvil.model.Author;
 import dev.anvil.model.VersionId;
 import java.time.Instant;
 import java.util.List;
@@ -22,7 +22,7 @@ public record UploadCompletion(
         WritePreconditions preconditions,
         List<StoredChecksum> checksums,
         OptionalLong size,
-        @Nullable UserId writtenBy,
+        @Nullable Author author,
         @Nullable Instant originalModified) {
     public UploadCompletion {
         parts = List.copyOf(parts);

@@ -35,6 +35,7 @@ import dev.anvil.metadata.v1.ObjectCatalogueGrpc;
 import dev.anvil.metadata.v1.ObjectCatalogueGrpc.ObjectCatalogueBlockingStub;
 import dev.anvil.metadata.v1.TagSet;
 import dev.anvil.metadata.v1.UpdateObjectRequest;
+import dev.anvil.model.Author;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ByteSelection;
@@ -125,49 +126,53 @@ public final class GrpcObjectCatalogue implements ObjectCatalogue {
     }
 
     @Override
-    public VersionId putTags(BucketId bucket, ObjectVersion version, List<Tag> tags) {
+    public VersionId putTags(BucketId bucket, ObjectVersion version, List<Tag> tags, @Nullable Author author) {
         return update(
                 bucket,
                 version.key(),
                 version.version(),
+                author,
                 request -> request.setContent(ObjectProtoConverter.message(version.content()))
                         .setTags(TagSet.newBuilder().addAllTags(AttributeProtoConverter.messages(tags))));
     }
 
     @Override
     public VersionId changeObjectLock(
-            BucketId bucket, ObjectKey key, @Nullable VersionId version, ObjectLockChange change) {
-        return update(bucket, key, version, request -> ProtectionProtoConverter.put(request, change));
+            BucketId bucket, ObjectKey key, @Nullable VersionId version, ObjectLockChange change, @Nullable Author author) {
+        return update(bucket, key, version, author, request -> ProtectionProtoConverter.put(request, change));
     }
 
     @Override
     public void mergeReplica(
-            BucketId bucket, ObjectVersion stored, ObjectAttributes replica, boolean bypassGovernance) {
+            BucketId bucket, ObjectVersion stored, ObjectAttributes replica, boolean bypassGovernance, @Nullable Author author) {
         var _ = update(
                 bucket,
                 stored.key(),
                 stored.version(),
+                author,
                 request -> request.setContent(ObjectProtoConverter.message(stored.content()))
                         .setReplica(AttributeProtoConverter.message(replica))
                         .setBypassGovernance(bypassGovernance));
     }
 
     @Override
-    public VersionId putAcl(BucketId bucket, ObjectVersion version, @Nullable String acl) {
+    public VersionId putAcl(BucketId bucket, ObjectVersion version, @Nullable String acl, @Nullable Author author) {
         return update(
                 bucket,
                 version.key(),
                 version.version(),
+                author,
                 request -> request.setContent(ObjectProtoConverter.message(version.content()))
                         .setAcl(acl == null ? "" : acl));
     }
 
     private VersionId update(
-            BucketId bucket, ObjectKey key, @Nullable VersionId version, Consumer<UpdateObjectRequest.Builder> change) {
+            BucketId bucket, ObjectKey key, @Nullable VersionId version, @Nullable Author author, Consumer<UpdateObjectRequest.Builder> change) {
         var request = UpdateObjectRequest.newBuilder()
                 .setBucketId(IdBytesConverter.of(bucket))
                 .setKey(key.value());
         ifPresent(version, id -> request.setVersionId(id.value()));
+        ifPresent(author, known -> request.setAuthor(known.id()));
         change.accept(request);
         return new VersionId(CatalogueCallExecutor.callOnce(() -> stub.updateObject(request.build()))
                 .getVersionId());

@@ -27,6 +27,7 @@ import dev.anvil.metadata.v1.DeleteObjectResponse;
 import dev.anvil.metadata.v1.DescribePartsResponse;
 import dev.anvil.metadata.v1.Refusal;
 import dev.anvil.metadata.v1.TagSet;
+import dev.anvil.model.Author;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ByteSelection;
 import dev.anvil.model.ETag;
@@ -53,7 +54,7 @@ public final class ObjectProtoConverter {
                 .setPreconditions(AttributeProtoConverter.message(commit.preconditions()));
         ifPresent(content.blob(), blob -> message.setBlob(BlobProtoConverter.message(blob)));
         ifPresent(content.sha256(), sha256 -> message.setSha256(ByteString.copyFrom(sha256.bytes())));
-        ifPresent(commit.writtenBy(), user -> message.setWrittenBy(user.toString()));
+        ifPresent(commit.author(), author -> message.setAuthor(author.id()));
         ifPresent(commit.original(), original -> message.setOriginal(message(original)));
         return message.build();
     }
@@ -88,7 +89,7 @@ public final class ObjectProtoConverter {
                         ChecksumProtoConverter.sha256(message.getSha256())),
                 AttributeProtoConverter.attributes(message.getAttributes()),
                 AttributeProtoConverter.preconditions(message.getPreconditions()),
-                AttributeProtoConverter.user(message.getWrittenBy()),
+                Author.parse(message.getAuthor()),
                 message.hasOriginal() ? original(message.getOriginal()) : null);
     }
 
@@ -186,6 +187,7 @@ public final class ObjectProtoConverter {
                 .setBypassGovernance(deletion.bypassGovernance())
                 .setPreconditions(AttributeProtoConverter.message(deletion.preconditions()));
         ifPresent(deletion.version(), version -> message.setVersionId(version.value()));
+        ifPresent(deletion.author(), author -> message.setAuthor(author.id()));
         ifPresent(deletion.original(), original -> message.setOriginal(message(original)));
         return message.build();
     }
@@ -196,7 +198,7 @@ public final class ObjectProtoConverter {
                 message.hasVersionId() ? new VersionId(message.getVersionId()) : null,
                 AttributeProtoConverter.preconditions(message.getPreconditions()),
                 message.getBypassGovernance(),
-                message.hasOriginal() ? original(message.getOriginal()) : null);
+                message.hasOriginal() ? original(message.getOriginal()) : null, Author.parse(message.getAuthor()));
     }
 
     public static DeleteObjectResponse message(DeletionSucceeded deleted) {
@@ -255,7 +257,7 @@ public final class ObjectProtoConverter {
         ifPresent(
                 copy.tags(),
                 tags -> message.setTags(TagSet.newBuilder().addAllTags(AttributeProtoConverter.messages(tags))));
-        ifPresent(copy.writtenBy(), user -> message.setWrittenBy(user.toString()));
+        ifPresent(copy.author(), author -> message.setAuthor(author.id()));
         return message.build();
     }
 
@@ -275,7 +277,7 @@ public final class ObjectProtoConverter {
                         ? AttributeProtoConverter.tags(message.getTags().getTagsList())
                         : null,
                 AttributeProtoConverter.preconditions(message.getPreconditions()),
-                AttributeProtoConverter.user(message.getWrittenBy()));
+                Author.parse(message.getAuthor()));
     }
 
     public static DescribePartsResponse message(ObjectPartPage page) {

@@ -23,6 +23,7 @@ import dev.anvil.metadata.v1.CreateUploadRequest;
 import dev.anvil.metadata.v1.ListPartsResponse;
 import dev.anvil.metadata.v1.ListUploadsRequest;
 import dev.anvil.metadata.v1.ListUploadsResponse;
+import dev.anvil.model.Author;
 import dev.anvil.model.ETag;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.VersionId;
@@ -169,7 +170,7 @@ public final class UploadProtoConverter {
                 .setPreconditions(AttributeProtoConverter.message(completion.preconditions()))
                 .addAllChecksums(ChecksumProtoConverter.messages(completion.checksums()));
         completion.size().ifPresent(message::setSize);
-        ifPresent(completion.writtenBy(), user -> message.setWrittenBy(user.toString()));
+        ifPresent(completion.author(), author -> message.setAuthor(author.id()));
         ifPresent(
                 completion.originalModified(), modified -> message.setOriginalModifiedMillis(modified.toEpochMilli()));
         return message.build();
@@ -185,7 +186,7 @@ public final class UploadProtoConverter {
                 AttributeProtoConverter.preconditions(message.getPreconditions()),
                 ChecksumProtoConverter.checksums(message.getChecksumsList()),
                 message.hasSize() ? OptionalLong.of(message.getSize()) : OptionalLong.empty(),
-                AttributeProtoConverter.user(message.getWrittenBy()),
+                Author.parse(message.getAuthor()),
                 message.hasOriginalModifiedMillis()
                         ? PostgresTimestampValidator.instant(message.getOriginalModifiedMillis())
                         : null);

@@ -225,9 +225,9 @@ final class GrpcObjectCatalogueTest {
                 ObjectBlobOffsets.NONE,
                 0);
         List<Runnable> changes = List.of(
-                () -> catalogue.changeObjectLock(bucket, key, null, new ObjectLockChange.LegalHoldChange(false)),
-                () -> catalogue.putTags(bucket, version, List.of()),
-                () -> catalogue.putAcl(bucket, version, null));
+                () -> catalogue.changeObjectLock(bucket, key, null, new ObjectLockChange.LegalHoldChange(false), null),
+                () -> catalogue.putTags(bucket, version, List.of(), null),
+                () -> catalogue.putAcl(bucket, version, null, null));
         for (Runnable change : changes) {
             service.failures.add(Status.UNAVAILABLE.asException());
             assertThatThrownBy(change::run).isInstanceOf(ServiceFailure.class);

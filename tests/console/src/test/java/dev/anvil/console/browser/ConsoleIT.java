@@ -1092,6 +1092,7 @@ class ConsoleIT {
         click("Undo");
         clickInDialog("Restore");
 
+        assertThat(page.getByText("Restored 120 files")).isVisible();
         assertThat(link("100.txt")).isVisible();
         assertThat(link("0-new.txt")).isVisible();
         assertThat(page.getByText("That is unusual")).hasCount(0);

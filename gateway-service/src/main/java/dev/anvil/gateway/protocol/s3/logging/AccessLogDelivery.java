@@ -12,6 +12,7 @@ import dev.anvil.gateway.operation.object.ObjectPermissions;
 import dev.anvil.gateway.operation.object.ObjectPut;
 import dev.anvil.gateway.operation.object.Requester;
 import dev.anvil.gateway.security.auth.RequiredPermission;
+import dev.anvil.model.Author;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.UserId;
 import dev.anvil.runtime.background.BackgroundTask;
@@ -154,6 +155,11 @@ final class AccessLogDelivery implements AutoCloseable {
         @Override
         public @Nullable UserId id() {
             return null;
+        }
+
+        @Override
+        public Author author() {
+            return Author.ACCESS_LOG;
         }
 
         @Override

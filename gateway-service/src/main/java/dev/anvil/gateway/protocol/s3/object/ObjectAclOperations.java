@@ -15,6 +15,7 @@ import dev.anvil.gateway.protocol.s3.acl.RequestedAclResolver;
 import dev.anvil.gateway.security.acl.Acl;
 import dev.anvil.gateway.security.acl.AclJsonCodec;
 import dev.anvil.gateway.security.auth.BucketAccessControl;
+import dev.anvil.model.Author;
 import dev.anvil.model.VersionId;
 import java.util.List;
 import org.springframework.stereotype.Component;
@@ -57,7 +58,8 @@ final class ObjectAclOperations implements S3OperationProvider {
         String document = acl.equals(Acl.privateTo(BucketAccessControl.owner(request.bucket())))
                 ? null
                 : AclJsonCodec.encode(acl);
-        VersionId updated = lookup.callForFoundVersion(request, bucket -> objects.putAcl(bucket.id(), found, document));
+        Author author = request.context().caller().author();
+        VersionId updated = lookup.callForFoundVersion(request, bucket -> objects.putAcl(bucket.id(), found, document, author));
         return S3Response.ok()
                 .header(ObjectResponseHeaders.VERSION_ID, ObjectResponseHeaders.versionId(request.bucket(), updated));
     }

@@ -19,6 +19,7 @@ import dev.anvil.gateway.protocol.s3.S3RequestContext;
 import dev.anvil.gateway.protocol.s3.S3Response;
 import dev.anvil.gateway.protocol.s3.header.VersionParameter;
 import dev.anvil.gateway.protocol.s3.lock.ObjectLockHeaders;
+import dev.anvil.model.Author;
 import dev.anvil.model.VersionId;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
@@ -151,8 +152,9 @@ final class ObjectLockOperations implements S3OperationProvider {
 
     private S3Response change(S3Request.OfObject request, ObjectLockChange change) {
         VersionId requested = VersionParameter.of(request.context()).orElse(null);
+        Author author = request.context().caller().author();
         VersionId updated = bucketRetry.call(
-                request.bucket(), bucket -> objects.changeObjectLock(bucket.id(), request.key(), requested, change));
+                request.bucket(), bucket -> objects.changeObjectLock(bucket.id(), request.key(), requested, change, author));
         return S3Response.ok()
                 .header(ObjectResponseHeaders.VERSION_ID, ObjectResponseHeaders.versionId(request.bucket(), updated));
     }

@@ -12,6 +12,7 @@ import dev.anvil.gateway.protocol.s3.S3Request;
 import dev.anvil.gateway.protocol.s3.S3RequestContext;
 import dev.anvil.gateway.protocol.s3.S3Response;
 import dev.anvil.gateway.protocol.s3.header.TagCodec;
+import dev.anvil.model.Author;
 import dev.anvil.model.VersionId;
 import java.util.List;
 import java.util.Map;
@@ -73,7 +74,8 @@ final class ObjectTaggingOperations implements S3OperationProvider {
     private S3Response replace(
             S3Response response, S3Request.OfObject request, S3Request.OfObject authorized, List<Tag> tags) {
         ObjectVersion found = lookup.find(authorized);
-        VersionId updated = lookup.callForFoundVersion(authorized, bucket -> objects.putTags(bucket.id(), found, tags));
+        Author author = request.context().caller().author();
+        VersionId updated = lookup.callForFoundVersion(authorized, bucket -> objects.putTags(bucket.id(), found, tags, author));
         return response.header(
                 ObjectResponseHeaders.VERSION_ID, ObjectResponseHeaders.versionId(request.bucket(), updated));
     }
