@@ -392,7 +392,7 @@ begin
         order by key limit p_limit);
     -- The rows that this step applies count in the bucket from now on.
     c := reserve_staged_rows(c, keys[1], keys[cardinality(keys)], -1);
-    if b.versioning = versioning_off() and b.notifications is null then
+    if b.versioning = versioning_off() then
         perform apply_ordinary_rows(b, keys);
     end if;
     c.from_key := coalesce(keys[cardinality(keys)], c.from_key);
@@ -443,7 +443,9 @@ begin
         delete from object_version where bucket_id = p_bucket.bucket_id and key = p_key and latest;
         if found then
             present.removed_by := staged.author;
-            perform add_to_history(present, p_bucket.published), add_event(present, true),
+            perform add_deletion_event(present, cause_of_staged_rows(p_bucket), p_bucket.published)
+            where p_bucket.has_feed;
+            perform add_to_history(present, p_bucket.published),
                 note_usage(
                     p_bucket.bucket_id, p_objects => -1, p_versions => -1, p_bytes => -present.size,
                     p_metadata_bytes => -metadata_size(present));
@@ -464,14 +466,15 @@ begin
     perform place_version(versioning, present, staged, '{}', '{}', null);
 end $$;
 
--- Like apply_staged_row for many keys, if they are new objects of one blob in a bucket without versioning and events,
--- or replace such objects. The other keys stay as they are.
+-- Like apply_staged_row for many keys, if they are new objects of one blob in a bucket without versioning, or replace
+-- such objects. The other keys stay as they are.
 create or replace function apply_ordinary_rows(p_bucket bucket, p_keys text[]) returns void
 language plpgsql as $$
 declare
     staged object_version[];
     v object_version;
     moved object_version[] := '{}';
+    cause text := cause_of_staged_rows(p_bucket);
 begin
     with deleted as (
         delete from object_version s
@@ -495,6 +498,10 @@ begin
         moved := array_append(moved, v);
     end loop;
     insert into object_version select * from unnest(moved);
+    if p_bucket.has_feed then
+        perform add_events(p_bucket.bucket_id, array(
+            select new_event('COPY', cause, m, m, m.since, m.author) from unnest(moved) as m));
+    end if;
     perform note_usage(
         p_bucket.bucket_id, p_objects => count(*), p_versions => count(*), p_bytes => sum(m.size)::bigint,
         p_metadata_bytes => sum(metadata_size(m))::bigint)

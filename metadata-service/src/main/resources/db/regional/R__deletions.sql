@@ -178,7 +178,8 @@ begin
     elsif is_held(p_target, coalesce(p_deletion.bypass_governance, false)) then
         return 'OBJECT_LOCKED';
     else
-        perform remove_version(p_target, p_bucket.cut, is_by_client(p_deletion)), add_event(p_target, true);
+        perform remove_version(p_target, p_bucket.cut, is_by_client(p_deletion));
+        perform add_deletion_event(p_target, null, clock_timestamp()) where p_bucket.has_feed;
         -- Lifecycles delete millions of versions at a time, and would delete a version that returns again.
         if p_bucket.versioning <> versioning_off() and is_by_client(p_deletion) then
             perform note_deleted_version(p_target);

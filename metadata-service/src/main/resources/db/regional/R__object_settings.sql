@@ -135,7 +135,7 @@ begin
         return;
     end if;
     if merged is distinct from stored then
-        perform store_settings(stored, merged, p_author);
+        perform store_settings(stored, merged, p_author), add_setting_events(stored, merged, 'REPLICATION', p_author);
     end if;
     outcome := 'OK';
     version_id := stored.version_id;
@@ -190,7 +190,7 @@ begin
     changed := stored;
     changed.tags := p_tags;
     changed.tags_changed := time_of_change(stored.tags_changed);
-    perform store_settings(stored, changed, p_author);
+    perform store_settings(stored, changed, p_author), add_setting_events(stored, changed, null, p_author);
     -- Also if they are the same as before: other tags, set earlier at another site, may still arrive.
     perform add_unreplicated_version(stored, true, true);
     outcome := 'OK';
@@ -221,7 +221,7 @@ begin
         case when p_acl = '' then stored.attributes - 'acl'
             else coalesce(stored.attributes, '{}') || jsonb_build_object('acl', p_acl) end,
         '{}');
-    perform store_settings(stored, changed, p_author);
+    perform store_settings(stored, changed, p_author), add_setting_events(stored, changed, null, p_author);
     outcome := 'OK';
     version_id := stored.version_id;
 end $$;
@@ -258,7 +258,8 @@ begin
         v.legal_hold := p_legal_hold;
         v.legal_hold_changed := time_of_change(v.legal_hold_changed);
     end if;
-    perform store_settings(v, v, p_author), add_unreplicated_version(v, true, true);
+    perform store_settings(v, v, p_author), add_setting_events(locked.version, v, null, p_author),
+        add_unreplicated_version(v, true, true);
     outcome := 'OK';
     version_id := v.version_id;
 end $$;

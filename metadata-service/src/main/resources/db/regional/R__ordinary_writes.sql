@@ -6,8 +6,7 @@
 
 -- A write is ordinary if its bucket, the request and the row that it replaces all are.
 create or replace function is_ordinary(p_bucket bucket) returns boolean language sql immutable parallel safe as $$
-    select p_bucket.versioning = versioning_off() and p_bucket.notifications is null and not p_bucket.layered
-        and not p_bucket.closed
+    select p_bucket.versioning = versioning_off() and not p_bucket.layered and not p_bucket.closed
 $$;
 
 create or replace function is_ordinary(p_put put) returns boolean language sql immutable parallel safe as $$
@@ -141,6 +140,7 @@ declare
     times timestamptz[];
     first_changed timestamptz;
     one_author boolean;
+    events object_event[];
 begin
     for i in 1 .. cardinality(p_removed) loop
         fresh := p_added[i];
@@ -152,6 +152,10 @@ begin
         authors[i] := coalesce(fresh.author, gone.removed_by);
         added_bytes := added_bytes + coalesce(fresh.size, 0);
         added_metadata := added_metadata + metadata_size(fresh);
+        if p_bucket.has_feed then
+            events[i] := case when p_added is null then new_event('DELETE', null, gone, null, until, authors[i])
+                else new_event('PUT', null, fresh, fresh, until, authors[i]) end;
+        end if;
         continue when gone.key is null;
         gone.removed_by := authors[i];
         if last_held is null and since_of(gone) <= p_bucket.cut then
@@ -170,6 +174,9 @@ begin
     else
         insert into object_history select * from unnest(history);
         perform store_latest(p_added) where p_added is not null;
+    end if;
+    if p_bucket.has_feed then
+        perform add_events(p_bucket.bucket_id, events);
     end if;
     objects := coalesce(cardinality(p_added), 0) - cardinality(history);
     one_author := array_remove(authors, authors[1]) = '{}';

@@ -16,6 +16,7 @@ declare
     contents uuid[];
     member uuid;
     markers boolean;
+    inherited object_version[];
     gone object_version[] := '{}';
 begin
     family := lock_family(p_bucket);
@@ -35,6 +36,7 @@ begin
     perform require_unlocked_object(p_bucket, family, p_key);
     next_rows := rows_to_purge(b, family, p_key, p_limit);
     contents := contents_to_purge(next_rows.page, family[2:] || array_remove(changes, b.change_id), p_key);
+    inherited := inherited_objects(family[2:], p_key, p_author);
     foreach member in array changes || family loop
         markers := member = any (family[2:]) and needs_purge_markers(member, p_key, contents);
         -- Each change of the tags has left a row. The next page finds those of the bucket itself that remain.
@@ -42,6 +44,8 @@ begin
             member, p_key, contents, markers, p_limit => case when member = p_bucket then next_rows.page_limit end);
         gone := gone || purge_versions(member, p_key, contents, markers, p_author, p_staged => member <> all (family));
     end loop;
+    perform add_deletion_event(one, 'PURGE', clock_timestamp()) from unnest(inherited) as one
+    where content_id(current_object(one.bucket_id, p_key)) is distinct from content_id(one);
     objects := (select count(*) from unnest(gone) where bucket_id = p_bucket and not delete_marker) + (
         select count(*) from (
             select content_id(one) from unnest(gone) as one where not delete_marker
@@ -76,6 +80,26 @@ begin
     perform lock_bucket_exclusively(id) from unnest(array(
         select bucket_id from bucket_change where source_id = any (family) and state = 'PREPARING' order by 1)) as id;
     return family;
+end $$;
+
+-- A branch loses an object that it only inherits without a change of its own rows, and still needs an event. Returns
+-- these objects of the branches with a change feed, as the rows that they would lose.
+create or replace function inherited_objects(p_branches uuid[], p_key text, p_author text) returns object_version[]
+language plpgsql stable as $$
+declare
+    branch uuid;
+    shown object_version;
+    inherited object_version[] := '{}';
+begin
+    for branch in select bucket_id from bucket where bucket_id = any (p_branches) and has_feed loop
+        shown := current_object(branch, p_key);
+        if shown.bucket_id <> branch then
+            shown.bucket_id := branch;
+            shown.removed_by := p_author;
+            inherited := inherited || shown;
+        end if;
+    end loop;
+    return inherited;
 end $$;
 
 create or replace function require_not_in_base(b bucket, p_key text) returns void
@@ -307,7 +331,8 @@ end $$;
 create or replace function note_purged_version(p_gone object_version) returns void
 language plpgsql as $$
 begin
-    perform remember_commit(p_gone), add_event(p_gone, true), note_deleted_version(p_gone), note_usage(
+    perform add_deletion_event(p_gone, 'PURGE', clock_timestamp());
+    perform remember_commit(p_gone), note_deleted_version(p_gone), note_usage(
         p_gone.bucket_id, p_objects => -(p_gone.latest and not p_gone.delete_marker)::integer,
         p_versions => -(not p_gone.delete_marker)::integer, p_bytes => -p_gone.size,
         p_metadata_bytes => -metadata_size(p_gone));

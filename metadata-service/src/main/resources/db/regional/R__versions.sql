@@ -162,7 +162,7 @@ begin
     if p_versioning = versioning_enabled() and not replica then
         perform add_unreplicated_version(p_fresh, false);
     end if;
-    perform add_event(p_fresh, false);
+    perform add_write_event(p_fresh, staged, replica);
     return p_fresh;
 end $$;
 

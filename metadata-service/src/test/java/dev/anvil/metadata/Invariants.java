@@ -88,6 +88,7 @@ public final class Invariants {
                     select bucket_id, false, 1024 + octet_length(concat(key, attributes, tags))
                     from upload where completed is null
                     union all select bucket_id, false, 1024 from upload_part
+                    union all select bucket_id, true, 512 + octet_length((event).key) from feed_event
                 ), counted as (
                     select bucket_id, metadata_bytes, history_metadata_bytes from usage_delta
                     union all select bucket_id, metadata_bytes, history_metadata_bytes from bucket_usage
@@ -100,6 +101,9 @@ public final class Invariants {
                     select bucket_id from bucket where not discarded
                     union all select change_id from bucket_change where state = 'PREPARING')
                 group by bucket_id, droppable having sum(size) <> 0""");
+        VIOLATIONS.put("a change feed has an event at each of its positions", """
+                select * from feed f where head - tail <> (
+                    select count(*) from feed_event e where e.bucket_id = f.bucket_id and e.position > f.tail)""");
         VIOLATIONS.put("every row belongs to a bucket, a running change, or a discarded bucket", """
                 select * from object_version where bucket_id not in (
                     select bucket_id from bucket where not closed

@@ -21,6 +21,7 @@ import dev.anvil.metadata.bucket.RegionalBucketRows;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.metadata.database.ServedDatabase;
+import dev.anvil.metadata.feed.FeedStore;
 import dev.anvil.metadata.history.HistoryExpiry;
 import dev.anvil.metadata.listing.GatewayListings;
 import dev.anvil.metadata.listing.ObjectLister;
@@ -81,6 +82,7 @@ public final class RegionalCatalogue implements AutoCloseable {
     public final BlobPlacementStore blobs;
     public final RegionalUsageStore usage;
     public final HistoryExpiry expiry;
+    public final FeedStore feeds;
 
     public RegionalCatalogue() {
         this(RULES);
@@ -105,6 +107,7 @@ public final class RegionalCatalogue implements AutoCloseable {
         completions = new MultipartUploadCompleter(database, parameters);
         blobs = new BlobPlacementStore(database, rules);
         usage = new RegionalUsageStore(database);
+        feeds = new FeedStore(database);
         expiry = new HistoryExpiry(database, WITHOUT_HISTORY, rules);
     }
 

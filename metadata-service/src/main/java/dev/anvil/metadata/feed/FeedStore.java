@@ -9,6 +9,7 @@ import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.metadata.database.VersionUuidConverter;
+import dev.anvil.model.Author;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
 import java.sql.ResultSet;
@@ -185,7 +186,7 @@ public final class FeedStore implements FeedCatalogue {
                         ? null
                         : version(row, "current_version_id", "current_size", "current_etag"),
                 SqlValues.instant(row, "occurred"),
-                AUTHOR_ROW);
+                Author.parse(row.getString("author")));
     }
 
     private static FeedEvent.Version version(ResultSet row, String id, String size, String etag) throws SQLException {

@@ -39,6 +39,7 @@ class VersionedMigrationsTest {
             entry("regional/V28__authors.sql", "1d7f03a222580abb7be5b6ecc46f5931dd326ad908c33ea672ab4bc7c083e0b1"),
             entry("regional/V1__tables.sql", "b58eaef4669d7bb6c0a1c8895d75be66d094cc9b6650979442fb1ee48d77bda6"),
             entry("regional/V2__replication.sql", "abea57b39ec2c67a1d1fa3572dee47d1ce914737c079a808a7f9c4bd02900ed8"),
+            entry("regional/V29__feeds.sql", "e4a12ebdc6a37078d98384d64569ac66a6ec38831ef57806d74d7c571fd78e5a"),
             entry("regional/V3__events.sql", "3eab345d4ac25217ce7ac2e26edac89d75a01826f30de8b871e7d5de019c9797"),
             entry(
                     "regional/V4__failing_replications.sql",

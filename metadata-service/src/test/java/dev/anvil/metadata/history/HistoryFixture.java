@@ -52,7 +52,7 @@ final class HistoryFixture implements AutoCloseable {
     HistoryFixture(RegionalCatalogue catalogue) {
         this.catalogue = catalogue;
         changes = new ChangeExecutor(catalogue.database, RegionalCatalogue.RULES, Optional.empty());
-        snapshots = new BucketSnapshotStore(catalogue.database, InstantSource.system());
+        snapshots = new BucketSnapshotStore(catalogue.database, catalogue.feeds, InstantSource.system());
         histories =
                 new BucketHistoryStore(catalogue.database, RegionalCatalogue.WITHOUT_HISTORY, RegionalCatalogue.RULES);
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
+import dev.anvil.api.v1.MassDeletion;
 import dev.anvil.catalogue.DeletionRequest;
 import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.WritePreconditions;
@@ -230,8 +231,9 @@ class HistoryIT {
         CATALOGUE.put(bucket, "conflict", 6);
         HISTORY.run(ChangeRequest.merge(bucket, branch, false));
 
-        assertThat(column("select type || ' ' || key from event where bucket_id = ? order by event_id", bucket))
-                .containsExactly(
+        assertThat(CATALOGUE.feeds.readAfter(bucket, 0, 100).events())
+                .map(event -> event.s3Name() + " " + event.key().value())
+                .containsExactlyInAnyOrder(
                         "ObjectCreated:Copy deleted",
                         removal + " new",
                         "ObjectCreated:Copy replaced",

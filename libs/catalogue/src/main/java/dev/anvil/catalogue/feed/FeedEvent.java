@@ -1,5 +1,6 @@
 package dev.anvil.catalogue.feed;
 
+import dev.anvil.model.Author;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.VersionId;
 import java.time.Instant;

@@ -8,6 +8,7 @@ import dev.anvil.metadata.v1.OpenFeedRequest;
 import dev.anvil.metadata.v1.OpenFeedResponse;
 import dev.anvil.metadata.v1.ReadFeedResponse;
 import dev.anvil.metadata.v1.StoredEvent;
+import dev.anvil.model.Author;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.VersionId;
@@ -76,7 +77,7 @@ public final class FeedProtoConverter {
             message.setCurrent(message(event.current()));
         }
         if (event.author() != null) {
-            message.setAuthor(AUTHOR_OUT);
+            message.setAuthor(event.author().id());
         }
         return message.build();
     }
@@ -90,7 +91,7 @@ public final class FeedProtoConverter {
                 version(message.getVersion()),
                 message.hasCurrent() ? version(message.getCurrent()) : null,
                 instant(message.getTimeMicros()),
-                AUTHOR_IN);
+                Author.parse(message.getAuthor()));
     }
 
     private static StoredEvent.Version message(FeedEvent.Version version) {
