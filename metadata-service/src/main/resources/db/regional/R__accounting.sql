@@ -5,8 +5,9 @@
 --   upload, part, staged row        pending_bytes                      metadata_bytes
 --   history that a time holds       history_bytes and snapshot_bytes   metadata_bytes
 --   other history                   history_bytes                      history_metadata_bytes
+--   numbered event of the feed                                         history_metadata_bytes
 --
--- Quotas refuse writes because of the first three. The last one is deleted early instead.
+-- Quotas refuse writes because of the first three. The others are deleted early instead.
 
 -- What a version or a part counts without its texts: roughly its row, that of its blob, and their index entries.
 create or replace function row_size() returns bigint language sql immutable parallel safe as $$ select 1024::bigint $$;
@@ -34,6 +35,21 @@ begin
         insert into usage_delta (bucket_id, objects, versions, bytes, pending_bytes, metadata_bytes, changed, removed)
         values (p_bucket, p_objects, p_versions, p_bytes, p_pending_bytes, p_metadata_bytes, p_changed, p_removed);
     end if;
+end $$;
+
+-- Like note_usage, for edits that count for their author (edit_count).
+create or replace function note_edits(
+    p_bucket uuid, p_author text, p_changed timestamptz, p_written integer default 0, p_deleted integer default 0,
+    p_removed integer default 0, p_objects bigint default 0, p_versions bigint default 0, p_bytes bigint default 0,
+    p_metadata_bytes bigint default 0
+) returns void language plpgsql as $$
+begin
+    insert into usage_delta (
+        bucket_id, objects, versions, bytes, pending_bytes, metadata_bytes, changed, removed,
+        author, first_changed, written, deleted)
+    values (
+        p_bucket, p_objects, p_versions, p_bytes, 0, p_metadata_bytes, p_changed, p_removed,
+        p_author, case when p_written + p_deleted > 0 then p_changed end, p_written, p_deleted);
 end $$;
 
 -- Records that rows have entered the history or, with negative sizes, that they have left it.

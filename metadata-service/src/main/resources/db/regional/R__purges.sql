@@ -5,7 +5,8 @@
 -- in running changes. A delete marker is deleted after the objects that it hides, so no state shows one of them in
 -- between. Returns how many of the rows of the bucket itself were objects, plus the objects that only branches had.
 create or replace function purge_object(
-    p_bucket uuid, p_key text, p_limit integer, p_reclaim_delay interval, out objects integer, out more boolean
+    p_bucket uuid, p_key text, p_author text, p_limit integer, p_reclaim_delay interval,
+    out objects integer, out more boolean
 ) language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 declare
     family uuid[];
@@ -15,6 +16,7 @@ declare
     contents uuid[];
     member uuid;
     markers boolean;
+    inherited object_version[];
     gone object_version[] := '{}';
 begin
     family := lock_family(p_bucket);
@@ -34,13 +36,16 @@ begin
     perform require_unlocked_object(p_bucket, family, p_key);
     next_rows := rows_to_purge(b, family, p_key, p_limit);
     contents := contents_to_purge(next_rows.page, family[2:] || array_remove(changes, b.change_id), p_key);
+    inherited := inherited_objects(family[2:], p_key, p_author);
     foreach member in array changes || family loop
         markers := member = any (family[2:]) and needs_purge_markers(member, p_key, contents);
         -- Each change of the tags has left a row. The next page finds those of the bucket itself that remain.
         gone := gone || purge_history(
             member, p_key, contents, markers, p_limit => case when member = p_bucket then next_rows.page_limit end);
-        gone := gone || purge_versions(member, p_key, contents, markers, p_staged => member <> all (family));
+        gone := gone || purge_versions(member, p_key, contents, markers, p_author, p_staged => member <> all (family));
     end loop;
+    perform add_deletion_event(one, 'PURGE', clock_timestamp()) from unnest(inherited) as one
+    where content_id(current_object(one.bucket_id, p_key)) is distinct from content_id(one);
     objects := (select count(*) from unnest(gone) where bucket_id = p_bucket and not delete_marker) + (
         select count(*) from (
             select content_id(one) from unnest(gone) as one where not delete_marker
@@ -75,6 +80,26 @@ begin
     perform lock_bucket_exclusively(id) from unnest(array(
         select bucket_id from bucket_change where source_id = any (family) and state = 'PREPARING' order by 1)) as id;
     return family;
+end $$;
+
+-- A branch loses an object that it only inherits without a change of its own rows, and still needs an event. Returns
+-- these objects of the branches with a change feed, as the rows that they would lose.
+create or replace function inherited_objects(p_branches uuid[], p_key text, p_author text) returns object_version[]
+language plpgsql stable as $$
+declare
+    branch uuid;
+    shown object_version;
+    inherited object_version[] := '{}';
+begin
+    for branch in select bucket_id from bucket where bucket_id = any (p_branches) and has_feed loop
+        shown := current_object(branch, p_key);
+        if shown.bucket_id <> branch then
+            shown.bucket_id := branch;
+            shown.removed_by := p_author;
+            inherited := inherited || shown;
+        end if;
+    end loop;
+    return inherited;
 end $$;
 
 create or replace function require_not_in_base(b bucket, p_key text) returns void
@@ -227,7 +252,8 @@ end $$;
 create or replace function purge_marker_for(p_purged object_version) returns object_version
 language plpgsql as $$
 declare
-    marker object_version := without_versioning(delete_marker_of(p_purged.bucket_id, p_purged.key, gen_random_uuid()));
+    marker object_version := without_versioning(
+        delete_marker_of(p_purged.bucket_id, p_purged.key, gen_random_uuid(), p_purged.author));
 begin
     marker.modified := p_purged.modified;
     marker.since := p_purged.since;
@@ -267,7 +293,7 @@ end $$;
 
 -- Deletes the versions of a member with these contents, and returns them. The current one stays while older ones do.
 create or replace function purge_versions(
-    p_member uuid, p_key text, p_contents uuid[], p_markers boolean, p_staged boolean
+    p_member uuid, p_key text, p_contents uuid[], p_markers boolean, p_author text, p_staged boolean
 ) returns object_version[]
 language plpgsql as $$
 declare
@@ -278,6 +304,7 @@ begin
         delete from object_version o
         where bucket_id = p_member and key = p_key and not latest and content_id(o) = any (p_contents) returning *
     loop
+        v.removed_by := p_author;
         gone := gone || v;
         perform note_purged_version(v);
     end loop;
@@ -286,6 +313,7 @@ begin
         and not exists (select from object_version where bucket_id = p_member and key = p_key and not latest)
     returning * into v;
     if found then
+        v.removed_by := p_author;
         gone := gone || v;
         if p_markers then
             insert into object_version select * from purge_marker_for(v);
@@ -303,7 +331,8 @@ end $$;
 create or replace function note_purged_version(p_gone object_version) returns void
 language plpgsql as $$
 begin
-    perform remember_commit(p_gone), add_event(p_gone, true), note_deleted_version(p_gone), note_usage(
+    perform add_deletion_event(p_gone, 'PURGE', clock_timestamp());
+    perform remember_commit(p_gone), note_deleted_version(p_gone), note_usage(
         p_gone.bucket_id, p_objects => -(p_gone.latest and not p_gone.delete_marker)::integer,
         p_versions => -(not p_gone.delete_marker)::integer, p_bytes => -p_gone.size,
         p_metadata_bytes => -metadata_size(p_gone));

@@ -52,7 +52,7 @@ final class HistoryFixture implements AutoCloseable {
     HistoryFixture(RegionalCatalogue catalogue) {
         this.catalogue = catalogue;
         changes = new ChangeExecutor(catalogue.database, RegionalCatalogue.RULES, Optional.empty());
-        snapshots = new BucketSnapshotStore(catalogue.database, InstantSource.system());
+        snapshots = new BucketSnapshotStore(catalogue.database, catalogue.feeds, InstantSource.system());
         histories =
                 new BucketHistoryStore(catalogue.database, RegionalCatalogue.WITHOUT_HISTORY, RegionalCatalogue.RULES);
     }
@@ -114,7 +114,7 @@ final class HistoryFixture implements AutoCloseable {
     }
 
     void tag(BucketId bucket, String key, String value) {
-        catalogue.updates.putTags(bucket, new ObjectKey(key), null, null, List.of(new Tag("t", value)));
+        catalogue.updates.putTags(bucket, new ObjectKey(key), null, null, List.of(new Tag("t", value)), null);
     }
 
     Change run(ChangeRequest request) {
