@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "bucket",
         aliases = "buckets",
-        description = "List buckets, make one public, or bring a deleted one back.",
+        description = "List buckets, watch one, make one public, or bring a deleted one back.",
         footer = {"", "`anvil mb` makes a bucket, and `anvil rb` removes one."},
         mixinStandardHelpOptions = true,
         subcommands = {
@@ -40,6 +40,7 @@ import picocli.CommandLine.Parameters;
             BucketCommands.Remove.class,
             RestoreCommand.class,
             UndeleteBucketCommand.class,
+            WatchCommand.class,
             BucketHistoryCommand.class,
             SnapshotCommands.class,
             BranchCommands.class,

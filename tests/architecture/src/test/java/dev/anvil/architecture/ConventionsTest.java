@@ -236,7 +236,7 @@ class ConventionsTest {
         assertThat(streaming)
                 .as("classes that call S3Response.stream; use xml, text or document for data that is in memory")
                 .containsExactlyInAnyOrder(
-                        "ObjectReadOperations", "SelectObjectContentOperation", "ForwardedResponseConverter");
+                        "ListenOperation", "ObjectReadOperations", "SelectObjectContentOperation", "ForwardedResponseConverter");
     }
 
     @Test

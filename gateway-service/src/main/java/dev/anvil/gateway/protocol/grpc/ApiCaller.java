@@ -18,6 +18,7 @@ import dev.anvil.runtime.failure.ServiceFailure;
 import io.grpc.Context;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +38,7 @@ public record ApiCaller(
         AccessKeyResolver keys,
         ConditionContext conditionKeys) {
     static final Context.Key<ApiCaller> KEY = Context.key("anvil-caller");
+    static final Context.Key<Supplier<ApiCaller>> AGAIN = Context.key("anvil-caller-again");
 
     public ApiCaller {
         grants = List.copyOf(grants);
@@ -89,6 +91,11 @@ public record ApiCaller(
     /** Returns the caller of the current call. */
     public static ApiCaller current() {
         return Objects.requireNonNull(KEY.get(), "a gRPC method has no authorization check");
+    }
+
+    /** Authenticates the current call as if it arrived now. */
+    public static ApiCaller authenticateAgain() {
+        return Objects.requireNonNull(AGAIN.get()).get();
     }
 
     /** Returns whether both the user's policies and the token's scopes allow the action. */

@@ -74,8 +74,9 @@ final class BearerInterceptor implements ServerInterceptor {
             return next.startCall(call, headers);
         }
         try {
-            Supplier<ApiCaller> lookUp = authenticate(
-                    headers.get(AUTHORIZATION), GrpcCallConditionKeys.of(call, headers, clients, clock.instant()));
+            String authorization = headers.get(AUTHORIZATION);
+            GrpcCallConditionKeys conditionKeys = GrpcCallConditionKeys.of(call, headers, clients, clock.instant());
+            Supplier<ApiCaller> lookUp = authenticate(authorization, conditionKeys);
             ApiCaller caller = lookUp.get();
             if (!rateLimiter.admits(caller.user().id())) {
                 throw slowDown("too many requests from this user: try again later");
@@ -87,7 +88,8 @@ final class BearerInterceptor implements ServerInterceptor {
             if (PublicGrpcServices.isLargeAdminCall(call.getMethodDescriptor())) {
                 caller.requireRole(AdminRole.SUPER_ADMIN);
             }
-            Context context = Context.current().withValues(ApiCaller.KEY, caller, LOOK_UP, lookUp);
+            Supplier<ApiCaller> again = () -> authenticate(authorization, conditionKeys.at(clock.instant())).get();
+            Context context = Context.current().withValues(ApiCaller.KEY, caller, LOOK_UP, lookUp, ApiCaller.AGAIN, again);
             return Contexts.interceptCall(context, call, headers, next);
         } catch (ServiceFailure e) {
             StatusException status = GrpcStatusConverter.toStatus(e);

@@ -3,13 +3,17 @@ package dev.anvil.gateway.protocol.grpc;
 import com.google.protobuf.MessageLite;
 import dev.anvil.admin.v1.AdminServiceGrpc;
 import dev.anvil.gateway.security.admission.Admission;
+import dev.anvil.gateway.security.admission.GrpcCallMemoryLimiter;
 import dev.anvil.gateway.security.admission.SlowTransferDetector;
+import dev.anvil.gateway.security.admission.Suspension;
+import dev.anvil.gateway.security.admission.WatcherLimits;
 import dev.anvil.model.AdminRole;
 import dev.anvil.model.UserId;
 import dev.anvil.s3.error.S3ErrorException;
 import io.grpc.Context;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
@@ -30,9 +34,11 @@ import org.springframework.stereotype.Component;
 @Component
 @GlobalServerInterceptor
 @Order(11)
-final class GrpcAdmissionInterceptor implements ServerInterceptor {
+public final class GrpcAdmissionInterceptor implements ServerInterceptor {
     /** Larger requests need more memory than the account of open calls has for them. */
     private static final int SMALL_REQUEST_BYTES = 2 << 10;
+
+    private static final ScopedValue<Suspension> RUNNING = ScopedValue.newInstance();
 
     /** Counts as a user of its own, so that operators do not wait behind the transfers of their access key. */
     private final UserId administration = UserId.create();
@@ -41,6 +47,11 @@ final class GrpcAdmissionInterceptor implements ServerInterceptor {
 
     GrpcAdmissionInterceptor(Admission admission) {
         this.admission = admission;
+    }
+
+    /** Returns the suspension of the unary call whose method runs on this thread. */
+    public static Suspension suspension() {
+        return RUNNING.get();
     }
 
     @Override
@@ -71,9 +82,11 @@ final class GrpcAdmissionInterceptor implements ServerInterceptor {
         };
     }
 
-    private final class AdmittedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
+    private final class AdmittedCall<Q, A> extends SimpleForwardingServerCall<Q, A> implements Suspension {
         private final UserId user;
         private Admission.@Nullable Place place;
+        private WatcherLimits.@Nullable Reservation watcher;
+        private int requestBytes;
 
         AdmittedCall(ServerCall<Q, A> call, UserId user) {
             super(call);
@@ -81,13 +94,14 @@ final class GrpcAdmissionInterceptor implements ServerInterceptor {
         }
 
         void run(int requestBytes, Runnable method) {
+            this.requestBytes = requestBytes;
             SlowTransferDetector transfer = admission.transfer(SlowTransferDetector.Connection.NONE);
             try {
                 place = requestBytes > SMALL_REQUEST_BYTES
                         ? admission.enterWithData(user, transfer)
                         : admission.enter(user, transfer);
                 if (!Context.current().isCancelled()) {
-                    method.run();
+                    ScopedValue.where(RUNNING, this).run(method);
                 }
             } catch (S3ErrorException e) {
                 StatusException refusal = GrpcResponses.toStatus(e);
@@ -95,6 +109,21 @@ final class GrpcAdmissionInterceptor implements ServerInterceptor {
             } finally {
                 leave();
             }
+        }
+
+        @Override
+        public void suspend(WatcherLimits limits) {
+            if (watcher == null) {
+                String peer = String.valueOf(getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
+                watcher = GrpcCallMemoryLimiter.moveTo(
+                        bytes -> limits.reserveGrpc(ApiCaller.current().user(), peer, bytes + 2L * requestBytes));
+            }
+            releasePlace();
+        }
+
+        @Override
+        public void resume() {
+            place = admission.enter(user, admission.transfer(SlowTransferDetector.Connection.NONE));
         }
 
         @Override
@@ -111,6 +140,14 @@ final class GrpcAdmissionInterceptor implements ServerInterceptor {
         }
 
         private void leave() {
+            releasePlace();
+            if (watcher != null) {
+                watcher.close();
+                watcher = null;
+            }
+        }
+
+        private void releasePlace() {
             if (place != null) {
                 place.close();
                 place = null;

@@ -29,6 +29,11 @@ public record GrpcCallConditionKeys(ConnectionConditionKeys connection, List<Str
                 headers.apply("user-agent"));
     }
 
+    GrpcCallConditionKeys at(Instant time) {
+        return new GrpcCallConditionKeys(
+                new ConnectionConditionKeys(connection.clientAddress(), connection.scheme(), time), userAgent);
+    }
+
     private static List<String> valuesOf(Metadata metadata, String name) {
         List<String> values = new ArrayList<>();
         Iterable<String> found = metadata.getAll(Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER));

@@ -33,7 +33,7 @@ import org.springframework.stereotype.Component;
 
 /** Serves the {@link HistoryApi} on the port of S3: {@code POST /BUCKET?anvil-history=METHOD} with JSON. */
 @Component
-final class HistoryHttpApi implements S3OperationProvider {
+public final class HistoryHttpApi implements S3OperationProvider {
     /** The longest request has a prefix and a page token. */
     private static final int MAX_REQUEST_BYTES = 16 << 10;
 
@@ -71,11 +71,15 @@ final class HistoryHttpApi implements S3OperationProvider {
         }
         Message request = parse(method, context.body().readFully(MAX_REQUEST_BYTES), bucket);
         try {
-            Message response = method.call(callerOf(context), request);
-            return S3Response.ok().header("Content-Type", "application/json").document(out -> print(response, out));
+            return json(method.call(callerOf(context), request));
         } catch (ServiceFailure e) {
             throw translate(e);
         }
+    }
+
+    /** Returns a response with the JSON form of a message. */
+    public static S3Response json(Message message) {
+        return S3Response.ok().header("Content-Type", "application/json").document(out -> print(message, out));
     }
 
     private static void print(Message response, OutputStream out) throws IOException {

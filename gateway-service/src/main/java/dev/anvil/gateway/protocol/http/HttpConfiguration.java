@@ -6,6 +6,7 @@ import dev.anvil.gateway.protocol.region.ForwardedRequestLimit;
 import dev.anvil.gateway.security.admission.Admission;
 import dev.anvil.gateway.security.admission.MinRate;
 import dev.anvil.gateway.security.admission.UserRateLimiter;
+import dev.anvil.gateway.security.admission.WatcherLimits;
 import dev.anvil.gateway.security.auth.AccessKeyResolver;
 import dev.anvil.gateway.security.auth.Caller;
 import dev.anvil.model.RegionName;
@@ -135,6 +136,21 @@ class HttpConfiguration {
                 .description("The maximum number of S3 requests and gRPC transfers at the same time")
                 .register(meters);
         return admission;
+    }
+
+    /**
+     * S3 over HTTP/2 can use half of the connections, so watchers get less than that. The shared port accepts more than
+     * four times as many busy connections as the port of S3.
+     */
+    @Bean
+    WatcherLimits watcherLimits(ConcurrencyLimits limits, SslBundles bundles, MemoryBudget memory, MeterRegistry meters) {
+        int percent = 2 + limits.unusedPercent(memory, TomcatCustomizer.ports(bundles));
+        WatcherLimits watchers = new WatcherLimits(
+                memory.openShare("watchers", MemoryArea.HEAP, percent), limits.connections() / 3, limits.connections() * 2);
+        Gauge.builder("anvil.feed.watchers", watchers, WatcherLimits::watchers)
+                .description("Requests that wait for events of a change feed")
+                .register(meters);
+        return watchers;
     }
 
     @Bean

@@ -10,6 +10,8 @@ import dev.anvil.gateway.security.accesslog.IgnoredHeaders;
 import dev.anvil.gateway.security.accesslog.RecentRequest;
 import dev.anvil.gateway.security.admission.Admission;
 import dev.anvil.gateway.security.admission.SlowTransferDetector;
+import dev.anvil.gateway.security.admission.Suspension;
+import dev.anvil.gateway.security.admission.WatcherLimits;
 import dev.anvil.gateway.security.auth.Caller;
 import dev.anvil.gateway.security.auth.Denial;
 import dev.anvil.s3.error.S3ErrorCode;
@@ -30,6 +32,9 @@ final class HttpRequestState implements AutoCloseable {
     private final long startNanos;
     private final SlowTransferDetector transfer;
     private Admission.@Nullable Place place;
+    private WatcherLimits.@Nullable Reservation watcher;
+    private long suspendedNanos;
+    private @Nullable Long suspendedSinceNanos;
     private @Nullable HttpRequestBody body;
     private @Nullable Caller caller;
     private @Nullable S3Request request;
@@ -91,6 +96,41 @@ final class HttpRequestState implements AutoCloseable {
     void awaitAdmissionAsUnverified(Admission admission) {
         leave();
         place = admission.enterUnverified(transfer);
+    }
+
+    Suspension suspension(Admission admission, Caller requester) {
+        if (!(requester instanceof Caller.User user)) {
+            return Suspension.NONE;
+        }
+        return new Suspension() {
+            @Override
+            public void suspend(WatcherLimits limits) {
+                if (watcher == null) {
+                    watcher = limits.reserveHttp(user);
+                }
+                leave();
+                countSuspension();
+                suspendedSinceNanos = System.nanoTime();
+            }
+
+            @Override
+            public void resume() {
+                countSuspension();
+                awaitAdmission(admission, user);
+            }
+        };
+    }
+
+    private void countSuspension() {
+        if (suspendedSinceNanos != null) {
+            suspendedNanos += System.nanoTime() - suspendedSinceNanos;
+            suspendedSinceNanos = null;
+        }
+    }
+
+    /** Returns how long the request has waited for events, which is not latency. */
+    long suspendedNanos() {
+        return suspendedNanos;
     }
 
     private void leave() {
@@ -270,6 +310,11 @@ final class HttpRequestState implements AutoCloseable {
     public void close() {
         if (body != null) {
             body.close();
+        }
+        if (watcher != null) {
+            countSuspension();
+            watcher.close();
+            watcher = null;
         }
         leave();
     }

@@ -54,12 +54,12 @@ final class RequestRecorder {
         long receivedBytes = state.bodyWasRead() ? Math.max(0, request.getContentLengthLong()) : 0;
         long sentBytes = TomcatInternalsValve.sentBytes(request);
         timers.computeIfAbsent(new Outcome(operation, status, errorCode), this::timer)
-                .record(nanos, TimeUnit.NANOSECONDS);
+                .record(nanos - state.suspendedNanos(), TimeUnit.NANOSECONDS);
         long nanosToFirstByte = TomcatInternalsValve.committedNanos(request).orElse(now) - state.startNanos();
         if (!state.bodyWasRead()) {
             firstByteTimers
                     .computeIfAbsent(operation, this::firstByteTimer)
-                    .record(nanosToFirstByte, TimeUnit.NANOSECONDS);
+                    .record(Math.max(0, nanosToFirstByte - state.suspendedNanos()), TimeUnit.NANOSECONDS);
         }
         traffic.count(operation, receivedBytes, sentBytes);
         ignoredHeaders.count(state.ignoredHeaders(status), state.caller().orElse(null) instanceof Caller.User);

@@ -141,7 +141,8 @@ final class S3RequestProcessor {
                 incoming.parameters(),
                 caller,
                 body,
-                signer -> state.awaitAdmission(admission, signer));
+                signer -> state.awaitAdmission(admission, signer),
+                state.suspension(admission, caller));
         return dispatcher.dispatch(context, target, state::setRequest);
     }
 

@@ -55,6 +55,7 @@ final class RegionForwarder implements RequestForwarder {
     private Optional<S3Response> forwardIfRemote(S3RequestContext context, Bucket bucket) throws IOException {
         boolean handledHere = bucket.region().equals(ownRegion)
                 || context.operation().isAnsweredInAnyRegion()
+                || context.operation().waitsForEvents()
                 || context.origin().forwarded();
         Optional<HttpHost> gateway = handledHere
                 ? Optional.empty()

@@ -91,7 +91,7 @@ public record PointInTimeBucket(BucketName name, PointInTime at) {
     void requireRead(S3Operation operation) {
         boolean reads = switch (operation) {
             case SELECT_OBJECT_CONTENT -> true;
-            case LIST_MULTIPART_UPLOADS, LIST_PARTS, GET_PART -> false;
+            case LIST_MULTIPART_UPLOADS, LIST_PARTS, GET_PART, READ_EVENTS, LISTEN_BUCKET_NOTIFICATION -> false;
             default ->
                 operation.method() == Method.GET
                         || operation.method() == Method.HEAD

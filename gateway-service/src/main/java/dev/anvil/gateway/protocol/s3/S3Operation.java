@@ -185,13 +185,16 @@ public enum S3Operation {
     TAG_RESOURCE(control(POST), BUCKET_WRITE),
     UNTAG_RESOURCE(control(DELETE), BUCKET_WRITE),
 
+    // The change feed, and MinIO's extension that reads it.
+    READ_EVENTS(bucket(GET, "anvil-events"), OperationPermission.listing("ListBucket")),
+    LISTEN_BUCKET_NOTIFICATION(bucket(GET, "events"), OperationPermission.listing("ListBucket")),
+
     // Other operations. ListenNotification is an extension of MinIO, whose requests would otherwise be treated as
     // listings.
-    LISTEN_NOTIFICATION(bucket(GET, "events"), BUCKET_READ),
     LISTEN_ACCOUNT_NOTIFICATION(
             "ListenNotification",
             new Route(GET, ResourceLevel.ACCOUNT, List.of("events"), Map.of(), List.of()),
-            OperationPermission.of(BUCKET_LIST, "ListAllMyBuckets")),
+            OperationPermission.of(BUCKET_READ, "ListenNotification")),
     CREATE_SESSION(bucket(GET, "session"), BUCKET_READ),
     BUCKET_HISTORY(bucket(POST, "anvil-history"), OperationPermission.history()),
     ACCOUNT_HISTORY(
@@ -264,6 +267,11 @@ public enum S3Operation {
     /** Returns whether any region can answer the request. */
     public boolean isAnsweredInAnyRegion() {
         return this == GET_BUCKET_LOCATION || this == PREFLIGHT_BUCKET || this == PREFLIGHT_OBJECT;
+    }
+
+    /** Such requests are not forwarded to another region, because they would keep a place while they wait. */
+    public boolean waitsForEvents() {
+        return this == READ_EVENTS || this == LISTEN_BUCKET_NOTIFICATION;
     }
 
     /** Returns whether the response is a listing, whose contents depend on parameters. */

@@ -1,6 +1,7 @@
 package dev.anvil.gateway.protocol.s3;
 
 import dev.anvil.gateway.operation.body.RequestBody;
+import dev.anvil.gateway.security.admission.Suspension;
 import dev.anvil.gateway.security.auth.Caller;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
@@ -24,7 +25,8 @@ public record S3RequestContext(
         QueryParameters parameters,
         Caller caller,
         RequestBody body,
-        Consumer<Caller> admitAs) {
+        Consumer<Caller> admitAs,
+        Suspension suspension) {
     /** For requests whose caller is known from the start. */
     public S3RequestContext(
             String requestId,
@@ -35,12 +37,12 @@ public record S3RequestContext(
             QueryParameters parameters,
             Caller caller,
             RequestBody body) {
-        this(requestId, received, operation, origin, headers, parameters, caller, body, _ -> {});
+        this(requestId, received, operation, origin, headers, parameters, caller, body, _ -> {}, Suspension.NONE);
     }
 
     public S3RequestContext withHeaders(RequestHeaders replacement) {
         return new S3RequestContext(
-                requestId, received, operation, origin, replacement, parameters, caller, body, admitAs);
+                requestId, received, operation, origin, replacement, parameters, caller, body, admitAs, suspension);
     }
 
     public Optional<String> header(String name) {

@@ -13,7 +13,7 @@ public final class ServiceFailureConverter {
     public static S3ErrorException translate(ServiceFailure failure) {
         S3ErrorCode code = codeOf(failure.refusal(), failure.kind());
         return switch (code) {
-            case INVALID_ARGUMENT, INVALID_REQUEST, INVALID_BUCKET_STATE, QUOTA_EXCEEDED ->
+            case INVALID_ARGUMENT, INVALID_REQUEST, INVALID_BUCKET_STATE, QUOTA_EXCEEDED, CURSOR_EXPIRED ->
                 new S3ErrorException(code, failure.message(), failure);
             case SERVICE_UNAVAILABLE -> new S3ErrorException(code, unavailable(failure), failure);
             // The messages of other failures are for operators and may contain internal names.
@@ -62,7 +62,8 @@ public final class ServiceFailureConverter {
             case QUOTA_EXCEEDED -> S3ErrorCode.QUOTA_EXCEEDED;
             case ACCESS_DENIED, OBJECT_LOCKED -> S3ErrorCode.ACCESS_DENIED;
 
-            case INVALID_ARGUMENT, BORN_IN_FUTURE, CURSOR_EXPIRED -> S3ErrorCode.INVALID_ARGUMENT;
+            case INVALID_ARGUMENT, BORN_IN_FUTURE -> S3ErrorCode.INVALID_ARGUMENT;
+            case CURSOR_EXPIRED -> S3ErrorCode.CURSOR_EXPIRED;
             case STORAGE_FULL -> S3ErrorCode.INSUFFICIENT_STORAGE;
             case OBJECT_LOST -> S3ErrorCode.OBJECT_LOST;
             // The upload took so long that its shards are too old. A new upload succeeds.

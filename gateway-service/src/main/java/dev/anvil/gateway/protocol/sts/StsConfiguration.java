@@ -25,7 +25,7 @@ class StsConfiguration {
         return new SessionTokenCodec(
                 LiveSecrets.keys(secrets, LiveSecrets::tokens, secret -> secret, settings.secrets()),
                 clock,
-                memory.openShare("sessions", MemoryArea.HEAP, 3));
+                memory.openShare("sessions", MemoryArea.HEAP, 2));
     }
 
     @Bean

@@ -9,6 +9,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -144,5 +145,15 @@ public final class GrpcCallMemoryLimiter {
         Call call = KEY.get();
         // Calls of the same process do not pass through the port.
         return call == null || call.moveToVerified();
+    }
+
+    /** Moves the current call to another account, in which the function reserves its bytes. */
+    public static <T> T moveTo(LongFunction<T> reserve) {
+        Call call = KEY.get();
+        T reservation = reserve.apply(call == null ? CALL_BYTES : call.bytes);
+        if (call != null) {
+            call.close();
+        }
+        return reservation;
     }
 }

@@ -24,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -102,6 +103,17 @@ public final class AccessKeyResolver implements AccessKeyLookup<Caller.User> {
             throw new S3ErrorException(S3ErrorCode.INVALID_TOKEN);
         }
         return new AccessKey<>(credential.secrets(), ownerOf(credential), secret -> ownerOf(credential, secret));
+    }
+
+    /** Returns a caller with its present permissions. Fails if its access key, its secret or its session has ended. */
+    public Caller.User findAgain(Caller.User caller, @Nullable String token) {
+        AccessKey<Caller.User> key = find(caller.accessKeyId(), token);
+        return key.secrets().stream()
+                .map(key.signer())
+                .filter(user -> user.id().equals(caller.id()) && Objects.equals(user.secret(), caller.secret()))
+                .findFirst()
+                .orElseThrow(() -> new S3ErrorException(
+                        S3ErrorCode.ACCESS_DENIED, "The secret that has signed this request was replaced."));
     }
 
     /** Returns the user that owns a permanent access key. */

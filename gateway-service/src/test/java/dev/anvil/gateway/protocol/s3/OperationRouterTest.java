@@ -33,7 +33,8 @@ class OperationRouterTest {
                     GET    | /b?versions                          | LIST_OBJECT_VERSIONS
                     GET    | /b?uploads                           | LIST_MULTIPART_UPLOADS
                     GET    | /b?location                          | GET_BUCKET_LOCATION
-                    GET    | /b?events=s3:ObjectCreated:*&prefix= | LISTEN_NOTIFICATION
+                    GET    | /b?events=s3:ObjectCreated:*&prefix= | LISTEN_BUCKET_NOTIFICATION
+                    GET    | /b?anvil-events&wait=20              | READ_EVENTS
                     GET    | /?events=b&events=a&prefix=          | LISTEN_ACCOUNT_NOTIFICATION
                     POST   | /b?delete                            | DELETE_OBJECTS
                     POST   | /b                                   | POST_OBJECT

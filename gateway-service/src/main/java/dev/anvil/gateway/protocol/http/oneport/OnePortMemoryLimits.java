@@ -22,9 +22,9 @@ record OnePortMemoryLimits(
         MemoryAccount unreadResponses) {
     static OnePortMemoryLimits open(MemoryBudget memory) {
         return new OnePortMemoryLimits(
-                memory.openShare("grpc-connections", MemoryArea.HEAP, 5),
+                memory.openShare("grpc-connections", MemoryArea.HEAP, 4),
                 new GrpcCallMemoryLimiter(
-                        memory.openShare("grpc-calls", MemoryArea.HEAP, 3),
+                        memory.openShare("grpc-calls", MemoryArea.HEAP, 2),
                         memory.openShare("grpc-calls-without-token", MemoryArea.HEAP, 1)),
                 memory.openShare("incomplete-grpc-requests", MemoryArea.DIRECT, 6),
                 memory.openShare("unsent-http2-requests", MemoryArea.DIRECT, 10),

@@ -1,0 +1,178 @@
+package dev.anvil.gateway.protocol.feed;
+
+import dev.anvil.api.v1.ReadEventsRequest;
+import dev.anvil.catalogue.feed.FeedCursor;
+import dev.anvil.catalogue.feed.FeedEvent;
+import dev.anvil.catalogue.feed.FeedPage;
+import dev.anvil.gateway.background.event.EventRecordWriter;
+import dev.anvil.gateway.protocol.s3.S3Operation;
+import dev.anvil.gateway.protocol.s3.S3OperationHandler;
+import dev.anvil.gateway.protocol.s3.S3OperationProvider;
+import dev.anvil.gateway.protocol.s3.S3Request;
+import dev.anvil.gateway.protocol.s3.S3Response;
+import dev.anvil.gateway.security.admission.Suspension;
+import dev.anvil.gateway.security.admission.WatcherLimits;
+import dev.anvil.model.RegionName;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import dev.anvil.s3.http.QueryParameters;
+import io.github.resilience4j.retry.Retry;
+import io.github.resilience4j.retry.RetryConfig;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * MinIO's ListenBucketNotification, which {@code mc watch} and {@code mc mirror --watch} use: an endless response with
+ * a line of JSON for each event. Its clients have no cursor, so the response outlasts a short outage of the catalogue.
+ * Otherwise it ends with a broken connection, because clients reconnect silently after a regular end.
+ */
+@Component
+final class ListenOperation implements S3OperationProvider {
+    /** Proxies keep the connection open, and the gateway notices that a client has gone. */
+    private static final int PING_SECONDS = 10;
+
+    private static final int MAX_PARAMETERS = 64;
+    private static final int MAX_ATTEMPTS = 60;
+    private static final Duration RETRY_PAUSE = Duration.ofSeconds(2);
+
+    /** Clients also ask for events that Anvil never causes, such as reads. */
+    private static final Pattern EVENT_NAME = Pattern.compile(
+            "s3:(Object(Created|Removed|Accessed|Restore|Transition)|Bucket(Created|Removed)|Replication|Scanner):(\\w+|\\*)");
+
+    private final FeedHttpApi feeds;
+    private final WatcherLimits limits;
+    private final EventRecordWriter records;
+    private final Retry duringOutage;
+
+    ListenOperation(FeedHttpApi feeds, SharedPolls polls, WatcherLimits limits, RegionName region) {
+        this.feeds = feeds;
+        this.limits = limits;
+        this.records = new EventRecordWriter(region);
+        this.duringOutage = Retry.of(
+                "listen",
+                RetryConfig.custom()
+                        .maxAttempts(MAX_ATTEMPTS)
+                        .waitDuration(RETRY_PAUSE)
+                        .retryOnException(failure -> failure instanceof S3ErrorException error
+                                && error.code().status() == S3ErrorCode.SERVICE_UNAVAILABLE.status()
+                                && !polls.isStopping())
+                        .build());
+    }
+
+    @Override
+    public List<S3OperationHandler> handlers() {
+        return List.of(S3OperationHandler.onBucket(S3Operation.LISTEN_BUCKET_NOTIFICATION, this::serve));
+    }
+
+    private S3Response serve(S3Request.OfBucket request) {
+        FeedHttpApi.requireSigV4Header(request.context());
+        validate(request.context().parameters());
+        return S3Response.ok()
+                .header("Content-Type", "text/event-stream")
+                .header("Cache-Control", "no-store")
+                .header("X-Accel-Buffering", "no")
+                .stream(S3Response.UNKNOWN_LENGTH, out -> follow(request, out));
+    }
+
+    private static void validate(QueryParameters parameters) {
+        if (parameters.all().size() > MAX_PARAMETERS) {
+            throw S3ErrorException.invalidArgument("The limit is " + MAX_PARAMETERS + " parameters.", "events");
+        }
+        for (String name : parameters.values("events")) {
+            if (!EVENT_NAME.matcher(name).matches()) {
+                throw S3ErrorException.invalidArgument(
+                        "The event is unknown. Please use s3:ObjectCreated:* or s3:ObjectRemoved:*.", "events", name);
+            }
+        }
+    }
+
+    private void follow(S3Request.OfBucket request, OutputStream out) throws IOException {
+        FeedCursor cursor = begin(request, out);
+        while (true) {
+            FeedCursor from = cursor;
+            cursor = duringOutage.executeSupplier(() -> next(request, from, out));
+        }
+    }
+
+    /** Sends nothing before the request counts as a watcher, so that each refusal is an ordinary error response. */
+    private FeedCursor begin(S3Request.OfBucket request, OutputStream out) throws IOException {
+        FeedPage page = feeds.read(request, ReadEventsRequest.newBuilder().setLimit(1));
+        request.context().suspension().suspend(limits);
+        return send(request, page, out);
+    }
+
+    /** The request has no place before and after this, and therefore none between two attempts. */
+    private FeedCursor next(S3Request.OfBucket request, FeedCursor cursor, OutputStream out) {
+        Suspension suspension = request.context().suspension();
+        try {
+            // Clients without this parameter would take an empty list for an event.
+            String ping = request.context().parameters().contains("ping") ? "{\"Records\":[]}\n" : " ";
+            out.write(ping.getBytes(StandardCharsets.UTF_8));
+            out.flush();
+            suspension.resume();
+            var options = ReadEventsRequest.newBuilder().setCursor(cursor.toString()).setWaitSeconds(PING_SECONDS);
+            return send(request, feeds.read(request, options), out);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } finally {
+            suspension.suspend(limits);
+        }
+    }
+
+    private FeedCursor send(S3Request.OfBucket request, FeedPage page, OutputStream out) throws IOException {
+        List<String> wanted = request.context().parameters().values("events");
+        String suffix = request.context().parameter("suffix").orElse("");
+        for (FeedEvent stored : page.events()) {
+            FeedEvent event = ofCurrentObject(stored);
+            if (event == null || !event.key().value().endsWith(suffix)) {
+                continue;
+            }
+            String name = nameOf(event);
+            if (wanted.contains(name) || wanted.contains(name.substring(0, name.lastIndexOf(':')) + ":*")) {
+                ObjectNode entry = records.record(request.bucket().name().value(), event, "Config");
+                entry.put("eventName", name);
+                // A mirror copies this many bytes, also after a change of tags.
+                entry.withObject("/s3/object").put("size", event.version().size());
+                out.write(("{\"Records\":[" + entry + "]}\n").getBytes(StandardCharsets.UTF_8));
+            }
+        }
+        return page.cursor();
+    }
+
+    /**
+     * Returns what the event means for the current object, or null if it concerns only an older version. A mirror
+     * ignores version ids, and would delete its copy when any version is deleted.
+     */
+    private static @Nullable FeedEvent ofCurrentObject(FeedEvent event) {
+        FeedEvent.Version current = event.current();
+        if (event.type() != FeedEvent.Type.DELETE && event.type() != FeedEvent.Type.DELETE_MARKER) {
+            return current != null && current.id().equals(event.version().id()) ? event : null;
+        }
+        if (current == null) {
+            return event;
+        }
+        // The deletion may have uncovered this version, which an expiry never does.
+        return event.cause() == FeedEvent.Cause.LIFECYCLE
+                ? null
+                : new FeedEvent(event.cursor(), FeedEvent.Type.PUT, event.cause(), event.key(), current, current, event.time(), event.author());
+    }
+
+    /** MinIO's clients know neither S3's names for tags nor those for an expiry. */
+    private static String nameOf(FeedEvent event) {
+        return switch (event.type()) {
+            case DELETE -> "s3:ObjectRemoved:Delete";
+            case DELETE_MARKER -> "s3:ObjectRemoved:DeleteMarkerCreated";
+            case PUT_TAGS -> "s3:ObjectCreated:PutTagging";
+            case DELETE_TAGS -> "s3:ObjectCreated:DeleteTagging";
+            default -> "s3:" + event.s3Name();
+        };
+    }
+}

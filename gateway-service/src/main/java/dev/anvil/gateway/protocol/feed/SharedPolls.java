@@ -1,0 +1,256 @@
+package dev.anvil.gateway.protocol.feed;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import dev.anvil.catalogue.feed.FeedCatalogue;
+import dev.anvil.catalogue.feed.FeedCursor;
+import dev.anvil.catalogue.feed.FeedEvent;
+import dev.anvil.catalogue.feed.FeedPage;
+import dev.anvil.gateway.security.admission.WatcherLimits;
+import dev.anvil.gateway.security.auth.Caller;
+import dev.anvil.model.BucketId;
+import dev.anvil.runtime.failure.RefusalReason;
+import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.runtime.memory.MemoryArea;
+import dev.anvil.runtime.memory.MemoryBudget;
+import dev.anvil.s3.error.S3ErrorCode;
+import dev.anvil.s3.error.S3ErrorException;
+import io.grpc.Context;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.stereotype.Component;
+
+/**
+ * Keeps one long poll to the catalogue for each bucket that has watchers, however many they are.
+ *
+ * <p>A page wakes only the watchers whose prefix it concerns. The others sleep on while their cursor moves with that of
+ * the poll. Pages are cached for some seconds, so that the woken watchers do not ask the catalogue either.
+ */
+@Component
+final class SharedPolls implements ApplicationListener<ContextClosedEvent> {
+    /** Small, because the polls of many buckets can return at the same time. */
+    private static final int PAGE_EVENTS = 100;
+
+    /** An event with its versions and its author, but without the characters of its key. */
+    private static final int EVENT_BYTES = 1 << 10;
+
+    private static final Duration PAGE_LIFETIME = Duration.ofSeconds(10);
+
+    /** Lets the events of a busy bucket collect in pages. */
+    private static final Duration PAUSE = Duration.ofMillis(100);
+
+    private record Start(BucketId bucket, FeedCursor cursor) {}
+
+    private final FeedCatalogue catalogue;
+    private final WatcherLimits limits;
+    private final Cache<Start, FeedPage> pages;
+    private final Map<BucketId, Poll> polls = new ConcurrentHashMap<>();
+    private volatile boolean stopping;
+
+    SharedPolls(FeedCatalogue catalogue, WatcherLimits limits, MemoryBudget memory) {
+        this.catalogue = catalogue;
+        this.limits = limits;
+        this.pages = memory.openShare("feed-pages", MemoryArea.HEAP, 1)
+                .cache((_, page) -> bytesOf(page), options -> options.expireAfterWrite(PAGE_LIFETIME));
+    }
+
+    private static int bytesOf(FeedPage page) {
+        return page.events().stream()
+                .mapToInt(event -> EVENT_BYTES + 2 * event.key().value().length())
+                .sum();
+    }
+
+    /** Like {@link FeedCatalogue#read} without a wait, but the result may lack the very latest events. */
+    FeedPage read(BucketId bucket, FeedCursor cursor, String prefix, int limit) {
+        Poll poll = polls.get(bucket);
+        FeedPage end = poll == null ? null : poll.end;
+        if (end != null && end.cursor().equals(cursor)) {
+            return end;
+        }
+        FeedPage page = pages.getIfPresent(new Start(bucket, cursor));
+        if (page == null) {
+            return catalogue.read(bucket, cursor, prefix, limit, Duration.ZERO);
+        }
+        List<FeedEvent> events = new ArrayList<>();
+        while (true) {
+            for (FeedEvent event : page.events()) {
+                if (event.key().value().startsWith(prefix)) {
+                    if (events.size() == limit) {
+                        return new FeedPage(events, events.getLast().cursor(), true, page.completeSince());
+                    }
+                    events.add(event);
+                }
+            }
+            FeedPage next = pages.getIfPresent(new Start(bucket, page.cursor()));
+            if (next == null) {
+                return new FeedPage(events, page.cursor(), page.more(), page.completeSince());
+            }
+            page = next;
+        }
+    }
+
+    /**
+     * Waits until an event with the prefix may follow, the time is over, or the gRPC call is cancelled.
+     *
+     * @param empty a page without events that {@link #read} has just returned
+     * @return a page without events, whose cursor has passed only events with other prefixes
+     */
+    FeedPage await(Caller.User user, BucketId bucket, FeedPage empty, String prefix, Duration timeout) {
+        Waiter waiter = new Waiter(prefix, empty);
+        Poll poll = polls.compute(bucket, (_, running) -> {
+            Poll joined = running == null ? new Poll(bucket, empty, limits.reservePoll(user)) : running;
+            joined.add(waiter);
+            return joined;
+        });
+        poll.startOnce();
+        Context.CancellationListener cancellation = _ -> waiter.woken.countDown();
+        Context.current().addListener(cancellation, Runnable::run);
+        try {
+            if (!stopping) {
+                var _ = waiter.woken.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw ServiceFailure.unavailable("the wait for events was interrupted", e);
+        } finally {
+            Context.current().removeListener(cancellation);
+            poll.remove(waiter);
+        }
+        if (stopping) {
+            throw new S3ErrorException(S3ErrorCode.SLOW_DOWN, "This gateway is stopping. Please try again.");
+        }
+        if (waiter.failure != null) {
+            throw waiter.failure;
+        }
+        return waiter.reached;
+    }
+
+    boolean isStopping() {
+        return stopping;
+    }
+
+    /** The servers would otherwise wait for the watchers before they stop. */
+    @Override
+    public void onApplicationEvent(ContextClosedEvent event) {
+        stopping = true;
+        polls.values().forEach(poll -> poll.wakeAll(null));
+    }
+
+    /** Its poll guards the fields until the waiter is removed. */
+    private static final class Waiter {
+        private final String prefix;
+        private final CountDownLatch woken = new CountDownLatch(1);
+        private FeedPage reached;
+        private @Nullable RuntimeException failure;
+
+        Waiter(String prefix, FeedPage reached) {
+            this.prefix = prefix;
+            this.reached = reached;
+        }
+
+        boolean isBefore(FeedPage page) {
+            return reached.cursor().position() < page.cursor().position();
+        }
+    }
+
+    private final class Poll {
+        private final BucketId bucket;
+        private final WatcherLimits.Reservation memory;
+        private final Set<Waiter> waiters = new HashSet<>();
+        private final AtomicBoolean started = new AtomicBoolean();
+
+        /** An empty page with the cursor from which the poll reads. No waiter is before it. */
+        private volatile FeedPage end;
+
+        Poll(BucketId bucket, FeedPage end, WatcherLimits.Reservation memory) {
+            this.bucket = bucket;
+            this.end = end;
+            this.memory = memory;
+        }
+
+        synchronized void add(Waiter waiter) {
+            if (waiter.isBefore(end)) {
+                waiter.woken.countDown();
+            } else {
+                waiters.add(waiter);
+            }
+        }
+
+        synchronized void remove(Waiter waiter) {
+            waiters.remove(waiter);
+        }
+
+        synchronized boolean hasWaiters() {
+            return !waiters.isEmpty();
+        }
+
+        void startOnce() {
+            if (started.compareAndSet(false, true)) {
+                Thread.ofVirtual().name("feed-poll").start(this::run);
+            }
+        }
+
+        private void run() {
+            RuntimeException failure = null;
+            try {
+                while (polls.computeIfPresent(bucket, (_, poll) -> hasWaiters() ? poll : null) != null) {
+                    if (!advance(catalogue.read(bucket, end.cursor(), "", PAGE_EVENTS, FeedCatalogue.MAX_WAIT))) {
+                        LockSupport.parkNanos(PAUSE.toNanos());
+                    }
+                }
+            } catch (RuntimeException e) {
+                // A waiter may have a later cursor, so each finds out by itself whether its own has expired.
+                failure = e instanceof ServiceFailure refusal && refusal.is(RefusalReason.CURSOR_EXPIRED) ? null : e;
+            } finally {
+                polls.remove(bucket, this);
+                memory.close();
+                wakeAll(failure);
+            }
+        }
+
+        /** Returns whether further events exist already. */
+        private synchronized boolean advance(FeedPage page) {
+            NavigableSet<String> keys = new TreeSet<>();
+            page.events().forEach(event -> keys.add(event.key().value()));
+            if (!keys.isEmpty()) {
+                pages.put(new Start(bucket, end.cursor()), page);
+            }
+            end = new FeedPage(List.of(), page.cursor(), false, page.completeSince());
+            for (Iterator<Waiter> all = waiters.iterator(); all.hasNext(); ) {
+                Waiter waiter = all.next();
+                if (waiter.isBefore(page)) {
+                    String key = keys.ceiling(waiter.prefix);
+                    if (key != null && key.startsWith(waiter.prefix)) {
+                        all.remove();
+                        waiter.woken.countDown();
+                    } else {
+                        waiter.reached = end;
+                    }
+                }
+            }
+            return page.more();
+        }
+
+        synchronized void wakeAll(@Nullable RuntimeException failure) {
+            for (Waiter waiter : waiters) {
+                waiter.failure = failure;
+                waiter.woken.countDown();
+            }
+            waiters.clear();
+        }
+    }
+}
