@@ -10,6 +10,19 @@ field() {
   sed -n 's/.*"'"$1"'": *"\([^"]*\)".*/\1/p'
 }
 
+# eventually COMMAND...: repeats the command until it succeeds.
+eventually() {
+  local end=$((SECONDS + 60))
+  until "$@"; do
+    ((SECONDS < end)) || fail "It did not succeed within a minute: $*"
+    sleep 0.2
+  done
+}
+
+has_two_watchers() {
+  mc admin prometheus metrics myanvil | grep '^anvil_feed_watchers.* 2'
+}
+
 . alias.sh
 
 # Objects
@@ -81,10 +94,34 @@ for version in v2 v3; do
 done
 refused 403 mc admin prometheus metrics mary
 
+# Watching
+mc mb --with-versioning myanvil/inbox
+mc cp cover.jpg myanvil/inbox/earlier
+mkdir inbox
+trap 'jobs -p | xargs -r kill' EXIT
+. watch.sh
+eventually has_two_watchers
+eventually cmp cover.jpg inbox/earlier
+name='new/a b+ü.txt'
+echo first | mc pipe "myanvil/inbox/$name"
+eventually grep -q first "inbox/$name"
+echo the second | mc pipe "myanvil/inbox/$name"
+eventually grep -q 'the second' "inbox/$name"
+mc rm --version-id "$(mc --json stat "myanvil/inbox/$name" | field versionID)" "myanvil/inbox/$name"
+eventually grep -q first "inbox/$name"
+mc tag set myanvil/inbox/earlier kind=cover
+mc rm "myanvil/inbox/$name"
+eventually test ! -e "inbox/$name"
+eventually grep -q "s3:ObjectRemoved:DeleteMarkerCreated .*/inbox/$name" changes.log
+grep -q 's3:ObjectCreated:PutTagging .*/inbox/earlier' changes.log
+eventually cmp cover.jpg inbox/earlier
+jobs -p | xargs kill
+trap - EXIT
+wait
+mc rb --force myanvil/inbox
+
 # What is not supported says so.
-for target in myanvil myanvil/albums; do
-  [[ $(timeout 60 mc watch $target 2>&1) = *'not supported'* ]] || fail "mc watch $target did not say that it is not supported"
-done
+[[ $(timeout 60 mc watch myanvil 2>&1) = *'not supported'* ]] || fail 'mc watch did not say that an alias is not supported'
 refused '--event put,delete' mc event add myanvil/albums arn:minio:sqs::shop:webhook
 refused 'Anvil does not support' mc admin trace myanvil
 refused 'Anvil does not support' mc admin cluster bucket export myanvil

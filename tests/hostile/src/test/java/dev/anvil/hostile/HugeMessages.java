@@ -36,6 +36,7 @@ final class HugeMessages implements Attack {
             "grpc.health.v1.Health/Watch",
             "anvil.v1.BucketService/CreateBucket",
             "anvil.v1.RequestService/ListRequests",
+            "anvil.v1.FeedService/ReadEvents",
             "anvil.v1.HistoryService/Restore",
             "anvil.v1.ObjectService/CompleteUpload",
             "anvil.admin.v1.AdminService/ListNodes",

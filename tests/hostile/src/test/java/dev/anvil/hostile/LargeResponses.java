@@ -43,6 +43,7 @@ final class LargeResponses implements Attack {
             execute(List.of(put("/" + BUCKET)));
             execute(List.of(history(BUCKET, "CreateSnapshot", "{\"name\":\"empty\"}")));
             execute(List.of(history(BUCKET, "CreateBranch", "{\"branch\":\"" + BRANCH + "\"}")));
+            execute(List.of(events()));
             fill(BUCKET, KEYS);
             fill(BRANCH, CONFLICTS);
             for (int i = 0; i < MERGES; i++) {
@@ -62,11 +63,16 @@ final class LargeResponses implements Attack {
     }
 
     private String request(SplittableRandom random) {
-        return switch (random.nextInt(4)) {
+        return switch (random.nextInt(5)) {
             case 0 -> target.credentials().head("GET", "/" + BUCKET, "list-type=2", Map.of());
             case 1 -> history(BUCKET, "Diff", "{\"at\":\"empty\"}");
+            case 2 -> events();
             default -> history(BUCKET, "GetHistory", "{}");
         };
+    }
+
+    private String events() {
+        return target.credentials().head("GET", "/" + BUCKET, "anvil-events&since=2000-01-01T00%3A00%3A00Z", Map.of());
     }
 
     private byte[] callsWithoutWindow() throws IOException {

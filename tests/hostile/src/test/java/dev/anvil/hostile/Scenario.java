@@ -191,12 +191,20 @@ enum Scenario {
             "http WebsiteRequestProcessor"),
     LARGE_RESPONSES(
             SIGNED_IN,
-            "listings, differences and histories with the longest keys, which the client does not read",
+            "listings, differences, events and histories with the longest keys, which the client does not read",
             (target, _) -> new LargeResponses(target),
             "s3 List*",
+            "s3 ReadEvents",
             "s3 *History",
             "grpc anvil.v1.HistoryService",
             "grpc anvil.v1.ObjectService"),
+    IDLE_WATCHERS(
+            SIGNED_IN,
+            "requests that wait for events, and streams of events that the client does not read",
+            (target, _) -> new IdleWatchers(target),
+            "s3 ReadEvents",
+            "s3 ListenBucketNotification",
+            "grpc anvil.v1.FeedService"),
 
     // What remains in caches and queues after the request.
     LARGE_SETTINGS(SIGNED_IN, "cached settings of buckets", LargeSettings::new, "s3 PutBucket*", "s3 PutObjectLock*"),

@@ -121,7 +121,7 @@ final class SharedPolls implements ApplicationListener<ContextClosedEvent> {
         Context.current().addListener(cancellation, Runnable::run);
         try {
             if (!stopping) {
-                var _ = waiter.woken.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
+                var _ = waiter.woken.await((waiter.late ? PAUSE : timeout).toNanos(), TimeUnit.NANOSECONDS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -157,6 +157,9 @@ final class SharedPolls implements ApplicationListener<ContextClosedEvent> {
         private FeedPage reached;
         private @Nullable RuntimeException failure;
 
+        /** The poll has passed its cursor, so it must read again. */
+        private boolean late;
+
         Waiter(String prefix, FeedPage reached) {
             this.prefix = prefix;
             this.reached = reached;
@@ -183,9 +186,8 @@ final class SharedPolls implements ApplicationListener<ContextClosedEvent> {
         }
 
         synchronized void add(Waiter waiter) {
-            if (waiter.isBefore(end)) {
-                waiter.woken.countDown();
-            } else {
+            waiter.late = waiter.isBefore(end);
+            if (!waiter.late) {
                 waiters.add(waiter);
             }
         }
