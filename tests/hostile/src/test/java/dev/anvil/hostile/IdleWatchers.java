@@ -37,15 +37,17 @@ record IdleWatchers(Target target) implements Attack {
 
     private void call(Deadline deadline) {
         List<GatewayConnection> connections = new ArrayList<>();
+        List<Future<EventPage>> calls = new ArrayList<>();
         while (!deadline.hasPassed()) {
             if (connections.size() < CONNECTIONS) {
                 connections.add(target.connect());
                 for (int i = 0; i < CALLS; i++) {
-                    var _ = watch(connections.getLast(), ReadEventsRequest.newBuilder().setBucket(Target.PUBLIC_BUCKET));
+                    calls.add(watch(connections.getLast(), ReadEventsRequest.newBuilder().setBucket(Target.PUBLIC_BUCKET)));
                 }
             }
             deadline.pause(STEP);
         }
+        calls.forEach(call -> call.cancel(true));
         connections.forEach(GatewayConnection::close);
     }
 

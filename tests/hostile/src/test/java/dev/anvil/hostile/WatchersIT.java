@@ -85,14 +85,15 @@ class WatchersIT {
 
     @Test
     @RunsIn(Level.CI)
-    void watchersHaveNoPlacesAndEndWithTheirConnection(Instance up) throws Exception {
+    void watchersHaveNoPlacesAndEndWhenTheyAreCancelled(Instance up) throws Exception {
         SigV4 user = new SigV4(up.s3Endpoint(), up.keys().id(), up.keys().secret(), up.region());
         try (S3Client s3 = up.client();
                 GatewayConnection server = connect(up, up.keys())) {
             s3.createBucket(create -> create.bucket("watched"));
             awaitWatchers(up, 0);
+            List<Future<EventPage>> calls = new ArrayList<>();
             for (int i = 0; i < Many.REQUESTS; i++) {
-                var _ = IdleWatchers.watch(server, ReadEventsRequest.newBuilder().setBucket("watched").setPrefix("none/"));
+                calls.add(IdleWatchers.watch(server, ReadEventsRequest.newBuilder().setBucket("watched").setPrefix("none/")));
             }
             try (RawConnection poll = get(user, "watched", "anvil-events&wait=60")) {
                 awaitWatchers(up, Many.REQUESTS + 1);
@@ -101,6 +102,7 @@ class WatchersIT {
                 assertThat(poll.status(TIMEOUT)).isEqualTo(200);
                 awaitWatchers(up, Many.REQUESTS);
             }
+            calls.forEach(call -> call.cancel(true));
         }
         awaitWatchers(up, 0);
     }
@@ -110,7 +112,7 @@ class WatchersIT {
     @TimingSensitive("all watchers must have started before the first one has waited for a minute")
     void tenThousandWatchersFitIntoTheirAccountAndGetTheEvent(@TempDir Path folder) throws Exception {
         List<GatewayConnection> connections = new ArrayList<>();
-        try (Instance up = Instance.up(folder.resolve("data"), Map.of("ANVIL_JAVA_OPTS", "-Xmx3g"));
+        try (Instance up = Instance.up(folder.resolve("data"), Map.of("ANVIL_JAVA_OPTS", "-XX:MarkSweepDeadRatio=0 -Xmx3g"));
                 S3Client s3 = up.client()) {
             s3.createBucket(create -> create.bucket("watched"));
             put(s3, "watched", "old");

@@ -139,8 +139,6 @@ final class ListenOperation implements S3OperationProvider {
             if (wanted.contains(name) || wanted.contains(name.substring(0, name.lastIndexOf(':')) + ":*")) {
                 ObjectNode entry = records.record(request.bucket().name().value(), event, "Config");
                 entry.put("eventName", name);
-                // A mirror copies this many bytes, also after a change of tags.
-                entry.withObject("/s3/object").put("size", event.version().size());
                 out.write(("{\"Records\":[" + entry + "]}\n").getBytes(StandardCharsets.UTF_8));
             }
         }
