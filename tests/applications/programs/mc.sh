@@ -95,30 +95,30 @@ done
 refused 403 mc admin prometheus metrics mary
 
 # Watching
-mc mb --with-versioning myanvil/inbox
-mc cp cover.jpg myanvil/inbox/earlier
-mkdir inbox
+mc mb --with-versioning myanvil/arrivals
+mc cp cover.jpg myanvil/arrivals/earlier
+mkdir arrivals
 trap 'jobs -p | xargs -r kill' EXIT
 . watch.sh
 eventually has_two_watchers
-eventually cmp cover.jpg inbox/earlier
+eventually cmp cover.jpg arrivals/earlier
 name='new/a b+ü.txt'
-echo first | mc pipe "myanvil/inbox/$name"
-eventually grep -q first "inbox/$name"
-echo the second | mc pipe "myanvil/inbox/$name"
-eventually grep -q 'the second' "inbox/$name"
-mc rm --version-id "$(mc --json stat "myanvil/inbox/$name" | field versionID)" "myanvil/inbox/$name"
-eventually grep -q first "inbox/$name"
-mc tag set myanvil/inbox/earlier kind=cover
-mc rm "myanvil/inbox/$name"
-eventually test ! -e "inbox/$name"
-eventually grep -q "s3:ObjectRemoved:DeleteMarkerCreated .*/inbox/$name" changes.log
-grep -q 's3:ObjectCreated:PutTagging .*/inbox/earlier' changes.log
-eventually cmp cover.jpg inbox/earlier
+echo first | mc pipe "myanvil/arrivals/$name"
+eventually grep -q first "arrivals/$name"
+echo the second | mc pipe "myanvil/arrivals/$name"
+eventually grep -q 'the second' "arrivals/$name"
+mc rm --version-id "$(mc --json stat "myanvil/arrivals/$name" | field versionID)" "myanvil/arrivals/$name"
+eventually grep -q first "arrivals/$name"
+mc tag set myanvil/arrivals/earlier kind=cover
+mc rm "myanvil/arrivals/$name"
+eventually test ! -e "arrivals/$name"
+eventually grep -q "s3:ObjectRemoved:DeleteMarkerCreated .*/arrivals/$name" changes.log
+grep -q 's3:ObjectCreated:PutTagging .*/arrivals/earlier' changes.log
+eventually cmp cover.jpg arrivals/earlier
 jobs -p | xargs kill
 trap - EXIT
 wait
-mc rb --force myanvil/inbox
+mc rb --force myanvil/arrivals
 
 # What is not supported says so.
 [[ $(timeout 60 mc watch myanvil 2>&1) = *'not supported'* ]] || fail 'mc watch did not say that an alias is not supported'
