@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
-import dev.anvil.admin.v1.App;
-import dev.anvil.admin.v1.DeleteAppRequest;
+import dev.anvil.admin.v1.DeleteUserRequest;
 import dev.anvil.admin.v1.IamBatchRequest;
 import dev.anvil.admin.v1.IamBatchRequest.Action;
 import dev.anvil.admin.v1.LookUpBucketRequest;
@@ -13,6 +12,7 @@ import dev.anvil.admin.v1.PutSettingRequest;
 import dev.anvil.admin.v1.ResetSecretRequest;
 import dev.anvil.admin.v1.Setting;
 import dev.anvil.admin.v1.Tenant;
+import dev.anvil.admin.v1.User;
 import dev.anvil.api.v1.GetIdentityRequest;
 import dev.anvil.api.v1.ListAllowedActionsRequest;
 import dev.anvil.cli.manifest.ManifestFile;
@@ -87,7 +87,7 @@ class ApplyIT {
         variables.put("SHOP_SECRET", secret);
         assertThat(apply(block("# Buckets, users", "yaml"), false)).endsWith(UNCHANGED);
         // The example that UserCommandsIT follows has a user of the same name.
-        var _ = server.deleteApp(DeleteAppRequest.newBuilder()
+        var _ = server.deleteUser(DeleteUserRequest.newBuilder()
                 .setTenant("default")
                 .setName("shop")
                 .build());
@@ -114,8 +114,10 @@ class ApplyIT {
         assertThat(Listings.buckets(server, "acme", "")).hasSize(3);
         assertThat(apply(exported, true)).endsWith("3 created, 3 changed, 0 deleted.");
         assertThat(apply(exported, true)).isEqualTo(UNCHANGED);
-        var _ = server.deleteApp(
-                DeleteAppRequest.newBuilder().setTenant("acme").setName("carla").build());
+        var _ = server.deleteUser(DeleteUserRequest.newBuilder()
+                .setTenant("acme")
+                .setName("carla")
+                .build());
     }
 
     private void applyAllFields(String tenant) throws IOException {
@@ -203,8 +205,8 @@ class ApplyIT {
         assertThat(file("groups: {staff: {}}").apply(chief, true, false).changes())
                 .isEmpty();
         apply("tenants: {pruned: {users: {}}}", true);
-        assertThat(Listings.users(server, "pruned")).map(App::getName).containsExactly("chief");
-        var _ = server.deleteApp(DeleteAppRequest.newBuilder()
+        assertThat(Listings.users(server, "pruned")).map(User::getName).containsExactly("chief");
+        var _ = server.deleteUser(DeleteUserRequest.newBuilder()
                 .setTenant("pruned")
                 .setName("chief")
                 .build());

@@ -2,9 +2,9 @@ package dev.anvil.cli.admin;
 
 import dev.anvil.admin.v1.AdminRole;
 import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
-import dev.anvil.admin.v1.App;
-import dev.anvil.admin.v1.AppWithSecret;
 import dev.anvil.admin.v1.ListAdministratorsRequest;
+import dev.anvil.admin.v1.User;
+import dev.anvil.admin.v1.UserWithSecret;
 import dev.anvil.cli.output.Table;
 import dev.anvil.status.EnumWords;
 import picocli.CommandLine.Command;
@@ -24,8 +24,8 @@ final class FormerAdministratorCommands extends FormerUserCommands {
 
     /** Names the role, because it is given without an option. */
     @Override
-    String text(AppWithSecret key) {
-        App user = key.getApp();
+    String text(UserWithSecret key) {
+        User user = key.getUser();
         return "administrator " + user.getName() + " (" + EnumWords.of(user.getAdminRole()) + ")"
                 + "\nclientId      " + user.getClientId()
                 + "\nclientSecret  " + key.getClientSecret()
@@ -37,7 +37,7 @@ final class FormerAdministratorCommands extends FormerUserCommands {
     int list(AdminCommandMixin admin, TenantOption tenant) {
         return admin.run(
                 server -> server.listAdministrators(ListAdministratorsRequest.getDefaultInstance())
-                        .getAppsList(),
+                        .getUsersList(),
                 users -> {
                     Table table = new Table("NAME", "TENANT", "ROLE", "CLIENT ID", "ENABLED", "EXPIRES");
                     users.forEach(user -> table.row(

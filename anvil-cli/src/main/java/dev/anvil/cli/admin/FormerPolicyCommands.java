@@ -1,7 +1,7 @@
 package dev.anvil.cli.admin;
 
-import dev.anvil.admin.v1.App;
-import dev.anvil.admin.v1.GetAppRequest;
+import dev.anvil.admin.v1.GetUserRequest;
+import dev.anvil.admin.v1.User;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.ShortPolicies;
@@ -30,7 +30,7 @@ final class FormerPolicyCommands {
     int revoke(@Mixin AdminCommandMixin admin, @Mixin FormerPolicyOptions options) {
         return admin.run(
                 server -> {
-                    App user = server.getApp(GetAppRequest.newBuilder()
+                    User user = server.getUser(GetUserRequest.newBuilder()
                             .setTenant(options.tenant().name(server))
                             .setName(options.user())
                             .build());
@@ -43,7 +43,7 @@ final class FormerPolicyCommands {
                 user -> "policies of " + user.getName() + ": " + policies(user));
     }
 
-    private static String policies(App user) {
+    private static String policies(User user) {
         return ShortPolicies.of(user).isEmpty()
                 ? "none"
                 : ShortPolicies.of(user).stream().map(ShortPolicy::toString).collect(Collectors.joining(" "));
@@ -56,7 +56,7 @@ final class FormerPolicyCommands {
             @Option(names = "--app", paramLabel = "APP", required = true, description = "The name of the app.")
                     String user) {
         return admin.run(
-                server -> ShortPolicies.of(server.getApp(GetAppRequest.newBuilder()
+                server -> ShortPolicies.of(server.getUser(GetUserRequest.newBuilder()
                         .setTenant(tenant.name(server))
                         .setName(user)
                         .build())),

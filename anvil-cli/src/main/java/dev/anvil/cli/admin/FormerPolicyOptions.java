@@ -46,7 +46,7 @@ final class FormerPolicyOptions {
     PolicyRequest request(AdminServiceBlockingStub server) {
         return PolicyRequest.newBuilder()
                 .setTenant(tenant.name(server))
-                .setApp(user)
+                .setUser(user)
                 .setPolicy(ShortPolicies.message(policy()))
                 .build();
     }

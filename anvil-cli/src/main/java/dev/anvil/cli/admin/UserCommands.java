@@ -2,16 +2,16 @@ package dev.anvil.cli.admin;
 
 import dev.anvil.admin.v1.AdminRole;
 import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
-import dev.anvil.admin.v1.App;
-import dev.anvil.admin.v1.AppWithSecret;
-import dev.anvil.admin.v1.CreateAppRequest;
-import dev.anvil.admin.v1.DeleteAppRequest;
-import dev.anvil.admin.v1.GetAppRequest;
+import dev.anvil.admin.v1.CreateUserRequest;
+import dev.anvil.admin.v1.DeleteUserRequest;
+import dev.anvil.admin.v1.GetUserRequest;
 import dev.anvil.admin.v1.PolicyRequest;
 import dev.anvil.admin.v1.ResetSecretRequest;
 import dev.anvil.admin.v1.RotateSecretRequest;
 import dev.anvil.admin.v1.TestPolicyResponse;
-import dev.anvil.admin.v1.UpdateAppRequest;
+import dev.anvil.admin.v1.UpdateUserRequest;
+import dev.anvil.admin.v1.User;
+import dev.anvil.admin.v1.UserWithSecret;
 import dev.anvil.cli.argument.DurationConverter;
 import dev.anvil.cli.argument.Expiry;
 import dev.anvil.cli.output.Table;
@@ -101,7 +101,7 @@ public class UserCommands {
         List<UserPolicies.Requested> policies = permissions.policies();
         return admin.run(
                 server -> {
-                    AppWithSecret created = server.createApp(CreateAppRequest.newBuilder()
+                    UserWithSecret created = server.createUser(CreateUserRequest.newBuilder()
                             .setTenant(tenantName(tenant, server))
                             .setName(user)
                             .setAdminRole(role == null ? defaultRole() : role)
@@ -118,25 +118,25 @@ public class UserCommands {
 
     /** A policy that is refused must not leave a user behind whose secret was never shown. */
     private static void grantOrDelete(
-            AdminServiceBlockingStub server, AppWithSecret created, List<UserPolicies.Requested> policies) {
+            AdminServiceBlockingStub server, UserWithSecret created, List<UserPolicies.Requested> policies) {
         try {
             new UserPolicies(
                             server,
-                            created.getApp().getTenantName(),
-                            created.getApp().getName())
+                            created.getUser().getTenantName(),
+                            created.getUser().getName())
                     .grant(policies);
         } catch (RuntimeException e) {
-            var _ = server.deleteApp(DeleteAppRequest.newBuilder()
-                    .setTenant(created.getApp().getTenantName())
-                    .setName(created.getApp().getName())
+            var _ = server.deleteUser(DeleteUserRequest.newBuilder()
+                    .setTenant(created.getUser().getTenantName())
+                    .setName(created.getUser().getName())
                     .build());
             throw e;
         }
     }
 
-    String text(AppWithSecret key) {
-        return "user " + key.getApp().getName() + " of tenant " + key.getApp().getTenantName()
-                + "\naccess key  " + key.getApp().getClientId()
+    String text(UserWithSecret key) {
+        return "user " + key.getUser().getName() + " of tenant " + key.getUser().getTenantName()
+                + "\naccess key  " + key.getUser().getClientId()
                 + "\nsecret key  " + key.getClientSecret()
                 + "\nStore the secret key now: it cannot be shown again.";
     }
@@ -188,7 +188,7 @@ public class UserCommands {
         return admin.send(server -> {
             UserPolicies policies = new UserPolicies(server, tenantName(tenant, server), name);
             change.accept(policies);
-            App user = server.getApp(GetAppRequest.newBuilder()
+            User user = server.getUser(GetUserRequest.newBuilder()
                     .setTenant(tenantName(tenant, server))
                     .setName(name)
                     .build());
@@ -216,7 +216,7 @@ public class UserCommands {
             @Mixin TenantOption tenant) {
         TestPolicyResponse answer = admin.send(server -> server.testPolicy(PolicyRequest.newBuilder()
                 .setTenant(tenantName(tenant, server))
-                .setApp(user)
+                .setUser(user)
                 .setPolicy(ShortPolicies.message(new ShortPolicy(action, resource)))
                 .build()));
         admin.show(answer, result -> (result.getAllowed() ? "allowed: " : "denied: ") + result.getReason());
@@ -259,14 +259,14 @@ public class UserCommands {
         if (state == null && role == null && expires == null) {
             throw new ClientFailure("nothing to change: give --enable, --disable, --role or --expires");
         }
-        var request = UpdateAppRequest.newBuilder().setName(user);
+        var request = UpdateUserRequest.newBuilder().setName(user);
         if (state != null) {
             request.setEnabled(state.enable);
         }
         Optional.ofNullable(role).ifPresent(request::setAdminRole);
         Optional.ofNullable(expires).map(Expiry::millis).ifPresent(request::setExpiresMillis);
         return admin.run(
-                server -> server.updateApp(
+                server -> server.updateUser(
                         request.setTenant(tenantName(tenant, server)).build()),
                 UserCommands::describe);
     }
@@ -320,7 +320,7 @@ public class UserCommands {
         String user = name.value();
         return admin.delete(
                 user,
-                server -> server.deleteApp(DeleteAppRequest.newBuilder()
+                server -> server.deleteUser(DeleteUserRequest.newBuilder()
                         .setTenant(tenantName(tenant, server))
                         .setName(user)
                         .build()),
@@ -335,13 +335,13 @@ public class UserCommands {
         return tenant.name(server);
     }
 
-    static String expiry(App user) {
+    static String expiry(User user) {
         return user.getExpiresMillis() == 0
                 ? "never"
                 : Instant.ofEpochMilli(user.getExpiresMillis()).toString();
     }
 
-    private static String describe(App user) {
+    private static String describe(User user) {
         return "user           " + user.getTenantName() + "/" + user.getName()
                 + "\naccess key     " + user.getClientId()
                 + "\nrole           " + EnumWords.of(user.getAdminRole())

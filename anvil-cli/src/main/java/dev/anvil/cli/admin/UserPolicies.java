@@ -58,7 +58,7 @@ final class UserPolicies {
             case ShortForm(ShortPolicy policy) ->
                 () -> server.grantPolicy(PolicyRequest.newBuilder()
                         .setTenant(tenant)
-                        .setApp(user)
+                        .setUser(user)
                         .setPolicy(ShortPolicies.message(policy))
                         .build());
             case Named(String name) -> {

@@ -7,7 +7,7 @@ import static dev.anvil.cli.manifest.PlainValues.replaceTexts;
 import static dev.anvil.cli.manifest.PlainValues.withoutUnset;
 
 import dev.anvil.admin.v1.AdminRole;
-import dev.anvil.admin.v1.App;
+import dev.anvil.admin.v1.User;
 import dev.anvil.client.FolderPermission;
 import dev.anvil.client.Listings;
 import dev.anvil.client.ShortPolicies;
@@ -65,7 +65,7 @@ final class StoredIdentities {
     private final Map<String, Policy> policies = new TreeMap<>();
     private final Map<Kind, Map<String, Map<String, Object>>> identities = new EnumMap<>(Kind.class);
     private final Map<String, LinkedHashMap<String, Map<String, Object>>> keys = new HashMap<>();
-    private final Map<String, App> users = new HashMap<>();
+    private final Map<String, User> users = new HashMap<>();
 
     StoredIdentities(ManifestTenant tenant) {
         this.tenant = tenant;
@@ -136,7 +136,7 @@ final class StoredIdentities {
         identity.members(kind.title + "PolicyList")
                 .forEach(policy -> inline.put(policy.text("PolicyName"), policy.decoded("PolicyDocument")));
         fields.put("path", identity.text("Path").equals("/") ? UNSET : identity.text("Path"));
-        App details = kind == Kind.USER ? users.get(name) : null;
+        User details = kind == Kind.USER ? users.get(name) : null;
         if (details != null) {
             fields.put(
                     "role",
@@ -202,7 +202,7 @@ final class StoredIdentities {
         fields.put("description", key.text("Description"));
         fields.put("policy", fromJson(key.decoded("PolicyDocument")));
         String user = key.text("UserName");
-        App details = users.get(user);
+        User details = users.get(user);
         if (details != null && details.getClientId().equals(id)) {
             keysOf(user).putFirst(id, withoutUnset(fields));
         } else {

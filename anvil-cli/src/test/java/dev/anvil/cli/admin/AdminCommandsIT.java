@@ -4,18 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
 import dev.anvil.admin.v1.AdminServiceGrpc;
-import dev.anvil.admin.v1.App;
 import dev.anvil.admin.v1.DeleteTenantRequest;
 import dev.anvil.admin.v1.DeleteTenantResponse;
-import dev.anvil.admin.v1.GetAppRequest;
+import dev.anvil.admin.v1.GetUserRequest;
 import dev.anvil.admin.v1.ListTenantsRequest;
 import dev.anvil.admin.v1.ListTenantsResponse;
 import dev.anvil.admin.v1.Policy;
 import dev.anvil.admin.v1.QuotaChange;
 import dev.anvil.admin.v1.RetentionLimits;
 import dev.anvil.admin.v1.Tenant;
-import dev.anvil.admin.v1.UpdateAppRequest;
 import dev.anvil.admin.v1.UpdateTenantRequest;
+import dev.anvil.admin.v1.UpdateUserRequest;
+import dev.anvil.admin.v1.User;
 import dev.anvil.api.v1.AuthServiceGrpc;
 import dev.anvil.api.v1.GetAccessTokenRequest;
 import dev.anvil.api.v1.GetAccessTokenResponse;
@@ -99,7 +99,7 @@ class AdminCommandsIT {
                                         .setHistorySeconds(7_200)
                                         .setLockSeconds(-1))
                                 .build(),
-                        UpdateAppRequest.newBuilder()
+                        UpdateUserRequest.newBuilder()
                                 .setTenant("acme")
                                 .setName("web")
                                 .setEnabled(false)
@@ -192,16 +192,16 @@ class AdminCommandsIT {
         }
 
         @Override
-        public void updateApp(UpdateAppRequest request, StreamObserver<App> observer) {
+        public void updateUser(UpdateUserRequest request, StreamObserver<User> observer) {
             requests.add(request);
-            respond(observer, App.getDefaultInstance());
+            respond(observer, User.getDefaultInstance());
         }
 
         @Override
-        public void getApp(GetAppRequest request, StreamObserver<App> observer) {
+        public void getUser(GetUserRequest request, StreamObserver<User> observer) {
             respond(
                     observer,
-                    App.newBuilder()
+                    User.newBuilder()
                             .setName(request.getName())
                             .addPolicies(
                                     Policy.newBuilder().setAction("object:read").setResource("photos/*"))

@@ -1,6 +1,6 @@
 package dev.anvil.console.iam;
 
-import dev.anvil.admin.v1.GetAppRequest;
+import dev.anvil.admin.v1.GetUserRequest;
 import dev.anvil.console.limit.ReservesMemory;
 import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.ProblemException;
@@ -143,7 +143,7 @@ final class IdentityController {
                 model.addAttribute(
                         "userInfo",
                         account.administration()
-                                .getApp(GetAppRequest.newBuilder()
+                                .getUser(GetUserRequest.newBuilder()
                                         .setTenant(account.tenant())
                                         .setName(name)
                                         .build()));

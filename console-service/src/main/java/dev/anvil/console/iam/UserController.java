@@ -1,9 +1,9 @@
 package dev.anvil.console.iam;
 
 import dev.anvil.admin.v1.AdminRole;
-import dev.anvil.admin.v1.AppWithSecret;
 import dev.anvil.admin.v1.RotateSecretRequest;
-import dev.anvil.admin.v1.UpdateAppRequest;
+import dev.anvil.admin.v1.UpdateUserRequest;
+import dev.anvil.admin.v1.UserWithSecret;
 import dev.anvil.client.FolderPermission;
 import dev.anvil.client.XmlResponseElement;
 import dev.anvil.console.page.FlashMessage;
@@ -73,7 +73,7 @@ final class UserController {
     /** Gives the oldest access key of the user a new secret. */
     @PostMapping("/access/users/{name}/secret")
     String rotateSecret(@PathVariable String name, SelectedAccount account, HttpServletResponse response, Model model) {
-        AppWithSecret key = account.administration()
+        UserWithSecret key = account.administration()
                 .rotateSecret(RotateSecretRequest.newBuilder()
                         .setTenant(account.tenant())
                         .setName(name)
@@ -81,7 +81,7 @@ final class UserController {
                         .build());
         model.addAttribute(
                 "note", "The earlier secret remains valid for a day, so that you can change it in your programs.");
-        return secret(name, key.getApp().getClientId(), key.getClientSecret(), response, model);
+        return secret(name, key.getUser().getClientId(), key.getClientSecret(), response, model);
     }
 
     @PostMapping("/access/users/{name}/admin-role")
@@ -91,7 +91,7 @@ final class UserController {
             SelectedAccount account,
             HttpServletResponse response) {
         var _ = account.administration()
-                .updateApp(UpdateAppRequest.newBuilder()
+                .updateUser(UpdateUserRequest.newBuilder()
                         .setTenant(account.tenant())
                         .setName(name)
                         .setAdminRole(role)

@@ -1,7 +1,7 @@
 package dev.anvil.gateway.peer;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.anvil.admin.v1.App;
+import dev.anvil.admin.v1.User;
 import dev.anvil.catalogue.peer.CatalogueCallExecutor;
 import dev.anvil.gateway.backend.catalogue.Credential;
 import dev.anvil.gateway.backend.catalogue.CredentialSource;
@@ -57,10 +57,10 @@ final class GrpcCredentialSource implements CredentialSource {
     }
 
     private static Credential credential(dev.anvil.metadata.v1.Credential message) {
-        App user = message.getApp();
+        User user = message.getUser();
         Tenant tenant = TenantProtoConverter.tenant(message.getTenant());
         return new Credential(
-                UserId.parse(user.getAppId()),
+                UserId.parse(user.getUserId()),
                 user.getName(),
                 user.getClientId(),
                 message.getClientSecret(),

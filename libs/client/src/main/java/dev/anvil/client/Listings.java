@@ -1,14 +1,11 @@
 package dev.anvil.client;
 
 import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
-import dev.anvil.admin.v1.App;
 import dev.anvil.admin.v1.AuditEntry;
 import dev.anvil.admin.v1.Bucket;
 import dev.anvil.admin.v1.GetTrafficRequest;
 import dev.anvil.admin.v1.GetViewRequest;
 import dev.anvil.admin.v1.ListAllBucketsRequest;
-import dev.anvil.admin.v1.ListAppsRequest;
-import dev.anvil.admin.v1.ListAppsResponse;
 import dev.anvil.admin.v1.ListAuditRequest;
 import dev.anvil.admin.v1.ListAuditResponse;
 import dev.anvil.admin.v1.ListBucketsResponse;
@@ -20,10 +17,13 @@ import dev.anvil.admin.v1.ListTasksRequest;
 import dev.anvil.admin.v1.ListTasksResponse;
 import dev.anvil.admin.v1.ListTenantsRequest;
 import dev.anvil.admin.v1.ListTenantsResponse;
+import dev.anvil.admin.v1.ListUsersRequest;
+import dev.anvil.admin.v1.ListUsersResponse;
 import dev.anvil.admin.v1.Replication;
 import dev.anvil.admin.v1.Task;
 import dev.anvil.admin.v1.Tenant;
 import dev.anvil.admin.v1.TenantReplicationTarget;
+import dev.anvil.admin.v1.User;
 import dev.anvil.api.v1.BucketServiceGrpc.BucketServiceBlockingStub;
 import dev.anvil.api.v1.ListBucketsRequest;
 import dev.anvil.model.LazyPages;
@@ -60,12 +60,12 @@ public final class Listings {
         return page.getTenantsList().stream().map(Tenant::getName).toList();
     }
 
-    public static List<App> users(AdminServiceBlockingStub server, String tenant) {
-        var request = ListAppsRequest.newBuilder().setLimit(PAGE_SIZE).setTenant(tenant);
+    public static List<User> users(AdminServiceBlockingStub server, String tenant) {
+        var request = ListUsersRequest.newBuilder().setLimit(PAGE_SIZE).setTenant(tenant);
         return items(
-                        () -> server.listApps(request.build()),
-                        ListAppsResponse::getAppsList,
-                        ListAppsResponse::getMore,
+                        () -> server.listUsers(request.build()),
+                        ListUsersResponse::getUsersList,
+                        ListUsersResponse::getMore,
                         last -> request.setAfter(last.getName()))
                 .toList();
     }

@@ -5,8 +5,6 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.MapEntry;
 import com.google.protobuf.Message;
 import com.google.protobuf.Timestamp;
-import dev.anvil.admin.v1.App;
-import dev.anvil.admin.v1.AppWithSecret;
 import dev.anvil.admin.v1.AuditEntry;
 import dev.anvil.admin.v1.Bucket;
 import dev.anvil.admin.v1.RebalancingStatus;
@@ -18,6 +16,8 @@ import dev.anvil.admin.v1.Task;
 import dev.anvil.admin.v1.Tenant;
 import dev.anvil.admin.v1.TenantReplicationTarget;
 import dev.anvil.admin.v1.Usage;
+import dev.anvil.admin.v1.User;
+import dev.anvil.admin.v1.UserWithSecret;
 import dev.anvil.api.v1.BucketChange;
 import dev.anvil.api.v1.ObjectInfo;
 import dev.anvil.api.v1.ObjectSummary;
@@ -46,13 +46,13 @@ public final class MessageFields {
     public static Map<String, @Nullable Object> of(Message message) {
         Map<String, @Nullable Object> fields = declared(message);
         switch (message) {
-            case App _ -> {
+            case User _ -> {
                 rename(fields, "tenantName", "tenant");
                 rename(fields, "adminRole", "role");
-                remove(fields, "appId");
+                remove(fields, "userId");
             }
-            case AppWithSecret key -> {
-                fields.putAll(of(key.getApp()));
+            case UserWithSecret key -> {
+                fields.putAll(of(key.getUser()));
                 fields.keySet().retainAll(Set.of("tenant", "name", "clientId", "clientSecret"));
             }
             case AuditEntry _ -> rename(fields, "auditId", "id");

@@ -1,7 +1,7 @@
 package dev.anvil.client;
 
-import dev.anvil.admin.v1.App;
 import dev.anvil.admin.v1.Policy;
+import dev.anvil.admin.v1.User;
 import dev.anvil.model.ShortPolicy;
 import java.util.List;
 
@@ -16,7 +16,7 @@ public final class ShortPolicies {
                 .build();
     }
 
-    public static List<ShortPolicy> of(App user) {
+    public static List<ShortPolicy> of(User user) {
         return user.getPoliciesList().stream()
                 .map(policy -> new ShortPolicy(policy.getAction(), policy.getResource()))
                 .toList();

@@ -3,8 +3,6 @@ package dev.anvil.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
-import dev.anvil.admin.v1.App;
-import dev.anvil.admin.v1.AppWithSecret;
 import dev.anvil.admin.v1.AuditEntry;
 import dev.anvil.admin.v1.Bucket;
 import dev.anvil.admin.v1.RebalancingStatus;
@@ -16,6 +14,8 @@ import dev.anvil.admin.v1.Task;
 import dev.anvil.admin.v1.TaskState;
 import dev.anvil.admin.v1.Tenant;
 import dev.anvil.admin.v1.TenantReplicationTarget;
+import dev.anvil.admin.v1.User;
+import dev.anvil.admin.v1.UserWithSecret;
 import dev.anvil.api.v1.BucketChange;
 import dev.anvil.api.v1.History;
 import dev.anvil.api.v1.ObjectSummary;
@@ -28,8 +28,9 @@ class MessageFieldsTest {
     @Test
     void scriptsFindTheFieldsUnderTheirNames() {
         assertNames(
-                App.getDefaultInstance(), "tenant name clientId role enabled policies created expires retiringSecrets");
-        assertNames(AppWithSecret.getDefaultInstance(), "tenant name clientId clientSecret");
+                User.getDefaultInstance(),
+                "tenant name clientId role enabled policies created expires retiringSecrets");
+        assertNames(UserWithSecret.getDefaultInstance(), "tenant name clientId clientSecret");
         assertNames(AuditEntry.getDefaultInstance(), "id at actor action subject detail");
         assertNames(Bucket.getDefaultInstance(), "name tenant region created quota tenantQuota settings");
         assertNames(

@@ -3,18 +3,18 @@ package dev.anvil.metadata.rpc;
 import static dev.anvil.metadata.rpc.UnaryCalls.respond;
 import static dev.anvil.runtime.failure.RequestArguments.read;
 
-import dev.anvil.admin.v1.AppWithSecret;
-import dev.anvil.admin.v1.CreateAppRequest;
-import dev.anvil.admin.v1.DeleteAppRequest;
-import dev.anvil.admin.v1.DeleteAppResponse;
-import dev.anvil.admin.v1.GetAppRequest;
+import dev.anvil.admin.v1.CreateUserRequest;
+import dev.anvil.admin.v1.DeleteUserRequest;
+import dev.anvil.admin.v1.DeleteUserResponse;
+import dev.anvil.admin.v1.GetUserRequest;
 import dev.anvil.admin.v1.ListAdministratorsRequest;
-import dev.anvil.admin.v1.ListAppsRequest;
-import dev.anvil.admin.v1.ListAppsResponse;
+import dev.anvil.admin.v1.ListUsersRequest;
+import dev.anvil.admin.v1.ListUsersResponse;
 import dev.anvil.admin.v1.PolicyRequest;
 import dev.anvil.admin.v1.ResetSecretRequest;
 import dev.anvil.admin.v1.RotateSecretRequest;
-import dev.anvil.admin.v1.UpdateAppRequest;
+import dev.anvil.admin.v1.UpdateUserRequest;
+import dev.anvil.admin.v1.UserWithSecret;
 import dev.anvil.catalogue.peer.PostgresTextValidator;
 import dev.anvil.catalogue.peer.PostgresTimestampValidator;
 import dev.anvil.metadata.Page;
@@ -53,7 +53,7 @@ final class UserCatalogueService extends AppCatalogueImplBase {
     }
 
     @Override
-    public void createApp(CreateAppRequest request, StreamObserver<AppWithSecret> observer) {
+    public void createApp(CreateUserRequest request, StreamObserver<UserWithSecret> observer) {
         respond(observer, () -> {
             NewUser newUser = read(request, UserCatalogueService::newUser);
             return UserProtoConverter.toProto(audit.change(
@@ -68,7 +68,7 @@ final class UserCatalogueService extends AppCatalogueImplBase {
         });
     }
 
-    private static NewUser newUser(CreateAppRequest request) {
+    private static NewUser newUser(CreateUserRequest request) {
         return new NewUser(
                 new TenantName(request.getTenant()),
                 new UserName(request.getName()),
@@ -83,7 +83,7 @@ final class UserCatalogueService extends AppCatalogueImplBase {
     }
 
     @Override
-    public void resetSecret(ResetSecretRequest request, StreamObserver<AppWithSecret> observer) {
+    public void resetSecret(ResetSecretRequest request, StreamObserver<UserWithSecret> observer) {
         respond(
                 observer,
                 () -> UserProtoConverter.toProto(audit.change(
@@ -95,7 +95,7 @@ final class UserCatalogueService extends AppCatalogueImplBase {
     }
 
     @Override
-    public void rotateSecret(RotateSecretRequest request, StreamObserver<AppWithSecret> observer) {
+    public void rotateSecret(RotateSecretRequest request, StreamObserver<UserWithSecret> observer) {
         respond(observer, () -> {
             Duration overlap = Duration.ofSeconds(Integer.toUnsignedLong(request.getOverlapSeconds()));
             return UserProtoConverter.toProto(audit.change(
@@ -110,7 +110,7 @@ final class UserCatalogueService extends AppCatalogueImplBase {
     }
 
     @Override
-    public void getApp(GetAppRequest request, StreamObserver<dev.anvil.admin.v1.App> observer) {
+    public void getApp(GetUserRequest request, StreamObserver<dev.anvil.admin.v1.User> observer) {
         respond(
                 observer,
                 () -> UserProtoConverter.toProto(
@@ -118,7 +118,7 @@ final class UserCatalogueService extends AppCatalogueImplBase {
     }
 
     @Override
-    public void updateApp(UpdateAppRequest request, StreamObserver<dev.anvil.admin.v1.App> observer) {
+    public void updateApp(UpdateUserRequest request, StreamObserver<dev.anvil.admin.v1.User> observer) {
         respond(observer, () -> {
             UserChange change = new UserChange(
                     request.hasEnabled() ? request.getEnabled() : null,
@@ -138,64 +138,64 @@ final class UserCatalogueService extends AppCatalogueImplBase {
     }
 
     @Override
-    public void listAdministrators(ListAdministratorsRequest request, StreamObserver<ListAppsResponse> observer) {
+    public void listAdministrators(ListAdministratorsRequest request, StreamObserver<ListUsersResponse> observer) {
         respond(observer, () -> {
             Page<User> page = users.administrators(ClampedPageSize.of(request.getLimit(), UserStore.MAX_PAGE));
-            ListAppsResponse.Builder response = ListAppsResponse.newBuilder().setMore(page.more());
-            page.items().forEach(user -> response.addApps(UserProtoConverter.toProto(user)));
+            ListUsersResponse.Builder response = ListUsersResponse.newBuilder().setMore(page.more());
+            page.items().forEach(user -> response.addUsers(UserProtoConverter.toProto(user)));
             return response.build();
         });
     }
 
     @Override
-    public void listApps(ListAppsRequest request, StreamObserver<ListAppsResponse> observer) {
+    public void listApps(ListUsersRequest request, StreamObserver<ListUsersResponse> observer) {
         respond(observer, () -> {
             Page<User> page = users.list(
                     read(request.getTenant(), TenantName::new),
                     PostgresTextValidator.of("the marker", request.getAfter()),
                     ClampedPageSize.of(request.getLimit(), UserStore.MAX_PAGE));
-            ListAppsResponse.Builder response = ListAppsResponse.newBuilder().setMore(page.more());
-            page.items().forEach(user -> response.addApps(UserProtoConverter.toProto(user)));
+            ListUsersResponse.Builder response = ListUsersResponse.newBuilder().setMore(page.more());
+            page.items().forEach(user -> response.addUsers(UserProtoConverter.toProto(user)));
             return response.build();
         });
     }
 
     @Override
-    public void deleteApp(DeleteAppRequest request, StreamObserver<DeleteAppResponse> observer) {
+    public void deleteApp(DeleteUserRequest request, StreamObserver<DeleteUserResponse> observer) {
         respond(
                 observer,
                 () -> audit.change("app.delete", subject(request.getTenant(), request.getName()), "", () -> {
                     users.delete(read(request.getTenant(), TenantName::new), read(request.getName(), UserName::new));
-                    return DeleteAppResponse.getDefaultInstance();
+                    return DeleteUserResponse.getDefaultInstance();
                 }));
     }
 
     @Override
-    public void grantPolicy(PolicyRequest request, StreamObserver<dev.anvil.admin.v1.App> observer) {
+    public void grantPolicy(PolicyRequest request, StreamObserver<dev.anvil.admin.v1.User> observer) {
         respond(observer, () -> {
             ShortPolicy policy = read(request.getPolicy(), UserProtoConverter::policy);
             return UserProtoConverter.toProto(audit.change(
                     "policy.grant",
-                    subject(request.getTenant(), request.getApp()),
+                    subject(request.getTenant(), request.getUser()),
                     policy.action() + "|" + policy.resource(),
                     () -> users.grant(
                             read(request.getTenant(), TenantName::new),
-                            read(request.getApp(), UserName::new),
+                            read(request.getUser(), UserName::new),
                             policy)));
         });
     }
 
     @Override
-    public void revokePolicy(PolicyRequest request, StreamObserver<dev.anvil.admin.v1.App> observer) {
+    public void revokePolicy(PolicyRequest request, StreamObserver<dev.anvil.admin.v1.User> observer) {
         respond(observer, () -> {
             ShortPolicy policy = read(request.getPolicy(), UserProtoConverter::policy);
             return UserProtoConverter.toProto(audit.change(
                     "policy.revoke",
-                    subject(request.getTenant(), request.getApp()),
+                    subject(request.getTenant(), request.getUser()),
                     policy.action() + "|" + policy.resource(),
                     () -> users.revoke(
                             read(request.getTenant(), TenantName::new),
-                            read(request.getApp(), UserName::new),
+                            read(request.getUser(), UserName::new),
                             policy)));
         });
     }

@@ -14,9 +14,9 @@ import java.util.Objects;
 final class UserProtoConverter {
     private UserProtoConverter() {}
 
-    static dev.anvil.admin.v1.App toProto(User user) {
-        return dev.anvil.admin.v1.App.newBuilder()
-                .setAppId(user.id().toString())
+    static dev.anvil.admin.v1.User toProto(User user) {
+        return dev.anvil.admin.v1.User.newBuilder()
+                .setUserId(user.id().toString())
                 .setTenantName(user.tenantName().value())
                 .setName(user.name().value())
                 .setClientId(user.clientId().value())
@@ -31,16 +31,16 @@ final class UserProtoConverter {
                 .build();
     }
 
-    static dev.anvil.admin.v1.AppWithSecret toProto(CreatedUser user) {
-        return dev.anvil.admin.v1.AppWithSecret.newBuilder()
-                .setApp(toProto(user.user()))
+    static dev.anvil.admin.v1.UserWithSecret toProto(CreatedUser user) {
+        return dev.anvil.admin.v1.UserWithSecret.newBuilder()
+                .setUser(toProto(user.user()))
                 .setClientSecret(user.secret().value())
                 .build();
     }
 
     static dev.anvil.metadata.v1.Credential toProto(ResolvedCredential credential) {
         return dev.anvil.metadata.v1.Credential.newBuilder()
-                .setApp(toProto(credential.user()))
+                .setUser(toProto(credential.user()))
                 .setClientSecret(credential.secret().value())
                 .setTenant(TenantCatalogueService.toProto(credential.tenant()))
                 .addAllRetiring(credential.retiring().stream()

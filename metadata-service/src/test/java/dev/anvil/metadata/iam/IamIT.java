@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.admin.v1.AdminRole;
 import dev.anvil.admin.v1.Bucket;
-import dev.anvil.admin.v1.CreateAppRequest;
 import dev.anvil.admin.v1.CreateTenantRequest;
-import dev.anvil.admin.v1.ListAppsRequest;
-import dev.anvil.admin.v1.ListAppsResponse;
+import dev.anvil.admin.v1.CreateUserRequest;
 import dev.anvil.admin.v1.ListAuditRequest;
+import dev.anvil.admin.v1.ListUsersRequest;
+import dev.anvil.admin.v1.ListUsersResponse;
 import dev.anvil.admin.v1.Policy;
 import dev.anvil.admin.v1.PolicyRequest;
 import dev.anvil.admin.v1.Tenant;
-import dev.anvil.admin.v1.UpdateAppRequest;
+import dev.anvil.admin.v1.UpdateUserRequest;
 import dev.anvil.metadata.Page;
 import dev.anvil.metadata.rpc.RunningService;
 import dev.anvil.metadata.v1.AppCatalogueGrpc;
@@ -162,13 +162,13 @@ class IamIT {
     void pagesOfUsersWithLargePoliciesEndAtASize() {
         List<String> names = IntStream.range(10, 30).mapToObj(i -> "app" + i).toList();
         names.forEach(name -> users.createApp(userWithLongPolicies(name, 64)));
-        ListAppsRequest.Builder request = ListAppsRequest.newBuilder().setTenant(account.getName());
+        ListUsersRequest.Builder request = ListUsersRequest.newBuilder().setTenant(account.getName());
         List<String> listed = new ArrayList<>();
-        ListAppsResponse page;
+        ListUsersResponse page;
         do {
             page = users.listApps(request.build());
             assertThat(page.getSerializedSize()).isLessThan(Page.MAX_BYTES + 70_000);
-            page.getAppsList().forEach(user -> listed.add(user.getName()));
+            page.getUsersList().forEach(user -> listed.add(user.getName()));
             request.setAfter(listed.getLast());
         } while (page.getMore());
         assertThat(listed).isEqualTo(names);
@@ -180,7 +180,7 @@ class IamIT {
                 .hasMessageContaining("65536 bytes");
         users.createApp(userWithLongPolicies("full", 64));
         PolicyRequest.Builder grant =
-                PolicyRequest.newBuilder().setTenant(account.getName()).setApp("full");
+                PolicyRequest.newBuilder().setTenant(account.getName()).setUser("full");
         assertThat(users.grantPolicy(grant.setPolicy(longPolicy(0)).build()).getPoliciesCount())
                 .isEqualTo(64);
         assertThatThrownBy(
@@ -188,8 +188,8 @@ class IamIT {
                 .hasMessageContaining("65536 bytes");
     }
 
-    private CreateAppRequest userWithLongPolicies(String name, int policies) {
-        return CreateAppRequest.newBuilder()
+    private CreateUserRequest userWithLongPolicies(String name, int policies) {
+        return CreateUserRequest.newBuilder()
                 .setTenant(account.getName())
                 .setName(name)
                 .addAllPolicies(
@@ -238,7 +238,7 @@ class IamIT {
 
     @Test
     void accessKeyCanHaveFewerPermissionsThanItsUser() {
-        String key = createApp("manager", false, AdminRole.ADMIN_ROLE_SUPER_ADMIN);
+        String key = createUser("manager", false, AdminRole.ADMIN_ROLE_SUPER_ADMIN);
         String[] limited = {
             "UserName", "manager", "PolicyDocument", ALLOW, "Expires", "2100-01-01T00:00:00Z", "Label", "backup"
         };
@@ -248,11 +248,11 @@ class IamIT {
         Credential credential = lookUp(id);
         assertThat(credential.getClientSecret()).isEqualTo(textOf(made, "SecretAccessKey"));
         assertThat(credential.getKeyPolicy()).isEqualTo(ALLOW);
-        assertThat(credential.getApp().getAdminRole()).isEqualTo(AdminRole.ADMIN_ROLE_NONE);
-        assertThat(credential.getApp().getExpiresMillis())
+        assertThat(credential.getUser().getAdminRole()).isEqualTo(AdminRole.ADMIN_ROLE_NONE);
+        assertThat(credential.getUser().getExpiresMillis())
                 .isEqualTo(Instant.parse("2100-01-01T00:00:00Z").toEpochMilli());
-        assertThat(lookUp(key).getApp().getAdminRole()).isEqualTo(AdminRole.ADMIN_ROLE_SUPER_ADMIN);
-        assertThat(lookUp(key).getApp().getExpiresMillis()).isZero();
+        assertThat(lookUp(key).getUser().getAdminRole()).isEqualTo(AdminRole.ADMIN_ROLE_SUPER_ADMIN);
+        assertThat(lookUp(key).getUser().getExpiresMillis()).isZero();
 
         assertThat(call("ListAccountAccessKeys", "UserName", "Manager"))
                 .contains("<Label>backup</Label>", "<HasPolicy>true</HasPolicy>", "<HasPolicy>false</HasPolicy>")
@@ -262,7 +262,7 @@ class IamIT {
         request(userId, "ImportAccessKey", "UserName", "manager", "AccessKeyId", id, "PolicyDocument", "");
         assertThat(lookUp(id).getKeyPolicy()).isEmpty();
         assertThat(lookUp(id).getClientSecret()).isEqualTo(credential.getClientSecret());
-        assertThat(lookUp(id).getApp().getExpiresMillis()).isPositive();
+        assertThat(lookUp(id).getUser().getExpiresMillis()).isPositive();
     }
 
     private IamResponse createOwnKey(String creator, String... parameters) {
@@ -275,9 +275,9 @@ class IamIT {
 
     @Test
     void userListsAndDeletesOnlyItsOwnFurtherAccessKeys() {
-        String first = createApp("self", false, AdminRole.ADMIN_ROLE_NONE);
+        String first = createUser("self", false, AdminRole.ADMIN_ROLE_NONE);
         String foreign = textOf(
-                createOwnKey(createApp("neighbour", false, AdminRole.ADMIN_ROLE_NONE))
+                createOwnKey(createUser("neighbour", false, AdminRole.ADMIN_ROLE_NONE))
                         .getResult(),
                 "AccessKeyId");
         String user = lookUp(first).getUserId();
@@ -302,7 +302,7 @@ class IamIT {
 
     @Test
     void ownAccessKeyDoesNotOutliveOrEscapeItsCreator() {
-        String first = createApp("limited", false, AdminRole.ADMIN_ROLE_NONE);
+        String first = createUser("limited", false, AdminRole.ADMIN_ROLE_NONE);
         String end = "2100-01-01T00:00:00Z";
         String expiring = textOf(createOwnKey(first, "Expires", end).getResult(), "AccessKeyId");
         Map.of("", end, "2200-01-01T00:00:00Z", end, "2090-01-01T00:00:00Z", "2090-01-01T00:00:00Z")
@@ -310,7 +310,7 @@ class IamIT {
                     String created =
                             createOwnKey(expiring, "Expires", requested).getResult();
                     assertThat(Instant.parse(textOf(created, "Expires"))).isEqualTo(expected);
-                    assertThat(lookUp(textOf(created, "AccessKeyId")).getApp().getExpiresMillis())
+                    assertThat(lookUp(textOf(created, "AccessKeyId")).getUser().getExpiresMillis())
                             .isEqualTo(Instant.parse(expected).toEpochMilli());
                 });
 
@@ -323,7 +323,7 @@ class IamIT {
     @Test
     void ownAccessKeyCannotLookLikeAUserOrTemporaryCredentials() {
         String name = "user-with-a-long-name";
-        String first = createApp(name, false, AdminRole.ADMIN_ROLE_NONE);
+        String first = createUser(name, false, AdminRole.ADMIN_ROLE_NONE);
         for (String id : List.of("bob", "fifteen-letters", "robert@example.org", "ASIA2345672345672345")) {
             assertThat(createOwnKey(first, "AccessKeyId", id).getErrorCode())
                     .as(id)
@@ -336,7 +336,7 @@ class IamIT {
 
     @Test
     void ownAccessKeysAreLimitedInNumber() {
-        String first = createApp("collector", false, AdminRole.ADMIN_ROLE_NONE);
+        String first = createUser("collector", false, AdminRole.ADMIN_ROLE_NONE);
         for (int i = 1; i < MinioAdminActions.MAX_OWN_KEYS; i++) {
             assertThat(createOwnKey(first).getErrorCode()).isEmpty();
         }
@@ -349,10 +349,10 @@ class IamIT {
         String first = textOf(call("ImportAccessKey", "UserName", "pausing"), "AccessKeyId");
         String leaked = textOf(call("ImportAccessKey", "UserName", "pausing", "Status", "Inactive"), "AccessKeyId");
         call("SetUserStatus", "UserName", "pausing", "Status", "Inactive");
-        assertThat(lookUp(first).getApp().getEnabled()).isFalse();
+        assertThat(lookUp(first).getUser().getEnabled()).isFalse();
         call("SetUserStatus", "UserName", "pausing", "Status", "Active");
-        assertThat(lookUp(first).getApp().getEnabled()).isTrue();
-        assertThat(lookUp(leaked).getApp().getEnabled()).isFalse();
+        assertThat(lookUp(first).getUser().getEnabled()).isTrue();
+        assertThat(lookUp(leaked).getUser().getEnabled()).isFalse();
 
         call("AttachUserPolicy", "UserName", "pausing", "PolicyArn", "arn:aws:iam::aws:policy/readonly");
         call("RemoveUser", "UserName", "pausing");
@@ -362,25 +362,25 @@ class IamIT {
 
     @Test
     void userEnabledByAnAdministratorGetsBackOnlyTheAccessKeysThatWereDisabledWithIt() {
-        String first = createApp("resting", false, AdminRole.ADMIN_ROLE_NONE);
+        String first = createUser("resting", false, AdminRole.ADMIN_ROLE_NONE);
         String second = textOf(call("CreateAccessKey", "UserName", "resting"), "AccessKeyId");
         String leaked = textOf(call("ImportAccessKey", "UserName", "resting"), "AccessKeyId");
         call("UpdateAccessKey", "UserName", "resting", "AccessKeyId", leaked, "Status", "Inactive");
-        UpdateAppRequest.Builder update =
-                UpdateAppRequest.newBuilder().setTenant(account.getName()).setName("resting");
+        UpdateUserRequest.Builder update =
+                UpdateUserRequest.newBuilder().setTenant(account.getName()).setName("resting");
         assertThat(users.updateApp(update.setEnabled(false).build()).getEnabled())
                 .isFalse();
         assertThat(List.of(first, second, leaked))
-                .noneMatch(key -> lookUp(key).getApp().getEnabled());
+                .noneMatch(key -> lookUp(key).getUser().getEnabled());
         assertThat(users.updateApp(update.setEnabled(true).build()).getEnabled())
                 .isTrue();
-        assertThat(List.of(first, second)).allMatch(key -> lookUp(key).getApp().getEnabled());
-        assertThat(lookUp(leaked).getApp().getEnabled()).isFalse();
+        assertThat(List.of(first, second)).allMatch(key -> lookUp(key).getUser().getEnabled());
+        assertThat(lookUp(leaked).getUser().getEnabled()).isFalse();
     }
 
     @Test
     void rootUserBelongsToItsAccount() {
-        String key = createApp("owner", true, AdminRole.ADMIN_ROLE_NONE);
+        String key = createUser("owner", true, AdminRole.ADMIN_ROLE_NONE);
         Credential root = lookUp(key);
         assertThat(root.getRoot()).isTrue();
         assertThat(root.getArn()).isEqualTo("arn:aws:iam::" + account.getAccountId() + ":root");
@@ -449,8 +449,8 @@ class IamIT {
     /** Otherwise an administrator of an account could use the permissions of an administrator of the installation. */
     @Test
     void onlySuperAdminsChangeAccessKeysOfAdministrators() {
-        Credential admin = lookUp(createApp("admin", false, AdminRole.ADMIN_ROLE_SUPER_ADMIN));
-        Credential root = lookUp(createApp("owner", true, AdminRole.ADMIN_ROLE_NONE));
+        Credential admin = lookUp(createUser("admin", false, AdminRole.ADMIN_ROLE_SUPER_ADMIN));
+        Credential root = lookUp(createUser("owner", true, AdminRole.ADMIN_ROLE_NONE));
         assertThat(request(root.getUserId(), "CreateAccessKey", "UserName", "admin")
                         .getErrorCode())
                 .isEqualTo("AccessDenied");
@@ -556,14 +556,14 @@ class IamIT {
         assertThat(error("CreateLoginProfile")).isEqualTo("InvalidAction");
     }
 
-    private String createApp(String name, boolean root, AdminRole role) {
-        return users.createApp(CreateAppRequest.newBuilder()
+    private String createUser(String name, boolean root, AdminRole role) {
+        return users.createApp(CreateUserRequest.newBuilder()
                         .setTenant(account.getName())
                         .setName(name)
                         .setRoot(root)
                         .setAdminRole(role)
                         .build())
-                .getApp()
+                .getUser()
                 .getClientId();
     }
 

@@ -6,17 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.admin.v1.AdminRole;
-import dev.anvil.admin.v1.AppWithSecret;
 import dev.anvil.admin.v1.AuditEntry;
 import dev.anvil.admin.v1.Bucket;
 import dev.anvil.admin.v1.CancelTaskRequest;
-import dev.anvil.admin.v1.CreateAppRequest;
 import dev.anvil.admin.v1.CreateRegionRequest;
 import dev.anvil.admin.v1.CreateTenantRequest;
-import dev.anvil.admin.v1.DeleteAppRequest;
+import dev.anvil.admin.v1.CreateUserRequest;
 import dev.anvil.admin.v1.DeleteRegionRequest;
 import dev.anvil.admin.v1.DeleteSettingRequest;
 import dev.anvil.admin.v1.DeleteTenantRequest;
+import dev.anvil.admin.v1.DeleteUserRequest;
 import dev.anvil.admin.v1.GetBucketUsageRequest;
 import dev.anvil.admin.v1.GetTaskRequest;
 import dev.anvil.admin.v1.GetTenantUsageRequest;
@@ -34,10 +33,11 @@ import dev.anvil.admin.v1.ResetSecretRequest;
 import dev.anvil.admin.v1.RotateKeysRequest;
 import dev.anvil.admin.v1.RotateSecretRequest;
 import dev.anvil.admin.v1.Tenant;
-import dev.anvil.admin.v1.UpdateAppRequest;
 import dev.anvil.admin.v1.UpdateBucketRequest;
 import dev.anvil.admin.v1.UpdateRegionRequest;
 import dev.anvil.admin.v1.UpdateTenantRequest;
+import dev.anvil.admin.v1.UpdateUserRequest;
+import dev.anvil.admin.v1.UserWithSecret;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.metadata.database.TestPostgres;
 import dev.anvil.metadata.v1.AppCatalogueGrpc;
@@ -82,8 +82,8 @@ class AdministrationIT {
                 .build());
     }
 
-    private AppWithSecret createApp(AppCatalogueGrpc.AppCatalogueBlockingStub users, String name, AdminRole role) {
-        return users.createApp(CreateAppRequest.newBuilder()
+    private UserWithSecret createUser(AppCatalogueGrpc.AppCatalogueBlockingStub users, String name, AdminRole role) {
+        return users.createApp(CreateUserRequest.newBuilder()
                 .setTenant(tenant)
                 .setName(name)
                 .setAdminRole(role)
@@ -117,10 +117,10 @@ class AdministrationIT {
     @Test
     void auditLogContainsEveryChangeWithItsActor() {
         createTenant();
-        createApp(users, "worker", AdminRole.ADMIN_ROLE_NONE);
+        createUser(users, "worker", AdminRole.ADMIN_ROLE_NONE);
         var _ = users.grantPolicy(PolicyRequest.newBuilder()
                 .setTenant(tenant)
-                .setApp("worker")
+                .setUser("worker")
                 .setPolicy(Policy.newBuilder().setAction("policy:grant").setResource("photos/*"))
                 .build());
         assertThat(log(tenant)).singleElement().satisfies(entry -> {
@@ -177,14 +177,14 @@ class AdministrationIT {
     @Test
     void oldSecretIsAcceptedDuringARotation() {
         createTenant();
-        AppWithSecret made = createApp(users, "rotated", AdminRole.ADMIN_ROLE_NONE);
+        UserWithSecret made = createUser(users, "rotated", AdminRole.ADMIN_ROLE_NONE);
         RotateSecretRequest rotate = RotateSecretRequest.newBuilder()
                 .setTenant(tenant)
                 .setName("rotated")
                 .setOverlapSeconds(3_600)
                 .build();
-        AppWithSecret second = users.rotateSecret(rotate);
-        AppWithSecret third = users.rotateSecret(rotate);
+        UserWithSecret second = users.rotateSecret(rotate);
+        UserWithSecret third = users.rotateSecret(rotate);
         Credential credential = lookUp(made);
         assertThat(credential.getClientSecret()).isEqualTo(third.getClientSecret());
         assertThat(credential.getRetiringList())
@@ -194,7 +194,7 @@ class AdministrationIT {
         users.rotateSecret(rotate);
         assertRefused(RefusalReason.LIMIT_EXCEEDED, () -> users.rotateSecret(rotate));
 
-        AppWithSecret reset = users.resetSecret(ResetSecretRequest.newBuilder()
+        UserWithSecret reset = users.resetSecret(ResetSecretRequest.newBuilder()
                 .setTenant(tenant)
                 .setName("rotated")
                 .build());
@@ -202,22 +202,22 @@ class AdministrationIT {
         assertThat(lookUp(made).getRetiringList()).isEmpty();
     }
 
-    private Credential lookUp(AppWithSecret user) {
+    private Credential lookUp(UserWithSecret user) {
         return users.lookUpCredential(LookUpCredentialRequest.newBuilder()
-                .setClientId(user.getApp().getClientId())
+                .setClientId(user.getUser().getClientId())
                 .build());
     }
 
     @Test
     void userCanBeDisabledAndExpires() {
         createTenant();
-        AppWithSecret made = createApp(users, "leaving", AdminRole.ADMIN_ROLE_NONE);
-        UpdateAppRequest.Builder update =
-                UpdateAppRequest.newBuilder().setTenant(tenant).setName("leaving");
+        UserWithSecret made = createUser(users, "leaving", AdminRole.ADMIN_ROLE_NONE);
+        UpdateUserRequest.Builder update =
+                UpdateUserRequest.newBuilder().setTenant(tenant).setName("leaving");
         assertThat(users.updateApp(update.setEnabled(false).build()).getEnabled())
                 .isFalse();
-        assertThat(lookUp(made).getApp().getEnabled()).isFalse();
-        long expires = made.getApp().getCreatedMillis() + 60_000;
+        assertThat(lookUp(made).getUser().getEnabled()).isFalse();
+        long expires = made.getUser().getCreatedMillis() + 60_000;
         assertThat(users.updateApp(
                         update.setEnabled(true).setExpiresMillis(expires).build()))
                 .satisfies(user -> assertThat(user.getExpiresMillis()).isEqualTo(expires));
@@ -234,22 +234,22 @@ class AdministrationIT {
             var freshTenants = TenantCatalogueGrpc.newBlockingStub(fresh.channel());
             var _ = freshTenants.createTenant(
                     CreateTenantRequest.newBuilder().setName(tenant).build());
-            createApp(freshUsers, "root", AdminRole.ADMIN_ROLE_SUPER_ADMIN);
+            createUser(freshUsers, "root", AdminRole.ADMIN_ROLE_SUPER_ADMIN);
             DeleteTenantRequest deletion =
                     DeleteTenantRequest.newBuilder().setName(tenant).build();
             assertRefused(RefusalReason.LAST_ADMIN, () -> freshTenants.deleteTenant(deletion));
-            UpdateAppRequest.Builder root =
-                    UpdateAppRequest.newBuilder().setTenant(tenant).setName("root");
+            UpdateUserRequest.Builder root =
+                    UpdateUserRequest.newBuilder().setTenant(tenant).setName("root");
             assertRefused(
                     RefusalReason.LAST_ADMIN,
                     () -> freshUsers.updateApp(root.setEnabled(false).build()));
             assertRefused(
                     RefusalReason.LAST_ADMIN,
-                    () -> freshUsers.deleteApp(DeleteAppRequest.newBuilder()
+                    () -> freshUsers.deleteApp(DeleteUserRequest.newBuilder()
                             .setTenant(tenant)
                             .setName("root")
                             .build()));
-            createApp(freshUsers, "second", AdminRole.ADMIN_ROLE_SUPER_ADMIN);
+            createUser(freshUsers, "second", AdminRole.ADMIN_ROLE_SUPER_ADMIN);
             assertThat(freshUsers
                             .updateApp(root.clearEnabled()
                                     .setAdminRole(AdminRole.ADMIN_ROLE_READ_ONLY_VIEWER)
@@ -258,11 +258,11 @@ class AdministrationIT {
                     .isEqualTo(AdminRole.ADMIN_ROLE_READ_ONLY_VIEWER);
             assertThat(freshUsers
                             .listAdministrators(ListAdministratorsRequest.getDefaultInstance())
-                            .getAppsList())
+                            .getUsersList())
                     .hasSize(2);
             var _ = freshTenants.createTenant(
                     CreateTenantRequest.newBuilder().setName("successor").build());
-            var _ = freshUsers.createApp(CreateAppRequest.newBuilder()
+            var _ = freshUsers.createApp(CreateUserRequest.newBuilder()
                     .setTenant("successor")
                     .setName("root")
                     .setAdminRole(AdminRole.ADMIN_ROLE_SUPER_ADMIN)
@@ -277,12 +277,12 @@ class AdministrationIT {
         TestPostgres global = TestPostgres.empty();
         TestPostgres regional = TestPostgres.empty();
         String newer = "fedcba9876543210".repeat(4);
-        AppWithSecret made;
+        UserWithSecret made;
         try (RunningService before = RunningService.start(global, regional)) {
             var _ = TenantCatalogueGrpc.newBlockingStub(before.channel())
                     .createTenant(
                             CreateTenantRequest.newBuilder().setName(tenant).build());
-            made = createApp(
+            made = createUser(
                     AppCatalogueGrpc.newBlockingStub(before.channel()), "kept", AdminRole.ADMIN_ROLE_SUPER_ADMIN);
             var _ = SettingCatalogueGrpc.newBlockingStub(before.channel()).putSetting(webhook("shop", "secret"));
         }
@@ -300,7 +300,7 @@ class AdministrationIT {
                 RunningService.start(global.url(), regional.url(), Map.of("anvil.secret-encryption-key", newer))) {
             assertThat(AppCatalogueGrpc.newBlockingStub(after.channel())
                             .lookUpCredential(LookUpCredentialRequest.newBuilder()
-                                    .setClientId(made.getApp().getClientId())
+                                    .setClientId(made.getUser().getClientId())
                                     .build())
                             .getClientSecret())
                     .isEqualTo(made.getClientSecret());

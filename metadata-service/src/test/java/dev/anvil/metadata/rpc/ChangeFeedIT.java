@@ -2,8 +2,8 @@ package dev.anvil.metadata.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.admin.v1.CreateAppRequest;
 import dev.anvil.admin.v1.CreateTenantRequest;
+import dev.anvil.admin.v1.CreateUserRequest;
 import dev.anvil.admin.v1.DeleteTenantRequest;
 import dev.anvil.admin.v1.Tenant;
 import dev.anvil.metadata.database.Schema;
@@ -54,7 +54,7 @@ class ChangeFeedIT {
     private void awaitListening(Watcher watcher, String replica) throws InterruptedException {
         for (int attempt = 0; attempt < 100; attempt++) {
             Change expected = Change.newBuilder()
-                    .setClientId(createApp(replica + "-listens-" + attempt))
+                    .setClientId(createUser(replica + "-listens-" + attempt))
                     .build();
             for (Change heard = watcher.heard.poll(1, TimeUnit.SECONDS);
                     heard != null;
@@ -79,7 +79,7 @@ class ChangeFeedIT {
         Watcher there = new Watcher(other);
         here.next(EVERYTHING);
         there.next(EVERYTHING);
-        String clientId = createApp("heard");
+        String clientId = createUser("heard");
         Change change = Change.newBuilder().setClientId(clientId).build();
         here.next(change);
         there.next(change);
@@ -138,7 +138,7 @@ class ChangeFeedIT {
                         select pg_terminate_backend(pid) from pg_stat_activity
                         where datname = current_database() and pid <> pg_backend_pid()""").query(Boolean.class).list();
         watcher.next(EVERYTHING);
-        String clientId = createApp("after-the-break");
+        String clientId = createUser("after-the-break");
         watcher.next(Change.newBuilder().setClientId(clientId).build());
     }
 
@@ -151,13 +151,13 @@ class ChangeFeedIT {
         assertThat(watcher.ended.get(20, TimeUnit.SECONDS).getCode()).isEqualTo(Status.Code.UNAVAILABLE);
     }
 
-    private String createApp(String name) {
+    private String createUser(String name) {
         return AppCatalogueGrpc.newBlockingStub(one.channel())
-                .createApp(CreateAppRequest.newBuilder()
+                .createApp(CreateUserRequest.newBuilder()
                         .setTenant("feeding")
                         .setName(name)
                         .build())
-                .getApp()
+                .getUser()
                 .getClientId();
     }
 

@@ -31,8 +31,8 @@ class FirstAdminCreatorIT {
                         .lookUpCredential(LookUpCredentialRequest.newBuilder()
                                 .setClientId("FIRSTADMIN")
                                 .build());
-                assertThat(credential.getApp().getAdminRole()).isEqualTo(AdminRole.ADMIN_ROLE_SUPER_ADMIN);
-                assertThat(credential.getApp().getTenantName()).isEqualTo("default");
+                assertThat(credential.getUser().getAdminRole()).isEqualTo(AdminRole.ADMIN_ROLE_SUPER_ADMIN);
+                assertThat(credential.getUser().getTenantName()).isEqualTo("default");
                 assertThat(credential.getClientSecret()).isEqualTo("a-secret-0");
             }
         }

@@ -4,19 +4,19 @@ import static dev.anvil.metadata.rpc.Refusals.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.admin.v1.AdminRole;
-import dev.anvil.admin.v1.App;
-import dev.anvil.admin.v1.AppWithSecret;
-import dev.anvil.admin.v1.CreateAppRequest;
 import dev.anvil.admin.v1.CreateTenantRequest;
-import dev.anvil.admin.v1.DeleteAppRequest;
+import dev.anvil.admin.v1.CreateUserRequest;
 import dev.anvil.admin.v1.DeleteTenantRequest;
-import dev.anvil.admin.v1.ListAppsRequest;
+import dev.anvil.admin.v1.DeleteUserRequest;
 import dev.anvil.admin.v1.ListTenantsRequest;
 import dev.anvil.admin.v1.ListTenantsResponse;
+import dev.anvil.admin.v1.ListUsersRequest;
 import dev.anvil.admin.v1.Policy;
 import dev.anvil.admin.v1.PolicyRequest;
 import dev.anvil.admin.v1.ResetSecretRequest;
 import dev.anvil.admin.v1.Tenant;
+import dev.anvil.admin.v1.User;
+import dev.anvil.admin.v1.UserWithSecret;
 import dev.anvil.metadata.v1.AppCatalogueGrpc;
 import dev.anvil.metadata.v1.Credential;
 import dev.anvil.metadata.v1.LookUpCredentialRequest;
@@ -69,16 +69,16 @@ class TenancyIT {
     @Test
     void gatewaysLookUpTheSecretOfAUser() {
         createTenant();
-        AppWithSecret made = createApp("uploader", "object:write", "photos/*");
-        assertThat(made.getApp().getClientId()).matches("[A-Z0-9]{20}");
+        UserWithSecret made = createUser("uploader", "object:write", "photos/*");
+        assertThat(made.getUser().getClientId()).matches("[A-Z0-9]{20}");
         assertThat(made.getClientSecret()).matches("[A-Za-z0-9]{40}");
 
-        Credential credential = lookUp(made.getApp().getClientId());
+        Credential credential = lookUp(made.getUser().getClientId());
         assertThat(credential.getClientSecret()).isEqualTo(made.getClientSecret());
-        assertThat(credential.getApp()).isEqualTo(made.getApp());
-        assertThat(credential.getApp().getAdminRole()).isEqualTo(AdminRole.ADMIN_ROLE_SUPER_ADMIN);
-        assertThat(credential.getApp().getEnabled()).isTrue();
-        assertThat(credential.getApp().getPoliciesList()).containsExactly(policy("object:write", "photos/*"));
+        assertThat(credential.getUser()).isEqualTo(made.getUser());
+        assertThat(credential.getUser().getAdminRole()).isEqualTo(AdminRole.ADMIN_ROLE_SUPER_ADMIN);
+        assertThat(credential.getUser().getEnabled()).isTrue();
+        assertThat(credential.getUser().getPoliciesList()).containsExactly(policy("object:write", "photos/*"));
         assertThat(credential.getTenant().getName()).isEqualTo(tenant);
     }
 
@@ -86,17 +86,17 @@ class TenancyIT {
     void acceptsGivenClientIdAndSecret() {
         createTenant();
         String clientId = "CHOSEN" + RunningService.fresh("ID");
-        AppWithSecret made = users.createApp(CreateAppRequest.newBuilder()
+        UserWithSecret made = users.createApp(CreateUserRequest.newBuilder()
                 .setTenant(tenant)
                 .setName("chosen")
                 .setClientId(clientId)
                 .setClientSecret("a-secret-of-ones-own/+=")
                 .build());
-        assertThat(made.getApp().getClientId()).isEqualTo(clientId);
+        assertThat(made.getUser().getClientId()).isEqualTo(clientId);
         assertThat(lookUp(clientId).getClientSecret()).isEqualTo("a-secret-of-ones-own/+=");
         assertRefused(
                 RefusalReason.ALREADY_EXISTS,
-                () -> users.createApp(CreateAppRequest.newBuilder()
+                () -> users.createApp(CreateUserRequest.newBuilder()
                         .setTenant(tenant)
                         .setName("another")
                         .setClientId(clientId)
@@ -106,51 +106,51 @@ class TenancyIT {
     @Test
     void userIsCreatedOnce() {
         createTenant();
-        createApp("once", "*", "*");
-        assertRefused(RefusalReason.ALREADY_EXISTS, () -> createApp("once", "*", "*"));
+        createUser("once", "*", "*");
+        assertRefused(RefusalReason.ALREADY_EXISTS, () -> createUser("once", "*", "*"));
     }
 
     @Test
     void userNeedsAnExistingTenant() {
-        assertRefused(RefusalReason.NOT_FOUND, () -> createApp("homeless", "*", "*"));
+        assertRefused(RefusalReason.NOT_FOUND, () -> createUser("homeless", "*", "*"));
     }
 
     @Test
     void refusesInvalidPolicies() {
         createTenant();
-        assertRefused(RefusalReason.INVALID_ARGUMENT, () -> createApp("a", "object:raed", "*"));
-        assertRefused(RefusalReason.INVALID_ARGUMENT, () -> createApp("a", "object:read", "photos/*/a"));
-        assertRefused(RefusalReason.INVALID_ARGUMENT, () -> createApp("a", "object:read", "Photos"));
+        assertRefused(RefusalReason.INVALID_ARGUMENT, () -> createUser("a", "object:raed", "*"));
+        assertRefused(RefusalReason.INVALID_ARGUMENT, () -> createUser("a", "object:read", "photos/*/a"));
+        assertRefused(RefusalReason.INVALID_ARGUMENT, () -> createUser("a", "object:read", "Photos"));
     }
 
     @Test
     void resetInvalidatesTheOldSecret() {
         createTenant();
-        AppWithSecret before = createApp("rotating", "*", "*");
-        AppWithSecret after = users.resetSecret(ResetSecretRequest.newBuilder()
+        UserWithSecret before = createUser("rotating", "*", "*");
+        UserWithSecret after = users.resetSecret(ResetSecretRequest.newBuilder()
                 .setTenant(tenant)
                 .setName("rotating")
                 .build());
-        assertThat(after.getApp()).isEqualTo(before.getApp());
+        assertThat(after.getUser()).isEqualTo(before.getUser());
         assertThat(after.getClientSecret()).isNotEqualTo(before.getClientSecret());
-        assertThat(lookUp(before.getApp().getClientId()).getClientSecret()).isEqualTo(after.getClientSecret());
+        assertThat(lookUp(before.getUser().getClientId()).getClientSecret()).isEqualTo(after.getClientSecret());
     }
 
     @Test
     void grantingAndRevokingPoliciesIsIdempotent() {
         createTenant();
-        createApp("reader", "object:read", "photos");
+        createUser("reader", "object:read", "photos");
         PolicyRequest request = PolicyRequest.newBuilder()
                 .setTenant(tenant)
-                .setApp("reader")
+                .setUser("reader")
                 .setPolicy(policy("bucket:list", "*"))
                 .build();
         users.grantPolicy(request);
-        App granted = users.grantPolicy(request);
+        User granted = users.grantPolicy(request);
         assertThat(granted.getPoliciesList())
                 .containsExactlyInAnyOrder(policy("object:read", "photos"), policy("bucket:list", "*"));
         users.revokePolicy(request);
-        App revoked = users.revokePolicy(request);
+        User revoked = users.revokePolicy(request);
         assertThat(revoked.getPoliciesList()).containsExactly(policy("object:read", "photos"));
     }
 
@@ -158,10 +158,10 @@ class TenancyIT {
     void deletesAUser() {
         createTenant();
         // The last administrator cannot be deleted.
-        createApp("stays", "*", "*");
-        String clientId = createApp("gone", "*", "*").getApp().getClientId();
-        DeleteAppRequest request =
-                DeleteAppRequest.newBuilder().setTenant(tenant).setName("gone").build();
+        createUser("stays", "*", "*");
+        String clientId = createUser("gone", "*", "*").getUser().getClientId();
+        DeleteUserRequest request =
+                DeleteUserRequest.newBuilder().setTenant(tenant).setName("gone").build();
         users.deleteApp(request);
         assertRefused(RefusalReason.NOT_FOUND, () -> lookUp(clientId));
         assertRefused(RefusalReason.NOT_FOUND, () -> users.deleteApp(request));
@@ -170,32 +170,33 @@ class TenancyIT {
     @Test
     void deletingATenantDeletesItsUsers() {
         createTenant();
-        String clientId = users.createApp(CreateAppRequest.newBuilder()
+        String clientId = users.createApp(CreateUserRequest.newBuilder()
                         .setTenant(tenant)
                         .setName("goes-too")
                         .build())
-                .getApp()
+                .getUser()
                 .getClientId();
         tenants.deleteTenant(DeleteTenantRequest.newBuilder().setName(tenant).build());
         assertRefused(RefusalReason.NOT_FOUND, () -> lookUp(clientId));
         assertRefused(
                 RefusalReason.NOT_FOUND,
                 () -> users.listApps(
-                        ListAppsRequest.newBuilder().setTenant(tenant).build()));
+                        ListUsersRequest.newBuilder().setTenant(tenant).build()));
     }
 
     @Test
     void listsUsersOfTheTenantOnly() {
         createTenant();
-        createApp("mine", "*", "*");
+        createUser("mine", "*", "*");
         String other = RunningService.fresh("other");
         tenants.createTenant(CreateTenantRequest.newBuilder().setName(other).build());
-        assertThat(users.listApps(ListAppsRequest.newBuilder().setTenant(other).build())
-                        .getAppsList())
+        assertThat(users.listApps(ListUsersRequest.newBuilder().setTenant(other).build())
+                        .getUsersList())
                 .isEmpty();
-        assertThat(users.listApps(ListAppsRequest.newBuilder().setTenant(tenant).build())
-                        .getAppsList())
-                .extracting(App::getName)
+        assertThat(users.listApps(
+                                ListUsersRequest.newBuilder().setTenant(tenant).build())
+                        .getUsersList())
+                .extracting(User::getName)
                 .containsExactly("mine");
     }
 
@@ -209,8 +210,8 @@ class TenancyIT {
                 CreateTenantRequest.newBuilder().setName(tenant).build());
     }
 
-    private AppWithSecret createApp(String name, String action, String resource) {
-        return users.createApp(CreateAppRequest.newBuilder()
+    private UserWithSecret createUser(String name, String action, String resource) {
+        return users.createApp(CreateUserRequest.newBuilder()
                 .setTenant(tenant)
                 .setName(name)
                 .setAdminRole(AdminRole.ADMIN_ROLE_SUPER_ADMIN)

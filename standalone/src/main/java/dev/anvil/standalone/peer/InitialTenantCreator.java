@@ -1,20 +1,20 @@
 package dev.anvil.standalone.peer;
 
 import dev.anvil.admin.v1.AdminRole;
-import dev.anvil.admin.v1.App;
-import dev.anvil.admin.v1.AppWithSecret;
-import dev.anvil.admin.v1.CreateAppRequest;
 import dev.anvil.admin.v1.CreateRegionRequest;
 import dev.anvil.admin.v1.CreateTenantRequest;
-import dev.anvil.admin.v1.DeleteAppRequest;
-import dev.anvil.admin.v1.GetAppRequest;
+import dev.anvil.admin.v1.CreateUserRequest;
+import dev.anvil.admin.v1.DeleteUserRequest;
 import dev.anvil.admin.v1.GetTenantRequest;
+import dev.anvil.admin.v1.GetUserRequest;
 import dev.anvil.admin.v1.ListAdministratorsRequest;
 import dev.anvil.admin.v1.ListRegionsRequest;
 import dev.anvil.admin.v1.Policy;
 import dev.anvil.admin.v1.ResetSecretRequest;
 import dev.anvil.admin.v1.RotateSecretRequest;
-import dev.anvil.admin.v1.UpdateAppRequest;
+import dev.anvil.admin.v1.UpdateUserRequest;
+import dev.anvil.admin.v1.User;
+import dev.anvil.admin.v1.UserWithSecret;
 import dev.anvil.client.RefusalReasonTrailer;
 import dev.anvil.metadata.v1.AppCatalogueGrpc;
 import dev.anvil.metadata.v1.AppCatalogueGrpc.AppCatalogueBlockingStub;
@@ -90,7 +90,7 @@ public final class InitialTenantCreator {
 
     /** @param overlap how long the former secret stays valid */
     public InitialAccessKey replaceSecret(Duration overlap) {
-        AppWithSecret changed = overlap.isZero()
+        UserWithSecret changed = overlap.isZero()
                 ? users.resetSecret(ResetSecretRequest.newBuilder()
                         .setTenant(TENANT)
                         .setName(USER)
@@ -100,14 +100,14 @@ public final class InitialTenantCreator {
                         .setName(USER)
                         .setOverlapSeconds(Math.clamp(overlap.toSeconds(), 1, Integer.MAX_VALUE))
                         .build());
-        return new InitialAccessKey(changed.getApp().getClientId(), changed.getClientSecret(), true);
+        return new InitialAccessKey(changed.getUser().getClientId(), changed.getClientSecret(), true);
     }
 
     /** Creates the user anew, so that none of its former keys and policies returns.  */
     public InitialAccessKey createAgain() {
         createTenant();
         try {
-            var _ = find(() -> users.deleteApp(DeleteAppRequest.newBuilder()
+            var _ = find(() -> users.deleteApp(DeleteUserRequest.newBuilder()
                     .setTenant(TENANT)
                     .setName(USER)
                     .build()));
@@ -117,7 +117,7 @@ public final class InitialTenantCreator {
             }
             // It cannot be deleted while no other administrator can sign in.
             InitialAccessKey key = replaceSecret(Duration.ZERO);
-            var _ = users.updateApp(UpdateAppRequest.newBuilder()
+            var _ = users.updateApp(UpdateUserRequest.newBuilder()
                     .setTenant(TENANT)
                     .setName(USER)
                     .setEnabled(true)
@@ -159,7 +159,7 @@ public final class InitialTenantCreator {
                 .listAdministrators(ListAdministratorsRequest.newBuilder()
                         .setLimit(PAGE_SIZE)
                         .build())
-                .getAppsList()
+                .getUsersList()
                 .stream()
                 .anyMatch(user -> user.getEnabled() && user.getAdminRole() == AdminRole.ADMIN_ROLE_SUPER_ADMIN);
     }
@@ -186,19 +186,19 @@ public final class InitialTenantCreator {
                         false));
     }
 
-    private Optional<App> findUser() {
+    private Optional<User> findUser() {
         return find(() -> users.getApp(
-                GetAppRequest.newBuilder().setTenant(TENANT).setName(USER).build()));
+                GetUserRequest.newBuilder().setTenant(TENANT).setName(USER).build()));
     }
 
     private Optional<InitialAccessKey> createAccessKey() {
-        return createIfMissing(() -> users.createApp(CreateAppRequest.newBuilder()
+        return createIfMissing(() -> users.createApp(CreateUserRequest.newBuilder()
                         .setTenant(TENANT)
                         .setName(USER)
                         .setAdminRole(AdminRole.ADMIN_ROLE_SUPER_ADMIN)
                         .addPolicies(Policy.newBuilder().setAction("*").setResource("*"))
                         .build()))
-                .map(created -> new InitialAccessKey(created.getApp().getClientId(), created.getClientSecret(), true));
+                .map(created -> new InitialAccessKey(created.getUser().getClientId(), created.getClientSecret(), true));
     }
 
     private static <A> Optional<A> find(Supplier<A> call) {

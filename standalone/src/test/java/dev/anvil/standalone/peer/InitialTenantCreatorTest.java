@@ -3,17 +3,17 @@ package dev.anvil.standalone.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.admin.v1.AdminRole;
-import dev.anvil.admin.v1.App;
-import dev.anvil.admin.v1.AppWithSecret;
-import dev.anvil.admin.v1.CreateAppRequest;
-import dev.anvil.admin.v1.GetAppRequest;
+import dev.anvil.admin.v1.CreateUserRequest;
 import dev.anvil.admin.v1.GetTenantRequest;
+import dev.anvil.admin.v1.GetUserRequest;
 import dev.anvil.admin.v1.ListAdministratorsRequest;
-import dev.anvil.admin.v1.ListAppsResponse;
 import dev.anvil.admin.v1.ListRegionsRequest;
 import dev.anvil.admin.v1.ListRegionsResponse;
+import dev.anvil.admin.v1.ListUsersResponse;
 import dev.anvil.admin.v1.Region;
 import dev.anvil.admin.v1.Tenant;
+import dev.anvil.admin.v1.User;
+import dev.anvil.admin.v1.UserWithSecret;
 import dev.anvil.metadata.v1.AppCatalogueGrpc;
 import dev.anvil.metadata.v1.RegionCatalogueGrpc;
 import dev.anvil.metadata.v1.TenantCatalogueGrpc;
@@ -95,22 +95,22 @@ class InitialTenantCreatorTest {
 
     private final class Users extends AppCatalogueGrpc.AppCatalogueImplBase {
         @Override
-        public void getApp(GetAppRequest request, StreamObserver<App> observer) {
+        public void getApp(GetUserRequest request, StreamObserver<User> observer) {
             observer.onError(Status.NOT_FOUND.asRuntimeException());
         }
 
         @Override
-        public void listAdministrators(ListAdministratorsRequest request, StreamObserver<ListAppsResponse> observer) {
-            ListAppsResponse.Builder answer = ListAppsResponse.newBuilder();
-            administrators.forEach(name -> answer.addApps(
-                    App.newBuilder().setName(name).setEnabled(true).setAdminRole(AdminRole.ADMIN_ROLE_SUPER_ADMIN)));
+        public void listAdministrators(ListAdministratorsRequest request, StreamObserver<ListUsersResponse> observer) {
+            ListUsersResponse.Builder answer = ListUsersResponse.newBuilder();
+            administrators.forEach(name -> answer.addUsers(
+                    User.newBuilder().setName(name).setEnabled(true).setAdminRole(AdminRole.ADMIN_ROLE_SUPER_ADMIN)));
             send(observer, answer.build());
         }
 
         @Override
-        public void createApp(CreateAppRequest request, StreamObserver<AppWithSecret> observer) {
+        public void createApp(CreateUserRequest request, StreamObserver<UserWithSecret> observer) {
             administrators.add(request.getName());
-            send(observer, AppWithSecret.getDefaultInstance());
+            send(observer, UserWithSecret.getDefaultInstance());
         }
     }
 }

@@ -1,10 +1,10 @@
 package dev.anvil.hostile;
 
 import dev.anvil.admin.v1.AdminRole;
-import dev.anvil.admin.v1.AppWithSecret;
-import dev.anvil.admin.v1.CreateAppRequest;
+import dev.anvil.admin.v1.CreateUserRequest;
 import dev.anvil.admin.v1.PutReplicationRequest;
 import dev.anvil.admin.v1.TenantReplicationTarget;
+import dev.anvil.admin.v1.UserWithSecret;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.Replications;
 import dev.anvil.client.ShortPolicies;
@@ -92,8 +92,8 @@ record AttackedSuite(Instance process, Target target, SigV4 wellBehaved, SlowSer
     private static SigV4 otherUser(Target target) {
         SigV4 admin = target.credentials();
         try (GatewayConnection server = target.connect()) {
-            AppWithSecret user = server.administration()
-                    .createApp(CreateAppRequest.newBuilder()
+            UserWithSecret user = server.administration()
+                    .createUser(CreateUserRequest.newBuilder()
                             .setTenant("default")
                             .setName("well-behaved")
                             .setAdminRole(AdminRole.ADMIN_ROLE_NONE)
@@ -117,7 +117,7 @@ record AttackedSuite(Instance process, Target target, SigV4 wellBehaved, SlowSer
                             .setTarget(Replications.target(
                                     ChangingReplications.DESTINATION, replica, admin.region(), "access", "secret-key"))
                             .build());
-            return new SigV4(admin.endpoint(), user.getApp().getClientId(), user.getClientSecret(), admin.region());
+            return new SigV4(admin.endpoint(), user.getUser().getClientId(), user.getClientSecret(), admin.region());
         }
     }
 

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.anvil.admin.v1.AdminRole;
-import dev.anvil.admin.v1.AppWithSecret;
-import dev.anvil.admin.v1.CreateAppRequest;
 import dev.anvil.admin.v1.CreateTenantRequest;
+import dev.anvil.admin.v1.CreateUserRequest;
+import dev.anvil.admin.v1.UserWithSecret;
 import dev.anvil.api.v1.CreateSnapshotRequest;
 import dev.anvil.api.v1.HistoryServiceGrpc.HistoryServiceBlockingStub;
 import dev.anvil.api.v1.ListSnapshotsRequest;
@@ -64,17 +64,17 @@ class QuotaEvasionIT {
                         "--max-history",
                         "2d")
                 .succeeded();
-        AppWithSecret user = server.administration()
-                .createApp(CreateAppRequest.newBuilder()
+        UserWithSecret user = server.administration()
+                .createUser(CreateUserRequest.newBuilder()
                         .setTenant(name)
                         .setName("app")
                         .setAdminRole(AdminRole.ADMIN_ROLE_NONE)
                         .addPolicies(ShortPolicies.message(ShortPolicy.parse("*|*")))
                         .build());
-        history = server.withCredentials(user.getApp().getClientId(), user.getClientSecret(), "")
+        history = server.withCredentials(user.getUser().getClientId(), user.getClientSecret(), "")
                 .history();
         s3 = up.client(
-                up.s3Endpoint(), new Suite.Keys(user.getApp().getClientId(), user.getClientSecret()), up.region());
+                up.s3Endpoint(), new Suite.Keys(user.getUser().getClientId(), user.getClientSecret()), up.region());
         s3.createBucket(create -> create.bucket(name));
     }
 

@@ -3,8 +3,6 @@ package dev.anvil.gateway.protocol.grpc;
 import dev.anvil.admin.v1.AddDriveRequest;
 import dev.anvil.admin.v1.AddDriveResponse;
 import dev.anvil.admin.v1.AdminServiceGrpc;
-import dev.anvil.admin.v1.App;
-import dev.anvil.admin.v1.AppWithSecret;
 import dev.anvil.admin.v1.Bucket;
 import dev.anvil.admin.v1.CallIamRequest;
 import dev.anvil.admin.v1.CallIamResponse;
@@ -16,14 +14,12 @@ import dev.anvil.admin.v1.CountNodeShardsRequest;
 import dev.anvil.admin.v1.CountNodeShardsResponse;
 import dev.anvil.admin.v1.CountTasksRequest;
 import dev.anvil.admin.v1.CountTasksResponse;
-import dev.anvil.admin.v1.CreateAppRequest;
 import dev.anvil.admin.v1.CreateIdentityProviderRequest;
 import dev.anvil.admin.v1.CreateIdentityProviderResponse;
 import dev.anvil.admin.v1.CreateRegionRequest;
 import dev.anvil.admin.v1.CreateTenantBucketRequest;
 import dev.anvil.admin.v1.CreateTenantRequest;
-import dev.anvil.admin.v1.DeleteAppRequest;
-import dev.anvil.admin.v1.DeleteAppResponse;
+import dev.anvil.admin.v1.CreateUserRequest;
 import dev.anvil.admin.v1.DeleteBucketResponse;
 import dev.anvil.admin.v1.DeleteIdentityProviderRequest;
 import dev.anvil.admin.v1.DeleteIdentityProviderResponse;
@@ -36,9 +32,10 @@ import dev.anvil.admin.v1.DeleteSettingRequest;
 import dev.anvil.admin.v1.DeleteSettingResponse;
 import dev.anvil.admin.v1.DeleteTenantRequest;
 import dev.anvil.admin.v1.DeleteTenantResponse;
+import dev.anvil.admin.v1.DeleteUserRequest;
+import dev.anvil.admin.v1.DeleteUserResponse;
 import dev.anvil.admin.v1.FindObjectsOfBlobsRequest;
 import dev.anvil.admin.v1.FindObjectsOfBlobsResponse;
-import dev.anvil.admin.v1.GetAppRequest;
 import dev.anvil.admin.v1.GetBucketUsageRequest;
 import dev.anvil.admin.v1.GetCallerRequest;
 import dev.anvil.admin.v1.GetCallerResponse;
@@ -53,6 +50,7 @@ import dev.anvil.admin.v1.GetTenantRequest;
 import dev.anvil.admin.v1.GetTenantUsageRequest;
 import dev.anvil.admin.v1.GetTrafficRequest;
 import dev.anvil.admin.v1.GetTrafficResponse;
+import dev.anvil.admin.v1.GetUserRequest;
 import dev.anvil.admin.v1.GetViewRequest;
 import dev.anvil.admin.v1.IamBatchRequest;
 import dev.anvil.admin.v1.IamBatchResponse;
@@ -62,8 +60,6 @@ import dev.anvil.admin.v1.InviteNodeRequest;
 import dev.anvil.admin.v1.InviteNodeResponse;
 import dev.anvil.admin.v1.ListAdministratorsRequest;
 import dev.anvil.admin.v1.ListAllBucketsRequest;
-import dev.anvil.admin.v1.ListAppsRequest;
-import dev.anvil.admin.v1.ListAppsResponse;
 import dev.anvil.admin.v1.ListAuditRequest;
 import dev.anvil.admin.v1.ListAuditResponse;
 import dev.anvil.admin.v1.ListBucketsResponse;
@@ -86,6 +82,8 @@ import dev.anvil.admin.v1.ListTasksResponse;
 import dev.anvil.admin.v1.ListTenantRequestsRequest;
 import dev.anvil.admin.v1.ListTenantsRequest;
 import dev.anvil.admin.v1.ListTenantsResponse;
+import dev.anvil.admin.v1.ListUsersRequest;
+import dev.anvil.admin.v1.ListUsersResponse;
 import dev.anvil.admin.v1.LookUpBucketRequest;
 import dev.anvil.admin.v1.PauseRebalancingRequest;
 import dev.anvil.admin.v1.PolicyRequest;
@@ -112,11 +110,13 @@ import dev.anvil.admin.v1.TenantReplicationTarget;
 import dev.anvil.admin.v1.TestAlertsRequest;
 import dev.anvil.admin.v1.TestAlertsResponse;
 import dev.anvil.admin.v1.TestPolicyResponse;
-import dev.anvil.admin.v1.UpdateAppRequest;
 import dev.anvil.admin.v1.UpdateBucketRequest;
 import dev.anvil.admin.v1.UpdateRegionRequest;
 import dev.anvil.admin.v1.UpdateTenantRequest;
+import dev.anvil.admin.v1.UpdateUserRequest;
 import dev.anvil.admin.v1.Usage;
+import dev.anvil.admin.v1.User;
+import dev.anvil.admin.v1.UserWithSecret;
 import dev.anvil.admin.v1.VerifyBlobsRequest;
 import dev.anvil.admin.v1.VerifyBlobsResponse;
 import dev.anvil.admin.v1.VerifyDriveRequest;
@@ -325,49 +325,49 @@ final class AdminGrpcService extends AdminServiceGrpc.AdminServiceImplBase {
     }
 
     @Override
-    public void listApps(ListAppsRequest request, StreamObserver<ListAppsResponse> observer) {
+    public void listUsers(ListUsersRequest request, StreamObserver<ListUsersResponse> observer) {
         view(observer, () -> backends.users().listApps(request));
     }
 
     @Override
-    public void listAdministrators(ListAdministratorsRequest request, StreamObserver<ListAppsResponse> observer) {
+    public void listAdministrators(ListAdministratorsRequest request, StreamObserver<ListUsersResponse> observer) {
         view(observer, () -> backends.users().listAdministrators(request));
     }
 
     @Override
-    public void getApp(GetAppRequest request, StreamObserver<App> observer) {
+    public void getUser(GetUserRequest request, StreamObserver<User> observer) {
         view(observer, () -> backends.users().getApp(request));
     }
 
     @Override
-    public void createApp(CreateAppRequest request, StreamObserver<AppWithSecret> observer) {
+    public void createUser(CreateUserRequest request, StreamObserver<UserWithSecret> observer) {
         change(observer, () -> backends.users().createApp(request));
     }
 
     @Override
-    public void updateApp(UpdateAppRequest request, StreamObserver<App> observer) {
+    public void updateUser(UpdateUserRequest request, StreamObserver<User> observer) {
         change(observer, () -> invalidate(backends.users().updateApp(request)));
     }
 
     @Override
-    public void deleteApp(DeleteAppRequest request, StreamObserver<DeleteAppResponse> observer) {
+    public void deleteUser(DeleteUserRequest request, StreamObserver<DeleteUserResponse> observer) {
         // The client id of the deleted user is not known here.
         change(observer, () -> invalidateEverything(backends.users().deleteApp(request)));
     }
 
     @Override
-    public void resetSecret(ResetSecretRequest request, StreamObserver<AppWithSecret> observer) {
+    public void resetSecret(ResetSecretRequest request, StreamObserver<UserWithSecret> observer) {
         change(observer, () -> invalidate(backends.users().resetSecret(request)));
     }
 
     @Override
-    public void rotateSecret(RotateSecretRequest request, StreamObserver<AppWithSecret> observer) {
+    public void rotateSecret(RotateSecretRequest request, StreamObserver<UserWithSecret> observer) {
         change(observer, () -> invalidate(backends.users().rotateSecret(request)));
     }
 
     /** Users without an administrative role can also grant policies that they have themselves. */
     @Override
-    public void grantPolicy(PolicyRequest request, StreamObserver<App> observer) {
+    public void grantPolicy(PolicyRequest request, StreamObserver<User> observer) {
         GrpcResponses.respond(observer, () -> {
             PolicyChangeCheck.require(ApiCaller.current(), request);
             return invalidate(backends.users().grantPolicy(request));
@@ -375,7 +375,7 @@ final class AdminGrpcService extends AdminServiceGrpc.AdminServiceImplBase {
     }
 
     @Override
-    public void revokePolicy(PolicyRequest request, StreamObserver<App> observer) {
+    public void revokePolicy(PolicyRequest request, StreamObserver<User> observer) {
         GrpcResponses.respond(observer, () -> {
             PolicyChangeCheck.require(ApiCaller.current(), request);
             return invalidate(backends.users().revokePolicy(request));
@@ -385,10 +385,10 @@ final class AdminGrpcService extends AdminServiceGrpc.AdminServiceImplBase {
     @Override
     public void testPolicy(PolicyRequest request, StreamObserver<TestPolicyResponse> observer) {
         view(observer, () -> {
-            App user = backends.users()
-                    .getApp(GetAppRequest.newBuilder()
+            User user = backends.users()
+                    .getApp(GetUserRequest.newBuilder()
                             .setTenant(request.getTenant())
-                            .setName(request.getApp())
+                            .setName(request.getUser())
                             .build());
             return policyExplainer.test(user, request.getPolicy());
         });
@@ -767,12 +767,12 @@ final class AdminGrpcService extends AdminServiceGrpc.AdminServiceImplBase {
         return bucket;
     }
 
-    private AppWithSecret invalidate(AppWithSecret user) {
-        invalidate(user.getApp());
+    private UserWithSecret invalidate(UserWithSecret user) {
+        invalidate(user.getUser());
         return user;
     }
 
-    private App invalidate(App user) {
+    private User invalidate(User user) {
         listeners.credentialChanged(user.getClientId());
         return user;
     }

@@ -1,8 +1,8 @@
 package dev.anvil.gateway.protocol.grpc;
 
-import dev.anvil.admin.v1.App;
 import dev.anvil.admin.v1.Policy;
 import dev.anvil.admin.v1.TestPolicyResponse;
+import dev.anvil.admin.v1.User;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.gateway.backend.cache.CredentialLookup;
 import dev.anvil.gateway.protocol.iam.PolicySimulator;
@@ -35,7 +35,7 @@ final class PolicyExplainer {
     }
 
     /** @param requested an action and a resource, either in the short form or as in IAM */
-    TestPolicyResponse test(App user, Policy requested) {
+    TestPolicyResponse test(User user, Policy requested) {
         return credentials
                 .find(user.getClientId())
                 .map(credential -> explain(question(keys.ownerOf(credential), requested)))

@@ -32,7 +32,7 @@ class PolicyChangeCheckTest {
     private static PolicyRequest request(String tenant, String action, String resource) {
         return PolicyRequest.newBuilder()
                 .setTenant(tenant)
-                .setApp("web")
+                .setUser("web")
                 .setPolicy(policy(action, resource))
                 .build();
     }

@@ -3,9 +3,9 @@ package dev.anvil.gateway.protocol.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.anvil.admin.v1.App;
 import dev.anvil.admin.v1.Policy;
 import dev.anvil.admin.v1.TestPolicyResponse;
+import dev.anvil.admin.v1.User;
 import dev.anvil.gateway.backend.catalogue.Credential;
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.protocol.iam.PolicySimulator;
@@ -21,8 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PolicyExplainerTest {
-    private static final App WEB =
-            App.newBuilder().setName("web").setClientId("KEY").build();
+    private static final User WEB =
+            User.newBuilder().setName("web").setClientId("KEY").build();
 
     private final Credential credential = MemoryGateway.credential(
             "acme",
@@ -54,7 +54,7 @@ class PolicyExplainerTest {
 
     @Test
     void disabledUsersAreDenied() {
-        App disabled = WEB.toBuilder().setClientId("OTHER").build();
+        User disabled = WEB.toBuilder().setClientId("OTHER").build();
         TestPolicyResponse response = explainer.test(disabled, policy("object:read", "photos/cat"));
         assertThat(response.getAllowed()).isFalse();
         assertThat(response.getReason()).contains("disabled");

@@ -6,18 +6,18 @@ import dev.anvil.admin.v1.AuditEntry;
 import dev.anvil.admin.v1.CallIamRequest;
 import dev.anvil.admin.v1.CancelTaskRequest;
 import dev.anvil.admin.v1.ConfigureBucketRequest;
-import dev.anvil.admin.v1.CreateAppRequest;
 import dev.anvil.admin.v1.CreateIdentityProviderRequest;
 import dev.anvil.admin.v1.CreateRegionRequest;
 import dev.anvil.admin.v1.CreateTenantBucketRequest;
 import dev.anvil.admin.v1.CreateTenantRequest;
-import dev.anvil.admin.v1.DeleteAppRequest;
+import dev.anvil.admin.v1.CreateUserRequest;
 import dev.anvil.admin.v1.DeleteIdentityProviderRequest;
 import dev.anvil.admin.v1.DeleteRegionRequest;
 import dev.anvil.admin.v1.DeleteReplicationRequest;
 import dev.anvil.admin.v1.DeleteReplicationTargetRequest;
 import dev.anvil.admin.v1.DeleteSettingRequest;
 import dev.anvil.admin.v1.DeleteTenantRequest;
+import dev.anvil.admin.v1.DeleteUserRequest;
 import dev.anvil.admin.v1.GetViewRequest;
 import dev.anvil.admin.v1.IamBatchRequest;
 import dev.anvil.admin.v1.ImportIdentityRequest;
@@ -42,10 +42,10 @@ import dev.anvil.admin.v1.SetBucketPublicAccessRequest;
 import dev.anvil.admin.v1.SetNodeStateRequest;
 import dev.anvil.admin.v1.Setting;
 import dev.anvil.admin.v1.TenantReplicationTarget;
-import dev.anvil.admin.v1.UpdateAppRequest;
 import dev.anvil.admin.v1.UpdateBucketRequest;
 import dev.anvil.admin.v1.UpdateRegionRequest;
 import dev.anvil.admin.v1.UpdateTenantRequest;
+import dev.anvil.admin.v1.UpdateUserRequest;
 import dev.anvil.api.v1.AuthServiceGrpc;
 import dev.anvil.api.v1.GetAccessTokenRequest;
 import dev.anvil.model.crypto.LossConfirmation;
@@ -217,14 +217,14 @@ public final class OperatorChanges implements AutoCloseable {
 
     private void users(Map<String, Runnable> changes) {
         changes.put(
-                "CreateApp",
-                () -> admin.createApp(CreateAppRequest.newBuilder()
+                "CreateUser",
+                () -> admin.createUser(CreateUserRequest.newBuilder()
                         .setTenant(TENANT)
                         .setName("app")
                         .build()));
         changes.put(
-                "UpdateApp",
-                () -> admin.updateApp(UpdateAppRequest.newBuilder()
+                "UpdateUser",
+                () -> admin.updateUser(UpdateUserRequest.newBuilder()
                         .setTenant(TENANT)
                         .setName("app")
                         .setEnabled(false)
@@ -244,7 +244,7 @@ public final class OperatorChanges implements AutoCloseable {
                         .build()));
         PolicyRequest policy = PolicyRequest.newBuilder()
                 .setTenant(TENANT)
-                .setApp("app")
+                .setUser("app")
                 .setPolicy(Policy.newBuilder().setAction("object:read").setResource("photos/*"))
                 .build();
         changes.put("GrantPolicy", () -> admin.grantPolicy(policy));
@@ -331,8 +331,8 @@ public final class OperatorChanges implements AutoCloseable {
 
     private void removals(Map<String, Runnable> changes) {
         changes.put(
-                "DeleteApp",
-                () -> admin.deleteApp(DeleteAppRequest.newBuilder()
+                "DeleteUser",
+                () -> admin.deleteUser(DeleteUserRequest.newBuilder()
                         .setTenant(TENANT)
                         .setName("app")
                         .build()));

@@ -27,15 +27,15 @@ import com.unboundid.ldap.listener.InMemoryDirectoryServerConfig;
 import com.unboundid.ldap.listener.InMemoryListenerConfig;
 import com.unboundid.util.LDAPSDKException;
 import dev.anvil.admin.v1.AdminRole;
-import dev.anvil.admin.v1.AppWithSecret;
-import dev.anvil.admin.v1.CreateAppRequest;
 import dev.anvil.admin.v1.CreateTenantRequest;
+import dev.anvil.admin.v1.CreateUserRequest;
 import dev.anvil.admin.v1.GetRebalancingRequest;
 import dev.anvil.admin.v1.PauseRebalancingRequest;
 import dev.anvil.admin.v1.PolicyRequest;
 import dev.anvil.admin.v1.RebalancingState;
 import dev.anvil.admin.v1.SetBucketPublicAccessRequest;
 import dev.anvil.admin.v1.TaskType;
+import dev.anvil.admin.v1.UserWithSecret;
 import dev.anvil.api.v1.CreateBucketRequest;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.Listings;
@@ -335,8 +335,8 @@ class ConsoleIT {
                             .setAccountId(DIRECTORY_ACCOUNT)
                             .build());
         }
-        AppWithSecret owner = createUser("owner", "staff", "*|*");
-        signIn(owner.getApp().getClientId(), owner.getClientSecret());
+        UserWithSecret owner = createUser("owner", "staff", "*|*");
+        signIn(owner.getUser().getClientId(), owner.getClientSecret());
         data().post("/buckets", "name", "of-the-staff");
         SampleData data = data();
         data.post("/access/roles", "name", "staff");
@@ -675,8 +675,8 @@ class ConsoleIT {
 
     /** Signs another user in with a browser of its own, and returns the cookie. */
     private String sessionOfAttacker(String name) {
-        AppWithSecret attacker = createUser(name, "default", "*|*");
-        signInWithTheForm(attacker.getApp().getClientId(), attacker.getClientSecret());
+        UserWithSecret attacker = createUser(name, "default", "*|*");
+        signInWithTheForm(attacker.getUser().getClientId(), attacker.getClientSecret());
         String session = sessionCookies().getFirst();
         context.close();
         open();
@@ -1405,8 +1405,8 @@ class ConsoleIT {
     void userOfAnotherTenantSeesNoBuckets() {
         signIn();
         data().post("/buckets", "name", "ours");
-        AppWithSecret otherUser = createUser("other-user", "other-tenant", "*|*");
-        signIn(otherUser.getApp().getClientId(), otherUser.getClientSecret());
+        UserWithSecret otherUser = createUser("other-user", "other-tenant", "*|*");
+        signIn(otherUser.getUser().getClientId(), otherUser.getClientSecret());
         page.navigate("/buckets");
         assertThat(heading("No buckets yet")).isVisible();
         page.navigate("/buckets/ours");
@@ -1555,7 +1555,7 @@ class ConsoleIT {
             var _ = api.administration()
                     .grantPolicy(PolicyRequest.newBuilder()
                             .setTenant("research")
-                            .setApp("analyst")
+                            .setUser("analyst")
                             .setPolicy(ShortPolicies.message(ShortPolicy.parse("object:delete|samples/*")))
                             .build());
         }
@@ -1693,15 +1693,15 @@ class ConsoleIT {
 
     @Test
     void viewerSeesOnlyPermittedButtons() {
-        AppWithSecret viewer = createUser("viewer", "default", AdminRole.ADMIN_ROLE_READ_ONLY_VIEWER, "*|*");
-        signIn(viewer.getApp().getClientId(), viewer.getClientSecret());
+        UserWithSecret viewer = createUser("viewer", "default", AdminRole.ADMIN_ROLE_READ_ONLY_VIEWER, "*|*");
+        signIn(viewer.getUser().getClientId(), viewer.getClientSecret());
         for (String path : List.of("/admin/cluster", "/access/tenants", "/admin/tasks", "/admin/replications")) {
             page.navigate(path);
             assertThat(page.locator("h1")).isVisible();
             assertThat(page.locator("main form[method=post]")).hasCount(0);
         }
-        AppWithSecret user = createUser("without-role", "default", "*|*");
-        signIn(user.getApp().getClientId(), user.getClientSecret());
+        UserWithSecret user = createUser("without-role", "default", "*|*");
+        signIn(user.getUser().getClientId(), user.getClientSecret());
         page.navigate("/");
         assertThat(heading("Buckets")).isVisible();
         assertThat(link("Home")).hasCount(0);
@@ -1713,18 +1713,18 @@ class ConsoleIT {
     void followedLinkExplainsThatPermissionIsMissing() {
         signIn();
         data().post("/buckets", "name", "closed");
-        AppWithSecret visitor = createUser("visitor", "default", "bucket:list|*");
-        signIn(visitor.getApp().getClientId(), visitor.getClientSecret());
+        UserWithSecret visitor = createUser("visitor", "default", "bucket:list|*");
+        signIn(visitor.getUser().getClientId(), visitor.getClientSecret());
         page.navigate("/buckets");
         link("closed").click();
         assertThat(heading("You do not have permission")).isVisible();
     }
 
-    private static AppWithSecret createUser(String name, String tenant, String... policies) {
+    private static UserWithSecret createUser(String name, String tenant, String... policies) {
         return createUser(name, tenant, AdminRole.ADMIN_ROLE_NONE, policies);
     }
 
-    private static AppWithSecret createUser(String name, String tenant, AdminRole role, String... policies) {
+    private static UserWithSecret createUser(String name, String tenant, AdminRole role, String... policies) {
         try (GatewayConnection api = store.api()) {
             if (Listings.tenants(api.administration()).stream()
                     .noneMatch(each -> each.getName().equals(tenant))) {
@@ -1733,7 +1733,7 @@ class ConsoleIT {
                                 CreateTenantRequest.newBuilder().setName(tenant).build());
             }
             return api.administration()
-                    .createApp(CreateAppRequest.newBuilder()
+                    .createUser(CreateUserRequest.newBuilder()
                             .setTenant(tenant)
                             .setName(name)
                             .setAdminRole(role)

@@ -10,10 +10,10 @@ import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.AriaRole;
 import dev.anvil.admin.v1.AdminRole;
-import dev.anvil.admin.v1.AppWithSecret;
-import dev.anvil.admin.v1.CreateAppRequest;
 import dev.anvil.admin.v1.CreateIdentityProviderRequest;
 import dev.anvil.admin.v1.CreateTenantRequest;
+import dev.anvil.admin.v1.CreateUserRequest;
+import dev.anvil.admin.v1.UserWithSecret;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.ShortPolicies;
 import dev.anvil.model.ShortPolicy;
@@ -167,7 +167,7 @@ class IdentityProviderIT {
 
     /** Creates the account of the staff with a bucket, and the role that people of the provider may assume. */
     private static void createRole(Store store, Browser browser, String issuer) {
-        AppWithSecret owner;
+        UserWithSecret owner;
         try (GatewayConnection api = store.api()) {
             var _ = api.administration()
                     .createTenant(CreateTenantRequest.newBuilder()
@@ -182,7 +182,7 @@ class IdentityProviderIT {
                             .build())
                     .getArn();
             owner = api.administration()
-                    .createApp(CreateAppRequest.newBuilder()
+                    .createUser(CreateUserRequest.newBuilder()
                             .setTenant("staff")
                             .setName("owner")
                             .setAdminRole(AdminRole.ADMIN_ROLE_NONE)
@@ -192,7 +192,7 @@ class IdentityProviderIT {
         String provider = URI.create(issuer).getAuthority() + URI.create(issuer).getPath();
         Page page = browser.newPage();
         page.navigate(store.console());
-        page.getByLabel("Access key ID").fill(owner.getApp().getClientId());
+        page.getByLabel("Access key ID").fill(owner.getUser().getClientId());
         page.getByLabel("Secret access key").fill(owner.getClientSecret());
         page.getByRole(
                         AriaRole.BUTTON,
