@@ -88,7 +88,7 @@ public final class StandaloneApplication {
         } else if (command.matches("admin databases?( -h| --help)?|help admin databases?")) {
             // The group has only this command.
             words = List.of(MoveDatabaseCommand.NAME, "--help");
-        } else if (command.matches("backup|config|rotate|help (up|join|recover|backup|config|rotate)( .*)?")) {
+        } else if (command.matches("backup|config|rotate|help (up|join|server|recover|backup|config|rotate)( .*)?")) {
             words.remove("help");
             words.add("--help");
         }
