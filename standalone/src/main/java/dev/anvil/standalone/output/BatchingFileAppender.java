@@ -3,7 +3,7 @@ package dev.anvil.standalone.output;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.Context;
 import ch.qos.logback.core.rolling.RollingFileAppender;
-import ch.qos.logback.core.util.FileSize;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -25,7 +25,11 @@ final class BatchingFileAppender extends RollingFileAppender<ILoggingEvent> {
     BatchingFileAppender(Context context) {
         setContext(context);
         setImmediateFlush(false);
-        setBufferSize(new FileSize(BUFFER_BYTES));
+    }
+
+    @Override
+    public void setOutputStream(OutputStream file) {
+        super.setOutputStream(new BufferedOutputStream(new PlatformThreadOutputStream(file), BUFFER_BYTES));
     }
 
     @Override
