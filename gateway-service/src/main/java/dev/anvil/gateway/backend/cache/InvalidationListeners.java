@@ -4,7 +4,7 @@ import dev.anvil.model.BucketName;
 import dev.anvil.model.TenantId;
 import java.util.List;
 
-/** All change listeners. Operations of this gateway notify them directly instead of waiting for the change feed. */
+/** All change listeners. Operations of this gateway notify them directly instead of waiting for the catalogue. */
 public record InvalidationListeners(List<InvalidationListener> all) {
     public InvalidationListeners {
         all = List.copyOf(all);

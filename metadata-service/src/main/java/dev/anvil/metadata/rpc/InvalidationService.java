@@ -11,11 +11,11 @@ import org.springframework.grpc.server.service.GrpcService;
 
 @GrpcService
 @ConditionalOnGlobalDatabase
-final class ChangeFeedService extends ChangeFeedGrpc.ChangeFeedImplBase {
+final class InvalidationService extends ChangeFeedGrpc.ChangeFeedImplBase {
     private final InvalidationHub hub;
     private final ShutdownSignal shutdown;
 
-    ChangeFeedService(InvalidationHub hub, ShutdownSignal shutdown) {
+    InvalidationService(InvalidationHub hub, ShutdownSignal shutdown) {
         this.hub = hub;
         this.shutdown = shutdown;
     }

@@ -20,18 +20,18 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 
 /**
- * Invalidates the caches when the global catalogue changes. After an interruption of the change feed everything may
+ * Invalidates the caches when the global catalogue changes. After an interruption of the stream everything may
  * have changed.
  */
 @Component
-final class ChangeFeedWatcher {
-    private static final Logger LOG = LoggerFactory.getLogger(ChangeFeedWatcher.class);
+final class InvalidationWatcher {
+    private static final Logger LOG = LoggerFactory.getLogger(InvalidationWatcher.class);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
     private final ChangeFeedStub stub;
     private final List<InvalidationListener> listeners;
 
-    ChangeFeedWatcher(Channel channel, List<InvalidationListener> listeners) {
+    InvalidationWatcher(Channel channel, List<InvalidationListener> listeners) {
         this.stub = ChangeFeedGrpc.newStub(channel);
         this.listeners = List.copyOf(listeners);
     }
@@ -76,7 +76,7 @@ final class ChangeFeedWatcher {
 
         @Override
         public void onError(Throwable failure) {
-            LOG.info("Change feed interrupted: {}", failure.getMessage());
+            LOG.info("Stream of invalidations interrupted: {}", failure.getMessage());
             ended.countDown();
         }
 

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.TestInstance;
 /** Two replicas on the same databases. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @RunsIn(Level.CI)
-class ChangeFeedIT {
+class InvalidationsIT {
     private static final Change EVERYTHING =
             Change.newBuilder().setEverything(true).build();
 
