@@ -307,6 +307,29 @@ class SchemaIT {
                 .containsExactly("PUBLISHING", "APPLYING", "ENDED", "ENDED", "ENDED", "ENDED");
     }
 
+    @Test
+    void unsentNotificationsOfAnEarlierSchemaBeginTheFeed() {
+        TestPostgres database = TestPostgres.empty();
+        assertThat(Schema.REGIONAL.createTables(database.dataSource(), "27")).isTrue();
+        JdbcClient jdbc = JdbcClient.create(database.dataSource());
+        jdbc.sql("""
+                insert into bucket (bucket_id, versioning, notifications)
+                values (gen_random_uuid(), 0, '<rules/>'), (gen_random_uuid(), 0, null)""").update();
+        String add = """
+                insert into event (bucket_id, type, key, version_id, size, etag, occurred)
+                select bucket_id, ?, 'key', bucket_id, 1, 'etag', now() from bucket""";
+        jdbc.sql(add).param("ObjectCreated:CompleteMultipartUpload").update();
+        jdbc.sql(add).param("ObjectRemoved:Delete").update();
+        jdbc.sql("update event set attempts = 1, due = now() where type like 'ObjectCreated:%'").update();
+
+        Schema.REGIONAL.migrate(database.dataSource());
+        jdbc.sql(add).param("ObjectCreated:Put").update();
+
+        assertThat(texts(jdbc, "select number_events(bucket_id, 10) from feed")).containsExactly("3");
+        assertThat(texts(jdbc, "select (event).type from feed_event order by position"))
+                .containsExactly("COMPLETE_UPLOAD", "DELETE", "PUT");
+    }
+
     private static List<String> texts(JdbcClient jdbc, String query, Object... parameters) {
         return jdbc.sql(query)
                 .params(parameters)

@@ -37,8 +37,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Executes random operations, and compares the present and every remembered past state of all buckets with a model, and
- * the usage with a full count. Restores and merges advance in small steps between the other operations. {@code
- * -Danvil.history.runs=N} sets the number of runs.
+ * the usage with a full count. Restores and merges advance in small steps between the other operations. Readers of the
+ * change feeds begin at any time, and must arrive at the same states.
+ * {@code -Danvil.history.runs=N} sets the number of runs.
  */
 @RunsIn({Level.CI, Level.MODELS})
 class HistoryModelIT {
@@ -84,6 +85,8 @@ class HistoryModelIT {
         RunningChange change;
 
         boolean published;
+
+        final List<Follower> followers = new ArrayList<>();
 
         ModelBucket(BucketId id, @Nullable ModelBucket base, Map<String, Content> state) {
             this.id = id;
@@ -150,6 +153,7 @@ class HistoryModelIT {
             }
             compare(bucket.id, bucket.state());
             compareUndeletion(bucket);
+            follow(bucket);
             ModelBucket other = any(buckets);
             Map.Entry<BucketId, Map<String, Content>> state = anyState(other);
             compare(state.getKey(), state.getValue());
@@ -362,6 +366,41 @@ class HistoryModelIT {
         }
     }
 
+    /** The events of a change that is visible are complete when it has been applied. */
+    private void follow(ModelBucket bucket) {
+        if (random.nextInt(8) == 0) {
+            bucket.followers.add(newFollower(bucket));
+        }
+        if (bucket.followers.isEmpty() || random.nextInt(3) == 0) {
+            return;
+        }
+        Follower follower = any(bucket.followers);
+        follower.read(1 + random.nextInt(3));
+        if (bucket.change == null || !bucket.published) {
+            Map<String, Long> sizes = new TreeMap<>();
+            bucket.state().forEach((key, content) -> sizes.put(key, content.size()));
+            assertThat(follower.currentSizes()).as("a reader of the feed").isEqualTo(sizes);
+        }
+    }
+
+    private Follower newFollower(ModelBucket bucket) {
+        for (BucketSnapshotStore.Snapshot snapshot : history.snapshots.list(bucket.id)) {
+            if (snapshot.cursor() != null && random.nextBoolean()) {
+                return new Follower(history, bucket.id.at(snapshot.name()), snapshot.cursor());
+            }
+        }
+        return Follower.of(history, bucket.id);
+    }
+
+    /** The model does not know which objects of the branches a purge deletes, but their readers must. */
+    private void followPurge() {
+        history.histories.purge(buckets.getFirst().id, new ObjectKey(any(KEYS)), null);
+        for (ModelBucket bucket : buckets) {
+            assertThat(bucket.followers)
+                    .allSatisfy(follower -> assertThat(follower.currentSizes()).isEqualTo(history.sizes(bucket.id)));
+        }
+    }
+
     private void compare(BucketId bucket, Map<String, Content> state) {
         String prefix = any(List.of("", "", "a", "a/"));
         String delimiter = any(List.of("", "/"));
@@ -401,9 +440,12 @@ class HistoryModelIT {
                 advance(bucket);
             }
         }
-        for (ModelBucket bucket : buckets.reversed()) {
+        for (ModelBucket bucket : buckets) {
             compare(bucket.id, bucket.state());
             bucket.past.forEach(this::compare);
+        }
+        followPurge();
+        for (ModelBucket bucket : buckets.reversed()) {
             history.snapshots.list(bucket.id).forEach(snapshot -> history.snapshots.delete(bucket.id, snapshot.name()));
             if (bucket.base != null) {
                 history.discard(bucket.id);
