@@ -1,4 +1,4 @@
--- Changes: restores, undeletions, merges and extracted archives. begin_change stores one, and each call of
+-- Changes: restores, undeletions, undos, merges and extracted archives. begin_change stores one, and each call of
 -- advance_change executes a step of its phase. The functions follow in the order of the phases:
 --
 --   STAGING      Each key that is to change gets a staged row: a row of object_version whose bucket_id is the id of the
@@ -66,12 +66,16 @@ begin
     c.below_key := case when r.single_key then r.prefix || chr(1) else after_prefix(r.prefix) end;
     c.source_id := r.source_id;
     c.source_at := case
-        when r.kind <> 'UNDELETE' or is_snapshot_name(r.source_at) then resolve_time(r.source_id, r.source_at)
-        -- The time of an undeletion may be before the beginning of the history.
+        when r.kind not in ('UNDELETE', 'UNDO') or is_snapshot_name(r.source_at)
+            then resolve_time(r.source_id, r.source_at)
+        -- The time of an undeletion or an undo may be before the beginning of the history.
         else require_reliable_time(r.source_id, coalesce(r.source_at::timestamptz, '-infinity')) end;
     c.overwrite := r.overwrite;
     c.restrictions := r.restrictions;
     c.author := p_authors.author;
+    if r.kind = 'UNDO' then
+        c := new_undo(c, r.source_at, p_authors);
+    end if;
     return c;
 end $$;
 
@@ -134,7 +138,7 @@ begin
         state = c.state, phase = c.phase, from_key = c.from_key, published = c.published, paused_until = c.paused_until,
         added = c.added, replaced = c.replaced, deleted = c.deleted, bytes = c.bytes, conflicts = c.conflicts,
         more_bytes = c.more_bytes, more_objects = c.more_objects, metadata_bytes = c.metadata_bytes,
-        refusal = c.refusal, refusal_reason = c.refusal_reason
+        refusal = c.refusal, refusal_reason = c.refusal_reason, skipped = c.skipped, skipped_keys = c.skipped_keys
     where change_id = c.change_id;
 end $$;
 
@@ -142,6 +146,14 @@ create or replace function reported_conflicts() returns integer immutable parall
 
 create or replace function has_failed(c bucket_change) returns boolean language sql immutable parallel safe
 as $$ select c.conflicts <> '{}' or c.refusal is not null $$;
+
+-- Counts a conflict of an undo, which leaves the key as it is and continues.
+create or replace function skip_key(c bucket_change, p_key text) returns bucket_change language plpgsql immutable as $$
+begin
+    c.skipped := c.skipped + 1;
+    c.skipped_keys := (c.skipped_keys || p_key)[:reported_conflicts()];
+    return c;
+end $$;
 
 -- The phase STAGING: stages the differences among the next keys.
 create or replace function stage_change(c bucket_change, p_limit integer) returns bucket_change
@@ -166,6 +178,9 @@ begin
                 || '. A dry run lists them. Copy them from their branch or from BUCKET--at-POINT, which encrypts them'
                 ' anew, or choose to keep their encryption';
             exit;
+        elsif d.conflict and c.kind = 'UNDO' then
+            c := skip_key(c, d.key);
+            continue;
         elsif d.conflict then
             c.conflicts := (c.conflicts || d.key)[:reported_conflicts()];
             continue;
@@ -254,7 +269,7 @@ end $$;
 
 -- Takes up to p_limit keys (null: all) that clients have written since the change began. A restore keeps their new
 -- state. An archive replaces it, as any later put would, and so does a merge that overwrites; in other merges it is a
--- conflict.
+-- conflict. An undo keeps the new state, and reports a conflict.
 create or replace function check_written_keys(c bucket_change, p_limit integer, p_reclaim_delay interval)
 returns bucket_change language plpgsql as $$
 declare
@@ -281,6 +296,8 @@ begin
         if c.kind = 'MERGE' then
             c.conflicts := (c.conflicts || keys[i])[:reported_conflicts()];
             continue;
+        elsif c.kind = 'UNDO' then
+            c := skip_key(c, keys[i]);
         end if;
         delete from object_version where bucket_id = c.change_id and key = keys[i] and latest returning * into staged;
         gone := gone || staged;

@@ -140,7 +140,7 @@ end $$;
 -- `present`. The last row has no kind; its key is the from_key that continues, or null.
 --
 -- It is a three-way comparison: a key changes if the source differs from the base, and it has a conflict if the target
--- differs from both.
+-- differs from both. In an undo, the source and the base are the states before and after the author's last edits.
 create or replace function differences_of(c bucket_change, p_limit integer)
 returns table (
     key text, kind text, size bigint, conflict boolean, encryption_refused boolean, grants_removed boolean,
@@ -159,6 +159,7 @@ declare
     in_base object_version[] := case when base = target then in_target else versions_in(base, keys) end;
     former object_version;
     allowed object_version;
+    run record;
 begin
     if c.kind = 'UNDELETE' then
         source_bucket.unreliable_times := unreliable_times_of(c.source_id);
@@ -174,6 +175,11 @@ begin
             wanted := last_deleted_version(source_bucket, key, c.source_at);
         end if;
         former := in_base[i];
+        if c.kind = 'UNDO' then
+            run := last_run(c, source_bucket, key, wanted);
+            wanted := run.before;
+            former := run.after;
+        end if;
         -- As in a copy, an access control list does not pass from one bucket to another.
         if c.source_id <> c.bucket_id and c.kind <> 'EXTRACT' then
             wanted := without_acl(wanted);
@@ -189,12 +195,12 @@ begin
             grants_removed := not is_same_state(allowed, wanted);
             wanted := allowed;
         end if;
+        conflict := not c.overwrite and not is_same_state(present, former);
         -- Other tags or grants for the present content need no encryption, as in S3.
         encryption_refused := is_object(wanted) and has_refused_encryption(wanted, c.restrictions)
-            and content_id(wanted) is distinct from content_id(present);
+            and content_id(wanted) is distinct from content_id(present) and not (conflict and c.kind = 'UNDO');
         kind := case when not is_object(wanted) then 'DELETED' when is_object(present) then 'REPLACED' else 'ADDED' end;
         size := case when is_object(wanted) then wanted.size else present.size end;
-        conflict := not c.overwrite and not is_same_state(present, former);
         return next;
     end loop;
     key := candidates.next;
@@ -202,15 +208,23 @@ begin
     return next;
 end $$;
 
--- A dry run: the differences that a change would make, from a key on.
+-- A dry run: the differences that a change would make, from a key on. Undos and undeletions name the last edit.
 create or replace function preview_differences(r change_request, p_authors change_authors, p_from text, p_limit integer)
-returns table (key text, kind text, size bigint, conflict boolean, encryption_refused boolean, grants_removed boolean)
-language plpgsql stable as $$
+returns table (
+    key text, kind text, size bigint, conflict boolean, encryption_refused boolean, grants_removed boolean,
+    author text, edited timestamptz)
+language plpgsql stable
+set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off set jit = off as $$
 declare
+    searched_edits constant integer := 20;
+    b bucket := (select k from bucket k where k.bucket_id = r.bucket_id);
     c bucket_change := new_change(r, p_authors);
 begin
     c.cut := resolve_time(r.bucket_id, r.bucket_at);
     c.from_key := greatest(c.from_key, p_from);
     return query
-    select d.key, d.kind, d.size, d.conflict, d.encryption_refused, d.grants_removed from differences_of(c, p_limit) d;
+    select d.key, d.kind, d.size, d.conflict, d.encryption_refused, d.grants_removed, edit.author, edit.at
+    from differences_of(c, p_limit) d left join lateral (
+        select e.author, e.at from edits_of(b, d.key, '-infinity', searched_edits) e
+        where c.kind in ('UNDO', 'UNDELETE') and not e.noncurrent limit 1) as edit on true;
 end $$;

@@ -182,6 +182,9 @@ declare
     newest timestamptz;
 begin
     perform lock_history(p_bucket), lock_bucket(p_bucket);
+    -- An undo reads every edit since its time, not only the state at that time.
+    p_before := least(p_before, (
+        select min(source_at) from bucket_change where source_id = p_bucket and state = 'PREPARING' and kind = 'UNDO'));
     select array_agg(row_id), count(*), sum(size), sum(metadata), min(since), max(until)
     into page, examined, bytes, metadata_bytes, oldest, newest
     from (
@@ -257,7 +260,7 @@ begin
             and objects >= least_rate
     loop
         select coalesce(max(published), '-infinity') into restored from bucket_change
-        where bucket_id = active and kind in ('RESTORE', 'UNDELETE');
+        where bucket_id = active and kind in ('RESTORE', 'UNDELETE', 'UNDO');
         select coalesce(max(objects), 0) into usual from removal_count
         where bucket_id = active and minute <= now() - interval '1 hour';
         select min(minute) as minute, sum(objects) as objects into unusual from removal_count

@@ -3,6 +3,8 @@
 create or replace function fold_usage(p_limit integer) returns integer
 language plpgsql as $$
 declare
+    -- Clients can invent names of sessions without limit. Further authors of a minute count as unknown.
+    most_authors constant integer := 100;
     folded integer;
 begin
     with taken as (
@@ -37,6 +39,27 @@ begin
         from counted where removed > 0 group by 1, 2 order by 1, 2
         on conflict (bucket_id, minute) do update set
             first_change = least(r.first_change, excluded.first_change), objects = r.objects + excluded.objects
+    ), by_author as (
+        select bucket_id, date_trunc('minute', first_changed) as minute, coalesce(author, '') as author,
+            min(first_changed) as first_change, max(changed) as last_change,
+            sum(written) as written, sum(deleted) as deleted, sum(removed) as removed
+        from counted where first_changed is not null group by 1, 2, 3
+    ), ranked as (
+        select a.*, a.author = any (known.authors) or cardinality(known.authors) + row_number() over (
+            partition by bucket_id, minute order by written + deleted desc) <= most_authors as named
+        from by_author a, lateral (
+            select coalesce(array_agg(e.author), '{}') as authors from edit_count e
+            where e.bucket_id = a.bucket_id and e.minute = a.minute) as known
+    ), edits as (
+        insert into edit_count as e
+        select bucket_id, minute, case when named then author else '' end, min(first_change), max(last_change),
+            sum(written), sum(deleted), sum(removed)
+        from ranked group by 1, 2, 3 order by 1, 2, 3
+        on conflict (bucket_id, minute, author) do update set
+            first_change = least(e.first_change, excluded.first_change),
+            last_change = greatest(e.last_change, excluded.last_change),
+            written = e.written + excluded.written, deleted = e.deleted + excluded.deleted,
+            removed = e.removed + excluded.removed
     )
     select count(*) into folded from taken;
     return folded;

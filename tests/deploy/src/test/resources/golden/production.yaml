@@ -2519,11 +2519,11 @@ spec:
             description: "If this site was lost now, the other one would not have the latest versions."
             runbook: docs/operations/monitoring.md#anvilreplicationdelayed
         - alert: AnvilMassDeletion
-          expr: max by (tenant, bucket, undo_at) (anvil_bucket_mass_deletion_objects) > 0
+          expr: max by (tenant, bucket, undo_at, author) (anvil_bucket_mass_deletion_objects) > 0
           labels: { severity: warning }
           annotations:
             summary: "{{ $value }} objects of the bucket {{ $labels.bucket }} were deleted or overwritten in a short time"
-            description: "To undo this: anvil restore {{ $labels.bucket }} --to {{ $labels.undo_at }} --keep-new"
+            description: "To undo this: anvil undo {{ $labels.bucket }}{{ with $labels.author }} --by {{ . }}{{ end }} --since {{ $labels.undo_at }} --keep-new"
             runbook: docs/operations/monitoring.md#anvilmassdeletion
         - alert: AnvilOutboxStuck
           expr: max(anvil_outbox_entries) > 10000

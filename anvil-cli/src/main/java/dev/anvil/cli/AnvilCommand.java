@@ -13,6 +13,7 @@ import dev.anvil.cli.history.MergeCommand;
 import dev.anvil.cli.history.RestoreCommand;
 import dev.anvil.cli.history.SnapshotCommands;
 import dev.anvil.cli.history.UndeleteObjectsCommand;
+import dev.anvil.cli.history.UndoCommand;
 import dev.anvil.cli.local.DownCommand;
 import dev.anvil.cli.local.LogsCommand;
 import dev.anvil.cli.local.StatusCommand;
@@ -67,6 +68,7 @@ import picocli.CommandLine.HelpCommand;
             MakeBucketCommand.class,
             RemoveBucketCommand.class,
             BucketHistoryCommand.class,
+            UndoCommand.class,
             UndeleteObjectsCommand.class,
             RestoreCommand.class,
             SnapshotCommands.class,

@@ -37,7 +37,7 @@ public final class UsageErrorHandler implements IParameterExceptionHandler {
             Map.entry("ls", List.of("list")),
             Map.entry("add", List.of("create")),
             Map.entry("mkdir", List.of("mb")),
-            Map.entry("undo", List.of("undelete")),
+            Map.entry("revert", List.of("undo")),
             Map.entry("start", List.of("up")),
             Map.entry("stop", List.of("down")));
 

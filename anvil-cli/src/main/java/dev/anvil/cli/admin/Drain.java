@@ -70,9 +70,7 @@ final class Drain {
     }
 
     private void ask() {
-        String answer = Terminal.ask("Drain " + HumanReadableText.escaped(label) + "? [y/N] ")
-                .orElse("");
-        if (!Set.of("y", "yes").contains(answer.strip().toLowerCase(Locale.ROOT))) {
+        if (!Terminal.confirm("Drain " + HumanReadableText.escaped(label) + "?")) {
             throw new ClientFailure("nothing was changed: to drain " + label + ", repeat the command with --yes");
         }
     }

@@ -16,6 +16,7 @@ import dev.anvil.cli.output.Table;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.MessageTimes;
 import dev.anvil.client.history.HistoryMessages;
+import dev.anvil.client.history.ObjectSelection;
 import dev.anvil.client.history.SnapshotSchedule;
 import dev.anvil.model.HumanDurationFormat;
 import java.time.Duration;
@@ -50,7 +51,7 @@ public final class BucketHistoryCommand implements Callable<Integer> {
                     "How long deleted and overwritten objects are kept: for example 7d, off, or default. Older history is deleted for good.")
     private @Nullable HistoryRetention retention;
 
-    @Option(names = "--cancel", description = "Cancel the restore, undeletion or merge that is being prepared.")
+    @Option(names = "--cancel", description = "Cancel the restore, undeletion, undo or merge that is being prepared.")
     private boolean cancel;
 
     /** @param duration empty for the retention of the installation */
@@ -166,11 +167,11 @@ public final class BucketHistoryCommand implements Callable<Integer> {
     }
 
     private String massDeletion(MassDeletion deletion) {
-        String undo = history.command("restore", bucket, "--to", deletion.getUndoAt(), "--keep-new");
+        String undo = history.undoCommand(ObjectSelection.wholeBucket(bucket).undo(deletion.getAuthor().getId(), deletion.getUndoAt()).setKeepNew(true).build());
         return "\nwarning: " + HumanReadableText.count(deletion.getObjects(), "object")
                 + " were deleted or overwritten since "
-                + HistoryOutputFormatter.time(deletion.getStarted()) + "\nto list them: " + undo
-                + " --dry-run\nto undo this: "
+                + HistoryOutputFormatter.time(deletion.getStarted()) + (deletion.hasAuthor() ? " by " + deletion.getAuthor().getName() : "")
+ + "\nto undo this: "
                 + undo;
     }
 }

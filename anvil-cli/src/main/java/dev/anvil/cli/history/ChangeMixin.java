@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** What the commands for restores, undeletions and merges share: the dry run, the progress and the report. */
+/** What the commands for restores, undeletions, undos and merges share: the dry run, the progress and the report. */
 final class ChangeMixin {
     @Option(names = "--dry-run", description = "Change nothing, and list what would change.")
     private boolean dryRun;
@@ -57,7 +57,7 @@ final class ChangeMixin {
      * @param subject what would be done, for example "merging a into b"
      */
     static int showPreview(HistoryCommandMixin history, DifferencePages.Summary summary, String subject) {
-        int status = history.show(summary, () -> previewText(summary, subject));
+        int status = history.show(summary, () -> previewText(summary, "dry run: " + subject));
         if (summary.encryptionRefused() > 0) {
             throw new ClientFailure("this would be refused, because the encryption settings of the bucket do not allow "
                     + HumanReadableText.count(summary.encryptionRefused(), "object")
@@ -67,13 +67,14 @@ final class ChangeMixin {
         return status;
     }
 
-    private static String previewText(DifferencePages.Summary summary, String subject) {
-        return DifferenceListMixin.list(summary) + "dry run: " + subject
+    static String previewText(DifferencePages.Summary summary, String subject) {
+        return DifferenceListMixin.list(summary) + subject
                 + (summary.objects() == 0
                         ? " would change nothing"
                         : " would change " + HumanReadableText.count(summary.objects(), "object") + ": "
                                 + HistoryOutputFormatter.totals(summary))
-                + (summary.grantsRemoved() == 0
++ HistoryOutputFormatter.skipped(summary.skipped())
+ + (summary.grantsRemoved() == 0
                         ? ""
                         : "\n" + HumanReadableText.count(summary.grantsRemoved(), "object")
                                 + " would return without the grants that the bucket now blocks");

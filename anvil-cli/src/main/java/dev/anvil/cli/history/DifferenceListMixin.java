@@ -59,7 +59,7 @@ final class DifferenceListMixin {
             }
             token = page.getNextPageToken();
         } while (!token.isEmpty() && !objects.singleKey());
-        return new DifferencePages.Summary(count, 0, 0, bytes, 0, 0, 0, 0, listed, true);
+        return new DifferencePages.Summary(count, 0, 0, bytes, 0, 0, 0, 0, 0, listed, true);
     }
 
     /** Prints the differences between two states, and returns the exit code. */
@@ -80,8 +80,7 @@ final class DifferenceListMixin {
         Table table = new Table("CHANGE", "SIZE", "KEY");
         for (Difference difference : summary.differences()) {
             table.row(
-                    HistoryOutputFormatter.lowerCase(difference.getKind())
-                            + (difference.getConflict() ? ", CONFLICT" : "")
+                    effect(difference, summary)
                             + (difference.getEncryptionRefused() ? ", ENCRYPTION REFUSED" : "")
                             + (difference.getGrantsRemoved() ? ", grants removed" : ""),
                     new HumanReadableBytes(difference.getSize()),
@@ -91,5 +90,12 @@ final class DifferenceListMixin {
                 + (summary.omitted() == 0
                         ? ""
                         : "and " + HumanReadableText.count(summary.omitted(), "more object") + ": increase --limit\n");
+    }
+
+    private static String effect(Difference difference, DifferencePages.Summary summary) {
+        if (difference.getConflict() && summary.skipped() > 0) {
+            return "CONFLICT with " + HistoryOutputFormatter.name(difference.getAuthor());
+        }
+        return HistoryOutputFormatter.lowerCase(difference.getKind()) + (difference.getConflict() ? ", CONFLICT" : "");
     }
 }

@@ -1,6 +1,7 @@
 package dev.anvil.cli.history;
 
 import dev.anvil.api.v1.HistoryServiceGrpc.HistoryServiceBlockingStub;
+import dev.anvil.api.v1.UndoRequest;
 import dev.anvil.cli.connection.ConnectionOptions;
 import dev.anvil.cli.connection.S3Profile;
 import dev.anvil.cli.instance.InvokedCommandName;
@@ -8,7 +9,9 @@ import dev.anvil.cli.output.CommandOutputMixin;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.ShellArgumentQuoter;
 import dev.anvil.client.history.ObjectSelection;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -41,6 +44,31 @@ final class HistoryCommandMixin {
     int show(Object result, Supplier<String> text) {
         output.show(result, text);
         return 0;
+    }
+
+    /** Prints lines before the result. */
+    void print(String text) {
+        text.lines().forEach(output::line);
+    }
+
+    /** Returns the command that sends this request. */
+    String undoCommand(UndoRequest request) {
+        ObjectSelection objects = new ObjectSelection(request.getBucket(), request.getPrefix(), request.getSingleKey());
+        List<String> arguments = new ArrayList<>(List.of("undo", objects.toString()));
+        if (request.getSingleKey()) {
+            arguments.add("--single-key");
+        }
+        if (!request.getBy().isEmpty()) {
+            arguments.addAll(List.of("--by", request.getBy()));
+        }
+        arguments.addAll(List.of("--since", request.getSince()));
+        if (!request.getUntil().isEmpty()) {
+            arguments.addAll(List.of("--until", request.getUntil()));
+        }
+        if (request.getKeepNew()) {
+            arguments.add("--keep-new");
+        }
+        return command(arguments.toArray(String[]::new));
     }
 
     /** Returns a command for the same server that can be copied into a shell. */

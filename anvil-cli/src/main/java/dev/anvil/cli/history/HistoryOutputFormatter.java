@@ -1,8 +1,10 @@
 package dev.anvil.cli.history;
 
 import com.google.protobuf.Timestamp;
+import dev.anvil.api.v1.Author;
 import dev.anvil.api.v1.BucketChange;
 import dev.anvil.cli.output.HumanReadableBytes;
+import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.client.MessageTimes;
 import dev.anvil.client.history.DifferencePages;
 import dev.anvil.model.PointInTime;
@@ -60,5 +62,14 @@ final class HistoryOutputFormatter {
 
     static String lowerCase(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT);
+    }
+
+    static String name(Author author) {
+        return author.getName().isEmpty() ? "an unknown author" : author.getName();
+    }
+
+    /** Returns a further line about the conflicts of an undo, or nothing. */
+    static String skipped(long objects) {
+        return objects == 0 ? "" : "\nleft alone because of later changes: " + HumanReadableText.count(objects, "object");
     }
 }

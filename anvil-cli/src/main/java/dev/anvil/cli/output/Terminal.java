@@ -17,6 +17,12 @@ public final class Terminal {
         return console().map(console -> console.readLine("%s", prompt));
     }
 
+    /** Returns whether the answer is yes. */
+    public static boolean confirm(String question) {
+        String answer = ask(question + " [y/N] ").orElse("").strip();
+        return answer.equalsIgnoreCase("y") || answer.equalsIgnoreCase("yes");
+    }
+
     /** Does not show what is typed. */
     public static Optional<String> askSecret(String prompt) {
         return console().map(console -> console.readPassword("%s", prompt)).map(String::new);

@@ -58,6 +58,7 @@ public record AuditSentence(String actor, List<Fragment> parts, AuditEntry entry
             Map.entry("bucket.restore", "started to restore an earlier state of {subject}"),
             Map.entry("bucket.setting policy set, public", "made {subject} public"),
             Map.entry("object.undelete", "started to restore deleted files in {subject}"),
+            Map.entry("bucket.undo", "started to undo changes in {subject}"),
             Map.entry("change.cancel", "cancelled a restore or a merge of {subject}"),
             Map.entry("object.purge", "deleted {detail} in {subject} permanently"),
             Map.entry("history.retention", "changed how long {subject} keeps its history"),

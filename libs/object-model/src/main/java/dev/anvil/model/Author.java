@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.model;
 
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,8 @@ public record Author(String accountId, String name, String accessKeyId) {
 
     public static final int MAX_ID_LENGTH = 512;
 
+    private static final Pattern FILTER = Pattern.compile("(?!arn:)[!-~]{1," + MAX_ID_LENGTH + "}");
+
     /** Reads an {@link #id()}. Returns null if there is none, as in the rows of releases that recorded no authors. */
     public static @Nullable Author parse(@Nullable String id) {
         if (id == null || id.isEmpty()) {
@@ -28,6 +31,16 @@ public record Author(String accountId, String name, String accessKeyId) {
             throw new IllegalArgumentException("an author must have the form ACCOUNT:NAME:ACCESS_KEY");
         }
         return new Author(parts[0], parts[1], parts[2]);
+    }
+
+    /** Returns the text if it can select authors: a name, an access key id or an id, as the SQL function is_by says. */
+    public static String requireFilter(String text) {
+        if (!FILTER.matcher(text).matches()) {
+            throw new IllegalArgumentException("invalid author: '"
+                    + text.substring(0, Math.min(text.length(), MAX_ID_LENGTH))
+                    + "' (write the name of a user or a role, or an access key id)");
+        }
+        return text;
     }
 
     /** Returns the id of an author that may be unknown. */

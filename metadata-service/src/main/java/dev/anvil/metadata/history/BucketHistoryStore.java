@@ -5,9 +5,11 @@ import dev.anvil.metadata.bucket.HistorySettings;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.SqlValues;
+import dev.anvil.metadata.database.VersionUuidConverter;
 import dev.anvil.model.Author;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
+import dev.anvil.model.VersionId;
 import dev.anvil.model.WipeSchedule;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
@@ -28,10 +30,13 @@ public final class BucketHistoryStore {
     private static final int ROWS_PER_PURGE = 200;
     private static final int MAX_REPORTED_BRANCHES = 100;
     private static final int MAX_REPORTED_PERIODS = 20;
+    private static final int MAX_BURSTS = 200;
+    private static final int MAX_EDITS = 100;
 
     private static final String REMOVED_OBJECTS = """
             (select sum(objects) from removal_count r
-            where r.bucket_id = b.bucket_id and r.minute >= date_trunc('minute', b.mass_deletion)) as removed""";
+            where r.bucket_id = b.bucket_id and r.minute >= date_trunc('minute', b.mass_deletion)) as removed,
+            mass_deletion_author(b) as author""";
 
     /**
      * The extent of the history of a bucket.
@@ -47,7 +52,16 @@ public final class BucketHistoryStore {
             @Nullable MassDeletion massDeletion) {}
 
     /** Clients have deleted or overwritten unusually many objects since this time, which is still in the history. */
-    public record MassDeletion(BucketId bucket, Instant started, long objects) {}
+    public record MassDeletion(BucketId bucket, Instant started, long objects, @Nullable Author author) {}
+
+    /** The edits of one author without a pause of more than a minute. */
+    public record Burst(@Nullable Author author, Instant started, Instant ended, long written, long deleted) {}
+
+    /** What one request did to one key. */
+    public record Edit(Kind kind, Instant time, @Nullable Author author, VersionId version, long size) {
+        /** Named as in the SQL and in the contract. */
+        public enum Kind { WRITTEN, UPDATED, DELETED, UNDELETED }
+    }
 
     /** The times in this period are refused, because the clock of the catalogue was wrong. */
     public record UnreliablePeriod(Instant start, Instant end) {}
@@ -98,6 +112,23 @@ public final class BucketHistoryStore {
                 MAX_REPORTED_PERIODS);
     }
 
+    /** Returns the last bursts within the history, the newest first. */
+    public List<Burst> bursts(BucketId bucket) {
+        return database.list(
+                (row, _) -> new Burst(Author.parse(row.getString("author")), SqlValues.instant(row, "started"),
+                        SqlValues.instant(row, "ended"), row.getLong("written"), row.getLong("deleted")),
+                "select * from list_bursts(?, ?)", bucket.value(), MAX_BURSTS);
+    }
+
+    /** Returns the last edits of a key, the newest first. */
+    public List<Edit> edits(BucketId bucket, ObjectKey key) {
+        return database.list(
+                (row, _) -> new Edit(Edit.Kind.valueOf(row.getString("kind")), SqlValues.instant(row, "at"),
+                        Author.parse(row.getString("author")),
+                        VersionUuidConverter.ofUuid(row.getObject("version_id", UUID.class)), row.getLong("size")),
+                "select * from list_edits(?, ?, ?)", bucket.value(), key.value(), MAX_EDITS);
+    }
+
     /** Records the unreliable periods of all buckets, which can be recognized only until the clock has caught up. */
     void checkClock() {
         database.call("select check_clock()");
@@ -118,7 +149,7 @@ public final class BucketHistoryStore {
         return new MassDeletion(
                 new BucketId(row.getObject("bucket_id", UUID.class)),
                 SqlValues.instant(row, "mass_deletion"),
-                row.getLong("removed"));
+                row.getLong("removed"), Author.parse(row.getString("author")));
     }
 
     public static void requireValidRetention(@Nullable Duration retention) {

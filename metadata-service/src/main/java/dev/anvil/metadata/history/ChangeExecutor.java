@@ -7,6 +7,7 @@ import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.metadata.object.ProtectionJsonCodec;
+import dev.anvil.model.Author;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.Quota;
 import dev.anvil.runtime.failure.RefusalReason;
@@ -20,6 +21,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -200,7 +202,8 @@ public final class ChangeExecutor {
     /** Returns the last changes of a bucket, the newest first, without their conflicts, which can have megabytes. */
     public List<Change> list(BucketId bucket) {
         return database.list(Change::of, """
-                select listed.* from bucket_change c, jsonb_populate_record(c, '{"conflicts": []}') listed
+                select listed.*
+                from bucket_change c, jsonb_populate_record(c, '{"conflicts": [], "skipped_keys": []}') listed
                 where c.bucket_id = ? order by c.cut desc limit kept_changes()""", bucket.value());
     }
 
@@ -239,18 +242,27 @@ public final class ChangeExecutor {
                                         rows.getLong("size"),
                                         rows.getBoolean("conflict"),
                                         rows.getBoolean("encryption_refused"),
-                                        rows.getBoolean("grants_removed")));
+                                        rows.getBoolean("grants_removed"), Author.parse(rows.getString("author")), SqlValues.instantOrNull(rows, "edited")));
                             }
                             return new DifferencePage(found, rows.getString("key"));
                         }));
     }
 
+    /** Executes a costly query in turn with the previews, so that such queries occupy only a few connections. */
+    public <T> T inTurn(Supplier<T> query) {
+        return inTurn(previews, query);
+    }
+
     private <T> T inTurn(Semaphore turns, Function<JdbcClient, T> statement) {
+        return inTurn(turns, () -> database.statement(statement));
+    }
+
+    private static <T> T inTurn(Semaphore turns, Supplier<T> work) {
         if (!awaitTurn(turns, WAIT_FOR_OTHER_CHANGE)) {
             throw RefusalReason.CONFLICT.failure("too many restores, merges and comparisons are running: try again");
         }
         try {
-            return database.statement(statement);
+            return work.get();
         } finally {
             turns.release();
         }

@@ -1,5 +1,7 @@
 package dev.anvil.metadata.history;
 
+import dev.anvil.model.Author;
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +19,10 @@ public record DifferencePage(
         DELETED
     }
 
-    /** The size is that in the second state, or in the first one if the object is deleted. */
+    /**
+     * The size is that in the second state, or in the first one if the object is deleted. Only undos and undeletions
+     * have the author and the time of the last edit.
+     */
     public record Difference(
-            String key, Kind kind, long size, boolean conflict, boolean encryptionRefused, boolean grantsRemoved) {}
+            String key, Kind kind, long size, boolean conflict, boolean encryptionRefused, boolean grantsRemoved, @Nullable Author author, @Nullable Instant edited) {}
 }

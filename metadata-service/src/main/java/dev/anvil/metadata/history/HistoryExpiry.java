@@ -78,12 +78,12 @@ public final class HistoryExpiry {
                 .single());
     }
 
-    /** Returns whether a restore or an undeletion is still reading the history of the bucket. */
+    /** Returns whether a restore, an undeletion or an undo is still reading the history of the bucket. */
     boolean isBeingRestored(BucketId bucket) {
         return database.value(Boolean.class, """
                 select exists (
                     select from bucket_change where source_id = ?
-                        and state = 'PREPARING' and kind in ('RESTORE', 'UNDELETE'))""", bucket.value());
+                        and state = 'PREPARING' and kind in ('RESTORE', 'UNDELETE', 'UNDO'))""", bucket.value());
     }
 
     /** Deletes the oldest history of one bucket while the condition holds, for some seconds at most. */

@@ -3,6 +3,7 @@ package dev.anvil.metadata.history;
 import dev.anvil.metadata.bucket.BucketStore;
 import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
+import dev.anvil.model.Author;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.PointInTime;
 import java.util.List;
@@ -21,8 +22,8 @@ public final class MassDeletionFinder {
     private final BucketHistoryStore histories;
     private final BucketStore buckets;
 
-    /** A restore to the point in time {@code undoAt} undoes the deletion. */
-    public record Deletion(String tenant, String bucket, String undoAt, long objects) {}
+    /** An undo since {@code undoAt} takes the deletion back. The author is an id, or empty if none stands out. */
+    public record Deletion(String tenant, String bucket, String undoAt, long objects, String author) {}
 
     MassDeletionFinder(BucketHistoryStore histories, BucketStore buckets) {
         this.histories = histories;
@@ -37,7 +38,8 @@ public final class MassDeletionFinder {
                     BucketHistoryStore.MassDeletion deletion = Objects.requireNonNull(deletions.get(bucket.id()));
                     String undoAt =
                             PointInTime.Time.justBefore(deletion.started()).toString();
-                    return new Deletion(bucket.tenantName(), bucket.name().value(), undoAt, deletion.objects());
+String author = Objects.requireNonNullElse(Author.idOf(deletion.author()), "");
+return new Deletion(bucket.tenantName(), bucket.name().value(), undoAt, deletion.objects(), author);
                 })
                 .toList();
     }

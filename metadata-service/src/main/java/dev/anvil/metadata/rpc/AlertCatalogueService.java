@@ -64,7 +64,7 @@ final class AlertCatalogueService extends AlertCatalogueImplBase {
                         .setTenant(deletion.tenant())
                         .setBucket(deletion.bucket())
                         .setUndoAt(deletion.undoAt())
-                        .setObjects(deletion.objects());
+                        .setAuthor(deletion.author()).setObjects(deletion.objects());
             }
             return response.build();
         });

@@ -23,8 +23,12 @@ import dev.anvil.api.v1.History;
 import dev.anvil.api.v1.HistoryServiceGrpc.HistoryServiceImplBase;
 import dev.anvil.api.v1.ListBranchesRequest;
 import dev.anvil.api.v1.ListBranchesResponse;
+import dev.anvil.api.v1.ListBurstsRequest;
+import dev.anvil.api.v1.ListBurstsResponse;
 import dev.anvil.api.v1.ListDeletedBucketsRequest;
 import dev.anvil.api.v1.ListDeletedBucketsResponse;
+import dev.anvil.api.v1.ListEditsRequest;
+import dev.anvil.api.v1.ListEditsResponse;
 import dev.anvil.api.v1.ListSnapshotsRequest;
 import dev.anvil.api.v1.ListSnapshotsResponse;
 import dev.anvil.api.v1.LockSnapshotRequest;
@@ -36,6 +40,7 @@ import dev.anvil.api.v1.RestoreRequest;
 import dev.anvil.api.v1.Snapshot;
 import dev.anvil.api.v1.UndeleteBucketRequest;
 import dev.anvil.api.v1.UndeleteRequest;
+import dev.anvil.api.v1.UndoRequest;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.metadata.audit.AuditLog;
 import dev.anvil.metadata.bucket.BucketStore;
@@ -56,6 +61,7 @@ import dev.anvil.model.BucketName;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.PointInTime;
 import dev.anvil.model.TenantId;
+import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
@@ -205,6 +211,51 @@ final class BucketHistoryService extends HistoryServiceImplBase {
                     request.getSingleKey());
             String detail = bucket.name() + "/" + change.prefix();
             return execute(change, request.getOptions(), "object.undelete", bucket, detail);
+        });
+    }
+
+    @Override
+    public void undo(UndoRequest request, StreamObserver<ChangeResponse> observer) {
+        respond(observer, () -> {
+            Bucket bucket = bucket(request.getBucket(), request.getTenantId());
+            ChangeRequest.UndoFilter filter = new ChangeRequest.UndoFilter(
+                    request.getBy().isEmpty() ? null : read(request.getBy(), Author::requireFilter),
+                    pointInTime(request.getSince()), pointInTime(request.getUntil()));
+            if (filter.by() == null && filter.since() == null) {
+                throw ServiceFailure.invalid("an undo needs an author or a time: set by, since or both");
+            }
+            if (histories.describe(bucket.id()).retention().isZero()) {
+                throw RefusalReason.INVALID_BUCKET_STATE.failure(
+                        "the bucket '" + bucket.name() + "' keeps no history, so nothing can be undone");
+            }
+            ChangeRequest change = ChangeRequest.undo(bucket.id(), filter, prefix(request.getPrefix()), request.getSingleKey());
+            String detail = bucket.name() + "/" + change.prefix() + " " + filter;
+            if (request.getKeepNew()) {
+                change = change.with(List.of(ChangeRequest.Restriction.NO_DELETIONS));
+                detail += ", keeping new objects";
+            }
+            return execute(change, request.getOptions(), "bucket.undo", bucket, detail);
+        });
+    }
+
+    @Override
+    public void listBursts(ListBurstsRequest request, StreamObserver<ListBurstsResponse> observer) {
+        respond(observer, () -> {
+            Bucket bucket = bucket(request.getBucket(), request.getTenantId());
+            ListBurstsResponse.Builder response = ListBurstsResponse.newBuilder();
+            changes.inTurn(() -> histories.bursts(bucket.id())).forEach(burst -> response.addBursts(HistoryProtoConverter.message(burst)));
+            return response.build();
+        });
+    }
+
+    @Override
+    public void listEdits(ListEditsRequest request, StreamObserver<ListEditsResponse> observer) {
+        respond(observer, () -> {
+            Bucket bucket = bucket(request.getBucket(), request.getTenantId());
+            ListEditsResponse.Builder response = ListEditsResponse.newBuilder();
+            histories.edits(bucket.id(), read(request.getKey(), ObjectKey::new))
+                    .forEach(edit -> response.addEdits(HistoryProtoConverter.message(edit)));
+            return response.build();
         });
     }
 

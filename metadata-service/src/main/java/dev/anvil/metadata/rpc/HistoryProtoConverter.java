@@ -3,9 +3,11 @@ package dev.anvil.metadata.rpc;
 import com.google.protobuf.Timestamp;
 import dev.anvil.api.v1.Branch;
 import dev.anvil.api.v1.BucketChange;
+import dev.anvil.api.v1.Burst;
 import dev.anvil.api.v1.ChangeOptions;
 import dev.anvil.api.v1.Difference;
 import dev.anvil.api.v1.Differences;
+import dev.anvil.api.v1.Edit;
 import dev.anvil.api.v1.History;
 import dev.anvil.api.v1.MassDeletion;
 import dev.anvil.api.v1.Snapshot;
@@ -13,6 +15,7 @@ import dev.anvil.api.v1.SnapshotSchedule;
 import dev.anvil.api.v1.UnreliablePeriod;
 import dev.anvil.catalogue.attribute.Retention;
 import dev.anvil.catalogue.attribute.RetentionMode;
+import dev.anvil.catalogue.peer.AuthorProtoConverter;
 import dev.anvil.catalogue.peer.PostgresTextValidator;
 import dev.anvil.metadata.bucket.DeletedBucket;
 import dev.anvil.metadata.history.BranchStore;
@@ -52,13 +55,14 @@ final class HistoryProtoConverter {
                     .setUndoAt(PointInTime.Time.justBefore(deletion.started()).toString())
                     .setStarted(message(deletion.started()))
                     .setObjects(deletion.objects()));
+            setAuthor(deletion.author(), message.getMassDeletionBuilder()::setAuthor);
         }
         return message;
     }
 
     static BucketChange message(Change change) {
         Instant published = change.published();
-        return BucketChange.newBuilder()
+        BucketChange.Builder message = BucketChange.newBuilder()
                 .setChangeId(change.id().toString())
                 .setKind(BucketChange.Kind.valueOf(change.kind().name()))
                 .setState(BucketChange.State.valueOf(change.state().name()))
@@ -69,23 +73,45 @@ final class HistoryProtoConverter {
                 .setDeleted(change.deleted())
                 .setBytes(change.bytes())
                 .addAllConflicts(change.conflicts())
-                .setUndoAt(
-                        published == null
-                                ? ""
-                                : PointInTime.Time.justBefore(published).toString())
-                .build();
+                .setSkipped(change.skipped());
+        setAuthor(change.author(), message::setAuthor);
+        if (published != null) {
+            message.setUndoAt(PointInTime.Time.justBefore(published).toString())
+                    .setPublishedAt(new PointInTime.Time(published).toString());
+        }
+        return message.build();
+    }
+
+    static Burst message(BucketHistoryStore.Burst burst) {
+        Burst.Builder message = Burst.newBuilder().setStarted(message(burst.started())).setEnded(message(burst.ended()))
+                .setWritten(burst.written()).setDeleted(burst.deleted())
+                .setSince(PointInTime.Time.justBefore(burst.started()).toString())
+                .setUntil(new PointInTime.Time(burst.ended()).toString());
+        setAuthor(burst.author(), message::setAuthor);
+        return message.build();
+    }
+
+    static Edit message(BucketHistoryStore.Edit edit) {
+        Edit.Builder message = Edit.newBuilder().setKind(Edit.Kind.valueOf(edit.kind().name()))
+                .setTime(message(edit.time())).setVersionId(edit.version().value()).setSize(edit.size())
+                .setUndoAt(PointInTime.Time.justBefore(edit.time()).toString());
+        setAuthor(edit.author(), message::setAuthor);
+        return message.build();
     }
 
     static Differences message(DifferencePage page) {
         Differences.Builder message = Differences.newBuilder();
-        page.differences()
-                .forEach(difference -> message.addDifferences(Difference.newBuilder()
+        for (DifferencePage.Difference difference : page.differences()) {
+Difference.Builder added = message.addDifferencesBuilder()
                         .setKey(difference.key())
                         .setKind(Difference.Kind.valueOf(difference.kind().name()))
                         .setSize(difference.size())
                         .setConflict(difference.conflict())
                         .setEncryptionRefused(difference.encryptionRefused())
-                        .setGrantsRemoved(difference.grantsRemoved())));
+                        .setGrantsRemoved(difference.grantsRemoved());
+setAuthor(difference.author(), added::setAuthor);
+setIfPresent(difference.edited(), added::setEdited);
+}
         String next = page.next();
         if (next != null) {
             message.setNextPageToken(Base64.getUrlEncoder().encodeToString(next.getBytes(StandardCharsets.UTF_8)));
@@ -196,6 +222,12 @@ final class HistoryProtoConverter {
     private static void setIfPresent(@Nullable Instant time, Consumer<Timestamp> setter) {
         if (time != null) {
             setter.accept(message(time));
+        }
+    }
+
+    private static void setAuthor(@Nullable Author author, Consumer<dev.anvil.api.v1.Author> setter) {
+        if (author != null) {
+            setter.accept(AuthorProtoConverter.message(author));
         }
     }
 }

@@ -17,6 +17,9 @@ import java.util.random.RandomGenerator;
 
 /** One round of upkeep of the regional catalogue. */
 public final class Upkeep {
+    /** A little longer than a mass deletion is reported. */
+    private static final Duration BURST_MEMORY = Duration.ofDays(8);
+
     private static final int ROWS_PER_BATCH = 5_000;
     private static final int MAX_BATCHES = 100;
 
@@ -49,6 +52,7 @@ public final class Upkeep {
         List<Runnable> steps = List.of(
                 usage::aggregate,
                 () -> database.call("select note_mass_deletions()"),
+                () -> repeat("forget_edit_counts", BURST_MEMORY),
                 () -> repeat("forget_commits", commitRetention),
                 () -> repeat("forget_deleted_versions", DELETION_MEMORY),
                 () -> repeat("drop_events", EVENT_RETENTION),

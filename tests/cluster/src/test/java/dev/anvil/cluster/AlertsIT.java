@@ -48,7 +48,9 @@ class AlertsIT {
             addReceiver(up, "http://127.0.0.1:" + ntfy.getAddress().getPort() + "/topic --format ntfy --delay 0s");
             String alert = deleteManyObjects(up);
             interruptTheCatalogue(up);
-            up.anvil(alert.split("`anvil ", 2)[1].split("`", 2)[0].split(" ")).succeeded();
+            String undo = alert.split("`anvil ", 2)[1].split("`", 2)[0];
+            assertThat(undo).startsWith("undo photos --by ");
+            up.anvil((undo + " --yes").split(" ")).succeeded();
             awaitMessage("Over: [0-9]+ " + DELETION);
             assertThat(received)
                     .filteredOn(message -> message.contains("To undo it"))

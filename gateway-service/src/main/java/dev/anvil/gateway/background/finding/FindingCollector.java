@@ -9,6 +9,7 @@ import dev.anvil.admin.v1.CountTasksResponse;
 import dev.anvil.admin.v1.TaskState;
 import dev.anvil.admin.v1.TaskType;
 import dev.anvil.gateway.backend.catalogue.CatalogueAvailability;
+import dev.anvil.model.Author;
 import dev.anvil.model.finding.Finding;
 import dev.anvil.model.finding.Finding.Kind;
 import dev.anvil.model.finding.Finding.Severity;
@@ -220,6 +221,7 @@ public final class FindingCollector {
     }
 
     private static Finding of(StoreFacts.MassDeletion deletion) {
+        Author author = Author.parse(deletion.author());
         return new Finding(
                 Kind.MASS_DELETION,
                 deletion.bucket(),
@@ -227,7 +229,9 @@ public final class FindingCollector {
                 count(deletion.objects(), "object", "objects") + " in " + deletion.bucket()
                         + " were deleted or overwritten",
                 "That is unusual for this bucket of the tenant " + deletion.tenant()
-                        + ". To undo it, run `anvil restore " + deletion.bucket() + " --to " + deletion.undoAt()
+                        + (author == null ? "" : ", and was done by " + author.name())
+ + ". To undo it, run `anvil undo " + deletion.bucket()
+ + (author == null ? "" : " --by " + author.id()) + " --since " + deletion.undoAt()
                         + " --keep-new`.",
                 "/buckets/" + deletion.bucket());
     }

@@ -41,8 +41,12 @@ import dev.anvil.api.v1.HistoryServiceGrpc;
 import dev.anvil.api.v1.HistoryServiceGrpc.HistoryServiceBlockingStub;
 import dev.anvil.api.v1.ListBranchesRequest;
 import dev.anvil.api.v1.ListBranchesResponse;
+import dev.anvil.api.v1.ListBurstsRequest;
+import dev.anvil.api.v1.ListBurstsResponse;
 import dev.anvil.api.v1.ListDeletedBucketsRequest;
 import dev.anvil.api.v1.ListDeletedBucketsResponse;
+import dev.anvil.api.v1.ListEditsRequest;
+import dev.anvil.api.v1.ListEditsResponse;
 import dev.anvil.api.v1.ListSnapshotsRequest;
 import dev.anvil.api.v1.ListSnapshotsResponse;
 import dev.anvil.api.v1.LockSnapshotRequest;
@@ -55,6 +59,7 @@ import dev.anvil.api.v1.Snapshot;
 import dev.anvil.api.v1.SnapshotSchedule;
 import dev.anvil.api.v1.UndeleteBucketRequest;
 import dev.anvil.api.v1.UndeleteRequest;
+import dev.anvil.api.v1.UndoRequest;
 import dev.anvil.catalogue.attribute.RetentionMode;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.peer.CatalogueCallExecutor;
@@ -153,6 +158,9 @@ final class HistoryApi {
         add(HistoryServiceGrpc.getPutHistorySettingsMethod(), this::putHistorySettings);
         add(HistoryServiceGrpc.getRestoreMethod(), this::restore);
         add(HistoryServiceGrpc.getUndeleteMethod(), this::undelete);
+        add(HistoryServiceGrpc.getUndoMethod(), this::undo);
+        add(HistoryServiceGrpc.getListBurstsMethod(), this::listBursts);
+        add(HistoryServiceGrpc.getListEditsMethod(), this::listEdits);
         add(HistoryServiceGrpc.getMergeMethod(), this::merge);
         add(HistoryServiceGrpc.getGetChangeMethod(), this::getChange);
         add(HistoryServiceGrpc.getCancelChangeMethod(), this::cancelChange);
@@ -239,6 +247,31 @@ final class HistoryApi {
         return forward(
                 caller,
                 stub -> stub.undelete(request.toBuilder().setOptions(options).build()));
+    }
+
+    private ChangeResponse undo(ApiCaller caller, UndoRequest request) {
+        Bucket bucket = buckets.findOwn(caller, request.getBucket());
+        Selection selection = new Selection(request.getPrefix(), request.getSingleKey());
+        // The result names the keys with conflicts, so the undo itself needs this too.
+        require(caller, selection.toCompare(bucket));
+        if (!request.getOptions().getDryRun()) {
+            require(caller, selection.toBringBack(bucket, bucket));
+            requireFormerAcls(caller, bucket, selection);
+            require(caller, HistoryPermission.of(OBJECT_DELETE, selection.in(bucket)));
+        }
+        ChangeOptions options = options(caller, request.getOptions(), bucket);
+        return forward(caller, stub -> stub.undo(request.toBuilder().setOptions(options).build()));
+    }
+
+    private ListBurstsResponse listBursts(ApiCaller caller, ListBurstsRequest request) {
+        require(caller, toList(buckets.findOwn(caller, request.getBucket()), "", true));
+        return forward(caller, stub -> stub.listBursts(request));
+    }
+
+    private ListEditsResponse listEdits(ApiCaller caller, ListEditsRequest request) {
+        Bucket bucket = buckets.findOwn(caller, request.getBucket());
+        require(caller, new Selection(request.getKey(), true).toCompare(bucket));
+        return forward(caller, stub -> stub.listEdits(request));
     }
 
     private ChangeResponse merge(ApiCaller caller, MergeRequest request) {

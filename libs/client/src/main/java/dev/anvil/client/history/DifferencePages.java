@@ -13,10 +13,17 @@ import java.util.stream.Stream;
 /** The differences between two states, which the server returns page by page. */
 public final class DifferencePages {
     private final Function<String, Differences> pages;
+    private final boolean skipsConflicts;
 
     /** @param pages returns the page for a token; the first token is empty */
     DifferencePages(Function<String, Differences> pages) {
+        this(pages, false);
+    }
+
+    /** @param skipsConflicts whether objects with a conflict stay as they are, and so count in no other total */
+    DifferencePages(Function<String, Differences> pages, boolean skipsConflicts) {
         this.pages = pages;
+        this.skipsConflicts = skipsConflicts;
     }
 
     public static DifferencePages of(HistoryServiceBlockingStub server, DiffRequest request) {
@@ -28,6 +35,7 @@ public final class DifferencePages {
      * The totals of a comparison, and its first differences.
      *
      * @param bytes the size of the added objects and of those that replace others
+     * @param skipped the conflicts of an undo, which are not among the {@link #objects}
      * @param differences those that stop the change, then the others, each in the order of their keys
      * @param complete whether the totals include all pages
      */
@@ -38,6 +46,7 @@ public final class DifferencePages {
             long bytes,
             long deletedBytes,
             long conflicts,
+            long skipped,
             long encryptionRefused,
             long grantsRemoved,
             List<Difference> differences,
@@ -52,7 +61,7 @@ public final class DifferencePages {
 
         /** Returns the number of differences that are counted but not listed. */
         public long omitted() {
-            return objects() - differences.size();
+            return objects() + skipped - differences.size();
         }
     }
 
@@ -77,6 +86,15 @@ public final class DifferencePages {
         do {
             Differences page = pages.apply(token);
             for (Difference difference : page.getDifferencesList()) {
+                List<Difference> listed =
+                        difference.getConflict() || difference.getEncryptionRefused() ? conflicting : others;
+                if (listed.size() < maxListed) {
+                    listed.add(difference);
+                }
+                conflicts += difference.getConflict() ? 1 : 0;
+                if (skipsConflicts && difference.getConflict()) {
+                    continue;
+                }
                 switch (difference.getKind()) {
                     case ADDED -> added++;
                     case REPLACED, KIND_UNSPECIFIED, UNRECOGNIZED -> replaced++;
@@ -87,14 +105,8 @@ public final class DifferencePages {
                 } else {
                     bytes += difference.getSize();
                 }
-                conflicts += difference.getConflict() ? 1 : 0;
                 encryptionRefused += difference.getEncryptionRefused() ? 1 : 0;
                 grantsRemoved += difference.getGrantsRemoved() ? 1 : 0;
-                List<Difference> listed =
-                        difference.getConflict() || difference.getEncryptionRefused() ? conflicting : others;
-                if (listed.size() < maxListed) {
-                    listed.add(difference);
-                }
             }
             token = page.getNextPageToken();
         } while (!token.isEmpty() && proceed.test(added + replaced + deleted));
@@ -105,6 +117,7 @@ public final class DifferencePages {
                 bytes,
                 deletedBytes,
                 conflicts,
+                skipsConflicts ? conflicts : 0,
                 encryptionRefused,
                 grantsRemoved,
                 Stream.concat(conflicting.stream(), others.stream())

@@ -1,6 +1,7 @@
 package dev.anvil.client.history;
 
 import dev.anvil.api.v1.RestoreRequest;
+import dev.anvil.api.v1.UndoRequest;
 
 /** The objects of a bucket that have a prefix, or with {@code singleKey} the object whose key is the prefix. */
 public record ObjectSelection(String bucket, String prefix, boolean singleKey) {
@@ -15,6 +16,11 @@ public record ObjectSelection(String bucket, String prefix, boolean singleKey) {
                 .setPrefix(prefix)
                 .setSingleKey(singleKey)
                 .setAt(at);
+    }
+
+    /** @param by a filter for authors, or empty for all of them */
+    public UndoRequest.Builder undo(String by, String since) {
+        return UndoRequest.newBuilder().setBucket(bucket).setPrefix(prefix).setSingleKey(singleKey).setBy(by).setSince(since);
     }
 
     @Override

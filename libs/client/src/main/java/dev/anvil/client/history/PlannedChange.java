@@ -9,20 +9,27 @@ import dev.anvil.api.v1.HistoryServiceGrpc.HistoryServiceBlockingStub;
 import dev.anvil.api.v1.MergeRequest;
 import dev.anvil.api.v1.RestoreRequest;
 import dev.anvil.api.v1.UndeleteRequest;
+import dev.anvil.api.v1.UndoRequest;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** A restore, an undeletion or a merge that has not been sent yet. */
+/** A restore, an undeletion, an undo or a merge that has not been sent yet. */
 public final class PlannedChange {
     private final HistoryServiceBlockingStub server;
     private final String changedBucket;
     private final Function<ChangeOptions, ChangeResponse> request;
+    private final boolean skipsConflicts;
 
     private PlannedChange(
             HistoryServiceBlockingStub server, String changedBucket, Function<ChangeOptions, ChangeResponse> request) {
+        this(server, changedBucket, request, false);
+    }
+
+    private PlannedChange(HistoryServiceBlockingStub server, String changedBucket, Function<ChangeOptions, ChangeResponse> request, boolean skipsConflicts) {
         this.server = server;
         this.changedBucket = changedBucket;
         this.request = request;
+        this.skipsConflicts = skipsConflicts;
     }
 
     /** Puts objects back to their state at a point in time. */
@@ -54,6 +61,11 @@ public final class PlannedChange {
                         server.undelete(request.toBuilder().setOptions(options).build()));
     }
 
+    /** Takes back what one author did. Objects with a conflict stay as they are. */
+    public static PlannedChange undo(HistoryServiceBlockingStub server, UndoRequest request) {
+        return new PlannedChange(server, request.getBucket(), options -> server.undo(request.toBuilder().setOptions(options).build()), true);
+    }
+
     /** With {@code overwrite} the objects of the branch resolve conflicts, which otherwise stop the merge. */
     public static PlannedChange merge(HistoryServiceBlockingStub server, Branch branch, boolean overwrite) {
         MergeRequest request = MergeRequest.newBuilder()
@@ -73,7 +85,7 @@ public final class PlannedChange {
                 server,
                 changedBucket,
                 options -> request.apply(
-                        options.toBuilder().setKeepEncryption(keep).build()));
+                        options.toBuilder().setKeepEncryption(keep).build()), skipsConflicts);
     }
 
     /** Returns the differences that the change would make. */
@@ -82,7 +94,7 @@ public final class PlannedChange {
                         .setDryRun(true)
                         .setPageToken(token)
                         .build())
-                .getDryRun());
+                .getDryRun(), skipsConflicts);
     }
 
     /** Starts the change. It continues on the server, whatever happens to the client. */

@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.anvil.cli.history;
+
+import dev.anvil.api.v1.BucketChange;
+import dev.anvil.api.v1.Burst;
+import dev.anvil.api.v1.GetHistoryRequest;
+import dev.anvil.api.v1.History;
+import dev.anvil.api.v1.HistoryServiceGrpc.HistoryServiceBlockingStub;
+import dev.anvil.api.v1.ListBurstsRequest;
+import dev.anvil.api.v1.ListBurstsResponse;
+import dev.anvil.cli.argument.ObjectReference;
+import dev.anvil.cli.argument.PointInTimeConverter;
+import dev.anvil.cli.output.Table;
+import dev.anvil.cli.output.Terminal;
+import dev.anvil.client.ClientFailure;
+import dev.anvil.client.MessageTimes;
+import dev.anvil.client.history.DifferencePages;
+import dev.anvil.client.history.ObjectSelection;
+import dev.anvil.client.history.PlannedChange;
+import dev.anvil.model.PointInTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Lists the bursts of a bucket, or takes back what one author did. */
+@Command(
+        name = "undo",
+        description = "Take back what one user, access key or role did, and keep the work of all others.",
+        mixinStandardHelpOptions = true,
+        footer = {
+            "",
+            "Without --by and --since, it lists who has changed the bucket. Otherwise it shows what it will do, and"
+                    + " asks. Objects that others have changed afterwards stay as they are. All other objects change"
+                    + " at the same moment, and the undo can itself be undone.",
+            "",
+            "Examples:",
+            "  anvil undo photos",
+            "  anvil undo photos --by ci-job --since '2h ago'"
+        })
+public final class UndoCommand implements Callable<Integer> {
+    private static final Duration DEFAULT_PERIOD = Duration.ofDays(1);
+
+    @Mixin
+    private final HistoryCommandMixin history = new HistoryCommandMixin();
+
+    @Parameters(paramLabel = "BUCKET[/PREFIX]", converter = ObjectReference.WithPrefix.class, description = "The bucket or the prefix.")
+    private ObjectReference location = new ObjectReference("", "");
+
+    @Option(names = "--by", paramLabel = "USER_OR_KEY", description = "A user, an access key id, a role, or ROLE/SESSION (default: all authors).")
+    private @Nullable String by;
+
+    @Option(names = "--since", paramLabel = "WHEN", converter = PointInTimeConverter.class,
+            description = "Only changes after this time (default: 24h ago). For example " + PointInTimeConverter.FORMS + ".")
+    private @Nullable PointInTime since;
+
+    @Option(names = "--until", paramLabel = "WHEN", converter = PointInTimeConverter.class, description = "Only changes up to this time.")
+    private @Nullable PointInTime until;
+
+    @Option(names = "--single-key", description = "Only the object whose key is PREFIX.")
+    private boolean singleKey;
+
+    @Option(names = "--keep-new", description = "Do not delete the objects that the author has added.")
+    private boolean keepNew;
+
+    @Option(names = "--yes", description = "Do not ask.")
+    private boolean confirmed;
+
+    @Mixin
+    private final ChangeMixin change = new ChangeMixin();
+
+    @Override
+    public Integer call() {
+        if (singleKey && location.key().isEmpty()) {
+            throw new ClientFailure("--single-key needs an object: write BUCKET/KEY");
+        }
+        if (by != null && by.isEmpty()) {
+            // An empty variable in a script must not select all authors.
+            throw new ClientFailure("--by is empty: name a user, an access key or a role");
+        }
+        ObjectSelection objects = new ObjectSelection(location.bucket(), location.key(), singleKey);
+        if (by != null || since != null) {
+            return history.send(server -> undo(server, objects));
+        }
+        if (confirmed || keepNew || until != null) {
+            throw new ClientFailure("nothing was changed: choose what to undo with --by or --since");
+        }
+        ListBurstsResponse bursts = history.send(server -> server.listBursts(ListBurstsRequest.newBuilder().setBucket(objects.bucket()).build()));
+        return history.show(bursts, () -> list(bursts.getBurstsList(), objects));
+    }
+
+    private String list(List<Burst> bursts, ObjectSelection objects) {
+        if (bursts.isEmpty()) {
+            return "the history of " + objects.bucket() + " has no changes of the last week";
+        }
+        Table table = new Table("SINCE", "UNTIL", "AUTHOR", "ACCESS KEY", "WRITTEN", "DELETED");
+        // The newest one comes last, next to the prompt.
+        for (Burst burst : bursts.reversed()) {
+            String key = burst.getAuthor().getAccessKeyId();
+            table.row(
+                    HistoryOutputFormatter.time(burst.getStarted()),
+                    HistoryOutputFormatter.earliestTime(MessageTimes.instant(burst.getEnded())),
+                    HistoryOutputFormatter.name(burst.getAuthor()),
+                    key.isEmpty() ? "-" : key, burst.getWritten(), burst.getDeleted());
+        }
+        Burst last = bursts.getFirst();
+        String undo = history.undoCommand(objects.undo(last.getAuthor().getId(), last.getSince()).build());
+        return table.render()
+                + (objects.prefix().isEmpty() ? "" : "these are the changes of the whole bucket\n")
+                + (last.hasAuthor() ? "to undo the last one: " + undo : "");
+    }
+
+    private int undo(HistoryServiceBlockingStub server, ObjectSelection objects) {
+        PointInTime first = beginning(server);
+        PlannedChange planned = change.withOptions(PlannedChange.undo(server,
+                objects.undo(by == null ? "" : by, first.toString()).setUntil(until == null ? "" : until.toString()).setKeepNew(keepNew).build()));
+        String subject = "the changes by " + (by == null ? "all authors" : by) + " in " + objects + " since " + HistoryOutputFormatter.point(first)
+                + (until == null ? "" : " until " + HistoryOutputFormatter.point(until));
+        DifferencePages.Summary summary = change.preview(planned);
+        if (change.isDryRun() || summary.encryptionRefused() > 0) {
+            return ChangeMixin.showPreview(history, summary, "undoing " + subject);
+        }
+        history.print(ChangeMixin.previewText(summary, "undoing " + subject));
+        if (summary.objects() == 0) {
+            throw new ClientFailure("there is nothing to undo: `" + history.command("undo", objects.bucket()) + "` lists who has changed the bucket");
+        }
+        if (!confirmed && !Terminal.confirm("Undo these changes?")) {
+            throw new ClientFailure("nothing was changed: to undo these changes, repeat the command with --yes");
+        }
+        BucketChange done = ChangeMixin.run(planned, objects.bucket());
+        String redo = history.undoCommand(objects.undo(done.getAuthor().getId(), done.getUndoAt()).setUntil(done.getPublishedAt()).build());
+        return history.show(new ChangeMixin.Report(objects.bucket(), done, redo),
+                () -> "undone: " + HistoryOutputFormatter.totals(done) + HistoryOutputFormatter.skipped(done.getSkipped()) + "\nto undo this: " + redo);
+    }
+
+    /** Returns the time since which changes are undone, and says so if the history is shorter than requested. */
+    private PointInTime beginning(HistoryServiceBlockingStub server) {
+        History state = server.getHistory(GetHistoryRequest.newBuilder().setBucket(location.bucket()).build());
+        Instant earliest = MessageTimes.instant(state.getEarliest());
+        PointInTime requested = since != null ? since : new PointInTime.Time(MessageTimes.instant(state.getNow()).minus(DEFAULT_PERIOD));
+        if (requested instanceof PointInTime.Time(Instant time) && time.isBefore(earliest)) {
+            history.print("the history of " + location.bucket() + " begins at " + HistoryOutputFormatter.time(earliest) + ", so earlier changes stay");
+            return new PointInTime.Time(earliest);
+        }
+        return requested;
+    }
+}

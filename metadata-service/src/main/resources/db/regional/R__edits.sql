@@ -1,0 +1,168 @@
+-- Which authors did what. An edit is what one request, or one change, did to one key. Edits are not stored: they follow
+-- from the times at which rows arrived and left (docs/adr/0052-authors-and-undo.md).
+
+-- The last p_limit edits (null: all) of a key after p_after, the newest first. Kinds are named as in the message Edit.
+-- `modified` is that of the row that arrived, if one did. `noncurrent` edits concern only an older version.
+create or replace function edits_of(b bucket, p_key text, p_after timestamptz, p_limit integer)
+returns table (
+    at timestamptz, author text, kind text, version_id uuid, size bigint, modified timestamptz, noncurrent boolean)
+language plpgsql stable as $$
+begin
+    return query
+    with kept (since, until, version) as (
+        select since_of(o), null::timestamptz, o::object_version from object_version o
+        where o.bucket_id = b.bucket_id and o.key = p_key and o.latest
+        union all
+        select b.published, null, o::object_version from object_version o
+        where b.published is not null and o.bucket_id = b.change_id and o.key = p_key and o.latest
+        union all
+        (select since_of(o), null, o::object_version from object_version o
+        where b.versioning <> versioning_off() and o.bucket_id = b.bucket_id and o.key = p_key and not o.latest
+            and since_of(o) > p_after
+        order by o.ordinal desc limit p_limit)
+        union all
+        (select h.since, h.until, h.version from object_history h
+        where h.bucket_id = b.bucket_id and h.key = p_key and h.until > p_after order by h.until desc limit p_limit)
+    ), arrived as (
+        select k.since as at, content_id(k.version) as content, (k.version).author, (k.version).delete_marker,
+            (k.version).version_id, (k.version).size, (k.version).modified, (k.version).ordinal
+        from kept k where k.since > p_after
+    ), gone as (
+        select k.until as at, content_id(k.version) as content, (k.version).removed_by, (k.version).delete_marker,
+            (k.version).version_id, (k.version).size, (k.version).latest, (k.version).ordinal
+        from kept k where k.until is not null)
+    select coalesce(a.at, g.at),
+        -- A row keeps its author when its tags change.
+        case when g.at is null then a.author else g.removed_by end,
+        case
+            when a.at is null and g.delete_marker then 'UNDELETED'
+            when a.at is null or a.delete_marker then 'DELETED'
+            when a.content = g.content and a.ordinal = g.ordinal then 'UPDATED'
+            else 'WRITTEN' end,
+        coalesce(a.version_id, g.version_id), coalesce(a.size, g.size), a.modified,
+        g.latest is false and (a.at is null or a.ordinal = g.ordinal)
+    from arrived a full join gone g on g.at = a.at
+    order by 1 desc limit p_limit;
+end $$;
+
+-- The edits of a key for clients. Before the beginning of the history, only the writing of remaining rows is known.
+create or replace function list_edits(p_bucket uuid, p_key text, p_limit integer)
+returns table (at timestamptz, author text, kind text, version_id uuid, size bigint) language plpgsql stable
+set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off set jit = off as $$
+begin
+    return query
+    select case when e.at > b.history_from or e.kind = 'UPDATED' then e.at else e.modified end,
+        e.author, e.kind, e.version_id, e.size
+    from bucket b, edits_of(b, p_key, '-infinity', p_limit) e
+    where b.bucket_id = p_bucket and (e.at > b.history_from or e.modified is not null) order by 1 desc;
+end $$;
+
+-- Finds the last run of edits of a key that an undo selects, and returns the rows of the key before and after it. Both
+-- are null if there is no such run. p_first is the row at the time since which the undo looks. Edits that left the key
+-- as it was, such as a second delete marker, neither begin nor interrupt a run.
+create or replace function last_run(
+    c bucket_change, b bucket, p_key text, p_first object_version, out before object_version, out after object_version
+) language plpgsql stable as $$
+declare
+    comparisons_left integer := 100;
+    in_run boolean := false;
+    edit record;
+    result object_version;
+begin
+    for edit in
+        select e.at, e.at <= c.undo_until and (c.undo_by is null or is_by(e.author, c.undo_by)) as selected
+        from edits_of(b, p_key, c.source_at, null) e where e.at <= c.cut and not e.noncurrent
+    loop
+        continue when edit.selected = in_run;
+        result := version_in(layers_of(b.bucket_id, edit.at), p_key);
+        comparisons_left := comparisons_left - 1;
+        if comparisons_left > 0 then
+            before := version_in(layers_of(b.bucket_id, edit.at - interval '1 microsecond'), p_key);
+            continue when is_same_state(before, result);
+        end if;
+        if in_run then
+            before := result;
+            return;
+        end if;
+        after := result;
+        in_run := true;
+    end loop;
+    before := case when in_run then p_first end;
+end $$;
+
+-- Completes a new undo. It needs every edit since its first time, which only the history has.
+create or replace function new_undo(c bucket_change, p_since text, p_authors change_authors) returns bucket_change
+language plpgsql stable as $$
+declare
+    earliest timestamptz := (select history_from from bucket where bucket_id = c.bucket_id);
+    unreliable tstzmultirange := unreliable_times_of(c.bucket_id);
+begin
+    if c.source_at < earliest and is_snapshot_name(p_since) then
+        perform refuse('INVALID_ARGUMENT', format(
+            'the snapshot "%s" is older than the history, which begins at %s: choose a time, or restore the snapshot',
+            p_since, time_text(earliest)));
+    end if;
+    c.source_at := greatest(c.source_at, earliest);
+    c.undo_by := p_authors.undo_by;
+    c.undo_until := resolve_time(c.bucket_id, p_authors.undo_until);
+    if c.undo_until < c.source_at then
+        perform refuse('INVALID_ARGUMENT', format(
+            'the period ends at %s, before it begins at %s', time_text(c.undo_until), time_text(c.source_at)));
+    elsif upper(unreliable) > c.source_at then
+        perform refuse('INVALID_ARGUMENT', format(
+            'the clock of the database was wrong, so the order of the changes until %s is unknown:'
+            ' choose a later time, or restore a snapshot', time_text(upper(unreliable) + interval '1 second')));
+    end if;
+    return c;
+end $$;
+
+-- The last bursts that the history covers, the newest first. A burst ends when its author pauses for over a minute.
+create or replace function list_bursts(p_bucket uuid, p_limit integer)
+returns table (author text, started timestamptz, ended timestamptz, written bigint, deleted bigint)
+language plpgsql stable set jit = off as $$
+#variable_conflict use_column
+declare
+    most_counts constant integer := 20000;
+    earliest timestamptz := (select history_from from bucket where bucket_id = p_bucket);
+begin
+    return query
+    with counts as (
+        (select author, first_change, last_change, written, deleted from edit_count
+        where bucket_id = p_bucket and minute > earliest - interval '2 minutes' order by minute desc limit most_counts)
+        union all
+        select coalesce(author, ''), min(first_changed), max(changed), sum(written), sum(deleted) from usage_delta
+        where bucket_id = p_bucket and first_changed is not null group by 1, date_trunc('minute', first_changed)
+    ), marked as (
+        select *, first_change - interval '1 minute' > max(last_change) over (
+            partition by author order by first_change rows between unbounded preceding and 1 preceding) as begins
+        from counts where last_change > earliest
+    ), numbered as (
+        select *, count(*) filter (where begins) over (partition by author order by first_change) as burst from marked)
+    select author, min(first_change), max(last_change), sum(written)::bigint, sum(deleted)::bigint
+    from numbered group by author, burst order by 3 desc limit p_limit;
+end $$;
+
+-- The author of two thirds of the removals in the busiest minute of a mass deletion's first hour, or null.
+create or replace function mass_deletion_author(b bucket) returns text language plpgsql stable as $$
+declare
+    peak removal_count;
+begin
+    select * into peak from removal_count
+    where bucket_id = b.bucket_id
+        and minute between date_trunc('minute', b.mass_deletion) and b.mass_deletion + interval '1 hour'
+    order by objects desc, minute limit 1;
+    return (
+        select nullif(author, '') from edit_count
+        where bucket_id = b.bucket_id and minute = peak.minute and 3 * removed >= 2 * peak.objects limit 1);
+end $$;
+
+create or replace function forget_edit_counts(p_memory interval, p_limit integer) returns integer
+language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
+declare
+    forgotten integer;
+begin
+    delete from edit_count where ctid = any (array(
+        select ctid from edit_count where minute < now() - p_memory limit p_limit for update skip locked));
+    get diagnostics forgotten = row_count;
+    return forgotten;
+end $$;
