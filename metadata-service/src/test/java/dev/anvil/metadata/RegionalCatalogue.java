@@ -31,6 +31,7 @@ import dev.anvil.metadata.object.ObjectVersionDeleter;
 import dev.anvil.metadata.object.ObjectVersionFinder;
 import dev.anvil.metadata.object.ObjectVersionUpdater;
 import dev.anvil.metadata.usage.RegionalUsageStore;
+import dev.anvil.model.Author;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.BucketId;
@@ -171,6 +172,11 @@ public final class RegionalCatalogue implements AutoCloseable {
                 null);
     }
 
+    public static ObjectCommit commitBy(@Nullable Author author, BucketId bucket, String key, long size) {
+        ObjectCommit plain = commit(bucket, key, size);
+        return new ObjectCommit(bucket, plain.key(), plain.version(), plain.content(), plain.attributes(), plain.preconditions(), author, null);
+    }
+
     public CommittedVersion put(BucketId bucket, String key, long size) {
         return commits.commit(commit(bucket, key, size));
     }
@@ -202,6 +208,10 @@ public final class RegionalCatalogue implements AutoCloseable {
     }
 
     public static ObjectCopyCommit copy(BucketId fromBucket, String from, BucketId toBucket, String to) {
+        return copyBy(null, fromBucket, from, toBucket, to);
+    }
+
+    public static ObjectCopyCommit copyBy(@Nullable Author author, BucketId fromBucket, String from, BucketId toBucket, String to) {
         return new ObjectCopyCommit(
                 fromBucket,
                 new ObjectKey(from),
@@ -213,7 +223,7 @@ public final class RegionalCatalogue implements AutoCloseable {
                 null,
                 null,
                 WritePreconditions.NONE,
-                null);
+                author);
     }
 
     /**

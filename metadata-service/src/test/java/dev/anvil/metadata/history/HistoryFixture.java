@@ -2,6 +2,7 @@ package dev.anvil.metadata.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.catalogue.DeletionRequest;
 import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.UncommittedContent;
 import dev.anvil.catalogue.WritePreconditions;
@@ -22,10 +23,12 @@ import dev.anvil.catalogue.multipart.UploadRef;
 import dev.anvil.metadata.Invariants;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.metadata.database.SqlValues;
+import dev.anvil.model.Author;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ETag;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.PointInTime;
+import dev.anvil.model.VersionId;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.time.Duration;
@@ -37,6 +40,7 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /** A catalogue with short methods for its history. Tests tell objects apart by their sizes. */
 final class HistoryFixture implements AutoCloseable {
@@ -94,7 +98,19 @@ final class HistoryFixture implements AutoCloseable {
         return bucket.at(new PointInTime.Time(histories.describe(bucket).now()));
     }
 
+    void put(BucketId bucket, String key, long size, @Nullable Author author) {
+        catalogue.commits.commit(RegionalCatalogue.commitBy(author, bucket, key, size));
+    }
+
+    void delete(BucketId bucket, String key, @Nullable VersionId version, @Nullable Author author) {
+        catalogue.deletions.delete(bucket, new DeletionRequest(new ObjectKey(key), version, WritePreconditions.NONE).by(author));
+    }
+
     void putMultipart(BucketId bucket, String key, long size) {
+        putMultipart(bucket, key, size, null);
+    }
+
+    void putMultipart(BucketId bucket, String key, long size, @Nullable Author author) {
         ObjectKey name = new ObjectKey(key);
         Upload begun =
                 catalogue.uploads.create(new NewUpload(bucket, name, ObjectAttributes.NONE, null, false, null, null));
@@ -109,12 +125,16 @@ final class HistoryFixture implements AutoCloseable {
                 WritePreconditions.NONE,
                 List.of(),
                 OptionalLong.empty(),
-                null,
+                author,
                 null));
     }
 
     void tag(BucketId bucket, String key, String value) {
-        catalogue.updates.putTags(bucket, new ObjectKey(key), null, null, List.of(new Tag("t", value)), null);
+        tag(bucket, key, value, null);
+    }
+
+    void tag(BucketId bucket, String key, String value, @Nullable Author author) {
+        catalogue.updates.putTags(bucket, new ObjectKey(key), null, null, List.of(new Tag("t", value)), author);
     }
 
     Change run(ChangeRequest request) {

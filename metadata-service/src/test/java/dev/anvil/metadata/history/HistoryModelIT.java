@@ -2,11 +2,14 @@ package dev.anvil.metadata.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.catalogue.ObjectLockChange;
 import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.Invariants;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.metadata.database.SqlValues;
+import dev.anvil.metadata.history.ChangeRequest.UndoFilter;
+import dev.anvil.model.Author;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.PointInTime;
@@ -37,19 +40,28 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Executes random operations, and compares the present and every remembered past state of all buckets with a model, and
- * the usage with a full count. Restores and merges advance in small steps between the other operations. {@code
- * -Danvil.history.runs=N} sets the number of runs.
+ * the usage with a full count. Restores, undos and merges advance in small steps between the other operations.
+ * {@code -Danvil.history.runs=N} sets the number of runs.
  */
 @RunsIn({Level.CI, Level.MODELS})
 class HistoryModelIT {
     private static final List<String> KEYS = List.of("a", "a/1", "a/2", "a/b/3", "b", "b/1", "c");
-    private static final int STEPS = 150;
+    private static final int STEPS = 180;
+
+    /** Each author with the filters that select it. */
+    private static final List<Map.Entry<Author, List<String>>> AUTHORS = List.of(
+            Map.entry(new Author("1", "ci", "FIRST"), List.of("ci", "1:ci", "FIRST", "1:ci:FIRST")),
+            Map.entry(new Author("1", "ci", "SECOND"), List.of("ci", "1:ci", "SECOND", "1:ci:SECOND")),
+            Map.entry(new Author("1", "ci2/run", ""), List.of("ci2", "1:ci2", "ci2/run", "1:ci2/run:")));
 
     /** @param id that of the write that brought the content */
     private record Content(long id, long size, String tag) {}
 
     /** @param content null for a delete marker */
-    private record Version(boolean isNull, @Nullable Content content) {}
+    private record Version(boolean isNull, @Nullable Content content, boolean locked) {}
+
+    /** @param began a time before this edit, and not before any earlier one */
+    private record ModelEdit(Instant began, String key, @Nullable Author author, @Nullable Content before, @Nullable Content after) {}
 
     /**
      * @param wanted the keys that change; empty for those that are deleted
@@ -61,7 +73,7 @@ class HistoryModelIT {
             Map<String, Optional<Content>> wanted,
             Set<String> differed,
             boolean overwrite,
-            boolean conflict,
+            List<String> conflicts,
             @Nullable ModelBucket mergedBranch,
             Map<String, Content> source) {}
 
@@ -85,6 +97,11 @@ class HistoryModelIT {
 
         boolean published;
 
+        final List<ModelEdit> edits = new ArrayList<>();
+
+        /** Selects exactly the last change that was published. */
+        @Nullable UndoFilter lastChange;
+
         ModelBucket(BucketId id, @Nullable ModelBucket base, Map<String, Content> state) {
             this.id = id;
             this.base = base;
@@ -104,14 +121,20 @@ class HistoryModelIT {
             boolean isNull = versioning != Versioning.ENABLED;
             versionsOf(key).removeIf(version -> isNull && version.isNull());
             if (content != null || versioning != Versioning.OFF) {
-                versionsOf(key).push(new Version(isNull, content));
+                versionsOf(key).push(new Version(isNull, content, false));
             }
+        }
+
+        void noteEdits(Instant began, @Nullable Author author, Map<String, Content> before) {
+            Map<String, Content> after = state();
+            KEYS.stream().filter(key -> differ(before, after, key))
+                    .forEach(key -> edits.add(new ModelEdit(began, key, author, before.get(key), after.get(key))));
         }
 
         Map<String, Content> state() {
             Map<String, Content> state = new TreeMap<>();
             versions.forEach((key, all) -> {
-                if (all.peek() instanceof Version(boolean _, Content content) && content != null) {
+                if (all.peek() instanceof Version(boolean _, Content content, boolean _) && content != null) {
                     state.put(key, content);
                 }
             });
@@ -159,68 +182,88 @@ class HistoryModelIT {
     }
 
     private void act(ModelBucket bucket) {
-        String key = any(KEYS);
-        switch (random.nextInt(26)) {
-            case 0, 1, 2, 3 -> {
-                catalogue.put(bucket.id, key, ++counter);
-                bucket.write(key, new Content(counter, counter, ""));
-            }
+        switch (random.nextInt(31)) {
+            case 0 -> bucket.past.put(history.snapshot(bucket.id, "s" + ++counter), bucket.state());
+            case 1, 2 -> bucket.past.put(history.now(bucket.id), bucket.state());
+            case 3 -> expire(bucket);
             case 4 -> {
-                history.putMultipart(bucket.id, key, ++counter);
-                bucket.write(key, new Content(counter, counter, ""));
-            }
-            case 5 -> copy(bucket, key);
-            case 6, 7 -> {
-                catalogue.delete(bucket.id, key);
-                bucket.write(key, null);
-            }
-            case 8 -> {
-                if (bucket.versionsOf(key).poll() != null) {
-                    catalogue.delete(
-                            bucket.id, key, catalogue.find(bucket.id, key).version());
-                }
-            }
-            case 9 -> {
-                Content content = bucket.state().get(key);
-                if (content != null) {
-                    history.tag(bucket.id, key, "v" + ++counter);
-                    boolean isNull = bucket.versionsOf(key).pop().isNull();
-                    bucket.versionsOf(key)
-                            .push(new Version(isNull, new Content(content.id(), content.size(), "v" + counter)));
-                }
-            }
-            case 10 -> bucket.past.put(history.snapshot(bucket.id, "s" + ++counter), bucket.state());
-            case 11, 12 -> bucket.past.put(history.now(bucket.id), bucket.state());
-            case 13 -> expire(bucket);
-            case 14 -> {
                 if (buckets.size() < 4) {
                     Map.Entry<BucketId, Map<String, Content>> state = anyState(bucket);
                     buckets.add(new ModelBucket(history.branch(state.getKey()), bucket, state.getValue()));
                 }
             }
-            case 15, 16 -> startRestore(bucket);
-            case 17, 18 -> startMerge(bucket);
-            case 19, 20 -> deleteOldestVersion(bucket, key);
-            default ->
-                buckets.forEach(each -> IntStream.range(0, random.nextInt(5)).forEach(_ -> advance(each)));
+            case 5, 6 -> startRestore(bucket);
+            case 7, 8 -> startMerge(bucket);
+case 9, 10, 11 -> startUndo(bucket);
+case 12, 13, 14, 15, 16, 17 -> buckets.forEach(each -> IntStream.range(0, random.nextInt(5)).forEach(_ -> advance(each)));
+default -> edit(bucket);
         }
     }
 
-    private void deleteOldestVersion(ModelBucket bucket, String key) {
-        if (bucket.change == null && bucket.versionsOf(key).size() > 1) {
+    private void edit(ModelBucket bucket) {
+        String key = any(KEYS);
+        Author author = random.nextInt(10) == 0 ? null : any(AUTHORS).getKey();
+        Instant began = history.histories.describe(bucket.id).now();
+        Map<String, Content> before = bucket.state();
+        switch (random.nextInt(13)) {
+            case 0, 1, 2, 3 -> {
+                history.put(bucket.id, key, ++counter, author);
+                bucket.write(key, new Content(counter, counter, ""));
+            }
+            case 4 -> {
+                history.putMultipart(bucket.id, key, ++counter, author);
+                bucket.write(key, new Content(counter, counter, ""));
+            }
+            case 5 -> copy(bucket, key, author);
+            case 6, 7 -> {
+                history.delete(bucket.id, key, null, author);
+                bucket.write(key, null);
+            }
+            case 8 -> {
+                if (bucket.versionsOf(key).peek() instanceof Version current && !current.locked()) {
+                    bucket.versionsOf(key).pop();
+                    history.delete(bucket.id, key, catalogue.find(bucket.id, key).version(), author);
+                }
+            }
+            case 9 -> {
+                Content content = bucket.state().get(key);
+                if (content != null) {
+                    history.tag(bucket.id, key, "v" + ++counter, author);
+                    Version former = bucket.versionsOf(key).pop();
+                    bucket.versionsOf(key)
+                            .push(new Version(former.isNull(), new Content(content.id(), content.size(), "v" + counter), former.locked()));
+                }
+            }
+            case 10 -> lock(bucket, key, author);
+            default -> deleteOldestVersion(bucket, key, author);
+        }
+        bucket.noteEdits(began, author, before);
+    }
+
+    private void lock(ModelBucket bucket, String key, @Nullable Author author) {
+        if (bucket.versionsOf(key).peek() instanceof Version current && !current.isNull() && current.content() != null) {
+            catalogue.updates.putLock(bucket.id, new ObjectKey(key), null, new ObjectLockChange.LegalHoldChange(true), author);
+            bucket.versionsOf(key).pop();
+            bucket.versionsOf(key).push(new Version(false, current.content(), true));
+        }
+    }
+
+    private void deleteOldestVersion(ModelBucket bucket, String key, @Nullable Author author) {
+        if (bucket.change == null && bucket.versionsOf(key).size() > 1 && !bucket.versionsOf(key).getLast().locked()) {
             catalogue.database.call("""
-                    select delete_objects(array[jsonb_populate_record(null::deletion, to_jsonb(o))], null, '30s')
-                    from (select * from object_version where bucket_id = ? and key = ? order by ordinal limit 1) as o""", bucket.id.value(), key);
+                    select delete_objects(
+                        array[jsonb_populate_record(null::deletion, to_jsonb(o))], array[?::text], '30s')
+                    from (select * from object_version where bucket_id = ? and key = ? order by ordinal limit 1) as o""", Author.idOf(author), bucket.id.value(), key);
             bucket.versionsOf(key).removeLast();
         }
     }
 
-    private void copy(ModelBucket bucket, String key) {
+    private void copy(ModelBucket bucket, String key, @Nullable Author author) {
         Map.Entry<BucketId, Map<String, Content>> source = anyState(any(buckets));
         String from = any(KEYS);
         Content content = source.getValue().get(from);
         if (content != null) {
-            catalogue.commits.copy(RegionalCatalogue.copy(source.getKey(), from, bucket.id, key));
+            catalogue.commits.copy(RegionalCatalogue.copyBy(author, source.getKey(), from, bucket.id, key));
             bucket.write(key, new Content(++counter, content.size(), content.tag()));
         }
     }
@@ -253,6 +296,46 @@ class HistoryModelIT {
         start(bucket, request, selected, bucket.state(), source.getValue(), null);
     }
 
+    private void startUndo(ModelBucket bucket) {
+        Instant earliest = history.histories.describe(bucket.id).earliest();
+        UndoFilter filter = anyFilter(bucket, earliest);
+        Instant since = filter.since() instanceof PointInTime.Time(Instant time) && time.isAfter(earliest) ? time : earliest;
+        Map<String, Content> beforeRuns = new HashMap<>();
+        Map<String, Content> afterRuns = new HashMap<>();
+        for (String key : KEYS) {
+            List<ModelEdit> run = bucket.edits.reversed().stream()
+                    .filter(edit -> edit.key().equals(key) && !edit.began().isBefore(since))
+                    .dropWhile(edit -> !selects(filter, edit))
+                    .takeWhile(edit -> selects(filter, edit))
+                    .toList();
+            if (!run.isEmpty()) {
+                Optional.ofNullable(run.getLast().before()).ifPresent(content -> beforeRuns.put(key, content));
+                Optional.ofNullable(run.getFirst().after()).ifPresent(content -> afterRuns.put(key, content));
+            }
+        }
+        String prefix = any(List.of("", "", "a/"));
+        ChangeRequest request = ChangeRequest.undo(bucket.id, filter, prefix, false);
+        start(bucket, request, key -> key.startsWith(prefix), afterRuns, beforeRuns, null);
+    }
+
+    private UndoFilter anyFilter(ModelBucket bucket, Instant earliest) {
+        UndoFilter last = bucket.lastChange;
+        if (random.nextInt(3) == 0 && last != null && last.until() instanceof PointInTime.Time(Instant end) && !end.isBefore(earliest)) {
+            return last;
+        }
+        return new UndoFilter(
+                random.nextInt(8) == 0 ? null : any(any(AUTHORS).getValue()),
+                bucket.edits.isEmpty() || random.nextBoolean() ? null : new PointInTime.Time(any(bucket.edits).began()),
+                null);
+    }
+
+    private static boolean selects(UndoFilter filter, ModelEdit edit) {
+        if (filter.until() instanceof PointInTime.Time(Instant end) && !edit.began().isBefore(end)) {
+            return false;
+        }
+        return filter.by() == null || AUTHORS.stream().anyMatch(known -> known.getKey().equals(edit.author()) && known.getValue().contains(filter.by()));
+    }
+
     private void startMerge(ModelBucket branch) {
         ModelBucket target = branch.base;
         if (target != null) {
@@ -281,9 +364,10 @@ class HistoryModelIT {
         assertThat(preview).map(DifferencePage.Difference::key).containsExactlyElementsOf(wanted.keySet());
         assertThat(preview).filteredOn(DifferencePage.Difference::conflict).hasSameSizeAs(conflicts);
         if (target.change == null) {
-            UUID id = history.changes.start(request, null);
+            conflicts.forEach(wanted::remove);
+            UUID id = history.changes.start(request.by(any(AUTHORS).getKey()), null);
             target.change = new RunningChange(
-                    id, present, wanted, new HashSet<>(), request.overwrite(), !conflicts.isEmpty(), branch, source);
+                    id, present, wanted, new HashSet<>(), request.overwrite(), conflicts, branch, source);
             target.published = false;
         }
     }
@@ -303,14 +387,20 @@ class HistoryModelIT {
             change.differed().addAll(written);
         }
         if (actual.state() == Change.State.CONFLICT) {
-            assertThat(change.conflict() || !change.differed().isEmpty())
+assertThat(actual.kind()).isEqualTo(Change.Kind.MERGE);
+assertThat(!change.conflicts().isEmpty() || !change.differed().isEmpty())
                     .as("a reason for the conflict")
                     .isTrue();
         } else if (actual.published() != null && !bucket.published) {
-            assertThat(change.conflict()).as("a conflict at the start").isFalse();
+            if (actual.kind() == Change.Kind.UNDO) {
+                assertThat(actual.conflicts()).containsAll(change.conflicts()).containsAll(written).hasSize((int) actual.skipped())
+                        .allMatch(key -> change.conflicts().contains(key) || change.differed().contains(key));
+            } else {
+            assertThat(change.conflicts()).as("the conflicts at the start").isEmpty();
             assertThat(change.overwrite() || written.isEmpty())
                     .as("no conflict with %s", written)
                     .isTrue();
+}
             change.wanted().forEach((key, content) -> {
                 // A key that was changed and changed back may count as written or not.
                 boolean kept = written.contains(key)
@@ -321,7 +411,10 @@ class HistoryModelIT {
                 }
             });
             bucket.published = true;
-            bucket.past.put(bucket.id.at(PointInTime.Time.justBefore(actual.published())), before);
+            PointInTime.Time undoAt = PointInTime.Time.justBefore(actual.published());
+            bucket.past.put(bucket.id.at(undoAt), before);
+            bucket.noteEdits(undoAt.value(), actual.author(), before);
+            bucket.lastChange = new UndoFilter(Author.idOf(actual.author()), undoAt, new PointInTime.Time(actual.published()));
             ModelBucket branch = change.mergedBranch();
             if (branch != null) {
                 branch.mergeBase = change.source();
@@ -408,6 +501,9 @@ class HistoryModelIT {
             if (bucket.base != null) {
                 history.discard(bucket.id);
             } else {
+assertThat(history.count("select count(*) from object_version where legal_hold")).as("locked versions")
+.isEqualTo(bucket.versions.values().stream().flatMap(Deque::stream).filter(Version::locked).count());
+catalogue.database.update("update object_version set legal_hold = null where legal_hold");
                 KEYS.forEach(key -> history.histories.purge(bucket.id, new ObjectKey(key), null));
             }
             catalogue.expireHistory();

@@ -30,6 +30,10 @@ final class HistoryCalls implements Attack {
                         "Diff",
                         "{\"pageToken\":\"" + random.nextLong() + "\\u0000\",\"prefix\":\"\\u0000\"}"),
                 request("/public", "Restore", "{\"options\":" + "[".repeat(8_000) + "]".repeat(8_000) + "}"),
+                request("/public", "Undo", "{\"by\":\"anonymous\",\"options\":{\"dryRun\":true}}"),
+                request("/public", "Undo", "{\"by\":\"\\u0000\",\"until\":\"attack\"}"),
+                request("/public", "ListBursts", "{}"),
+                request("/public", "ListEdits", "{\"key\":\"" + random.nextLong() + "\"}"),
                 request("/public", "CreateBranch", "{\"quotaBytes\":1e999999999}"),
                 request("/", "UndeleteBucket", "{\"bucket\":\"" + "a".repeat(100_000) + "\"}"),
                 request("/", "ListDeletedBuckets", ""));

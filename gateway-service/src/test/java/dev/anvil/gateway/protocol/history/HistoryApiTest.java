@@ -113,7 +113,7 @@ class HistoryApiTest {
                 case "ListDeletedBuckets" -> "";
                 case "CreateBranch" -> "bucket: 'photos' branch: 'draft'";
                 case "CancelChange" -> "bucket: 'photos' change_id: 'merge'";
-                case "PurgeObject" -> "bucket: 'photos' key: 'cat'";
+                case "PurgeObject", "ListEdits" -> "bucket: 'photos' key: 'cat'";
                 default -> "bucket: 'photos'";
             };
             assertThat(allows(user("acme", "*|*"), name, request)).as(name).isTrue();
@@ -140,6 +140,11 @@ class HistoryApiTest {
             s3:PutObject           | Restore            | false | bucket: 'other' target_bucket: 'photos'
             s3:DeleteObject        | Restore            | false | bucket: 'photos'
             s3:PutObjectAcl        | Restore            | false | bucket: 'photos'
+            s3:DeleteObject        | Undo               | false | bucket: 'photos' by: 'job'
+            s3:PutObject           | Undo               | false | bucket: 'photos' by: 'job'
+            s3:PutObjectAcl        | Undo               | false | bucket: 'photos' by: 'job'
+            s3:*                   | Undo               | true  | bucket: 'photos' by: 'job' prefix: 'open/'
+            s3:GetObjectHistory    | ListEdits          | false | bucket: 'photos' key: 'secret/a'
             s3:PutObjectAcl        | Undelete           | false | bucket: 'photos'
             s3:PutObjectAcl        | Restore            | true  | bucket: 'other' target_bucket: 'photos'
             s3:DeleteObject        | Undelete           | true  | bucket: 'photos'
@@ -224,6 +229,8 @@ class HistoryApiTest {
             Merge        | bucket: 'draft' options {dry_run: true}
             Restore      | bucket: 'photos' options {dry_run: true}
             Restore      | bucket: 'photos' target_bucket: 'other'
+            Undo         | bucket: 'photos' by: 'job'
+            ListBursts   | bucket: 'photos'
             Undelete     | bucket: 'photos' options {dry_run: true}
             CreateBranch | bucket: 'photos' branch: 'draft'
             """)

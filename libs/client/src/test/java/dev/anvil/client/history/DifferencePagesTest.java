@@ -46,6 +46,7 @@ class DifferencePagesTest {
                         1,
                         0,
                         0,
+                        0,
                         List.of(
                                 Difference.newBuilder()
                                         .setKey("c")

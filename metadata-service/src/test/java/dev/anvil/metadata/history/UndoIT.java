@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.anvil.metadata.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+
+import dev.anvil.catalogue.DeletionRequest;
+import dev.anvil.catalogue.WritePreconditions;
+import dev.anvil.catalogue.bucket.Versioning;
+import dev.anvil.metadata.RegionalCatalogue;
+import dev.anvil.metadata.history.BucketHistoryStore.Burst;
+import dev.anvil.metadata.history.BucketHistoryStore.Edit;
+import dev.anvil.metadata.history.DifferencePage.Difference;
+import dev.anvil.model.Author;
+import dev.anvil.model.BucketId;
+import dev.anvil.model.ObjectKey;
+import dev.anvil.model.PointInTime;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Examples of undos, and the authors that the catalogue reports. {@link HistoryModelIT} has the interleavings. */
+class UndoIT {
+    private static final HistoryFixture HISTORY = new HistoryFixture();
+    private static final RegionalCatalogue CATALOGUE = HISTORY.catalogue;
+    private static final Author JOB = new Author("1", "job", "JOBKEY");
+    private static final Author ALICE = new Author("1", "alice", "ALICEKEY");
+
+    @AfterAll
+    static void close() {
+        HISTORY.close();
+    }
+
+    @ParameterizedTest
+    @EnumSource(Versioning.class)
+    void anUndoKeepsTheWorkOfOthersAndCanBeUndone(Versioning versioning) {
+        BucketId bucket = HISTORY.bucket(versioning);
+        List.of("deleted", "replaced", "conflict", "between").forEach(key -> HISTORY.put(bucket, key, 1, ALICE));
+        HISTORY.delete(bucket, "deleted", null, JOB);
+        List.of("added", "replaced", "replaced", "conflict", "between").forEach(key -> HISTORY.put(bucket, key, 2, JOB));
+        List.of("conflict", "between", "other").forEach(key -> HISTORY.put(bucket, key, 3, ALICE));
+        HISTORY.put(bucket, "between", 4, JOB);
+        Map<String, Long> damaged = HISTORY.sizes(bucket);
+
+        assertThat(HISTORY.changes.preview(undo(bucket, "job", null), "").differences())
+                .filteredOn(Difference::conflict).extracting(Difference::key, Difference::author).containsExactly(tuple("conflict", ALICE));
+        Change change = HISTORY.run(undo(bucket, "job", null));
+
+        assertThat(HISTORY.sizes(bucket)).isEqualTo(Map.of("deleted", 1L, "replaced", 1L, "conflict", 3L, "between", 3L, "other", 3L));
+        assertThat(change.conflicts()).containsExactly("conflict");
+        assertThat(HISTORY.changes.preview(undo(bucket, "job", null), "").differences()).hasSize(1);
+
+        HISTORY.run(undo(bucket, "alice", PointInTime.Time.justBefore(Objects.requireNonNull(change.published()))));
+        assertThat(HISTORY.sizes(bucket)).isEqualTo(damaged);
+    }
+
+    @ParameterizedTest
+    @EnumSource(Versioning.class)
+    void editsAndBurstsNameTheirAuthors(Versioning versioning) {
+        BucketId bucket = HISTORY.bucket(versioning);
+        HISTORY.put(bucket, "k", 1, JOB);
+        HISTORY.putMultipart(bucket, "k", 2, ALICE);
+        CATALOGUE.usage.aggregate();
+        HISTORY.tag(bucket, "k", "v", JOB);
+        HISTORY.delete(bucket, "k", null, JOB);
+
+        assertThat(HISTORY.histories.edits(bucket, new ObjectKey("k"))).extracting(Edit::kind, Edit::author)
+                .containsExactly(tuple(Edit.Kind.DELETED, JOB), tuple(Edit.Kind.UPDATED, JOB), tuple(Edit.Kind.WRITTEN, ALICE), tuple(Edit.Kind.WRITTEN, JOB));
+        assertThat(HISTORY.changes.preview(ChangeRequest.undelete(bucket, null, "", false), "").differences())
+                .extracting(Difference::author).containsExactly(JOB);
+        assertThat(HISTORY.histories.bursts(bucket)).extracting(Burst::author, Burst::written, Burst::deleted)
+                .containsExactly(tuple(JOB, 2L, 1L), tuple(ALICE, 1L, 0L));
+    }
+
+    @Test
+    void aPauseEndsABurstAndAMinuteHasALimitedNumberOfAuthors() {
+        BucketId bucket = HISTORY.bucket(Versioning.OFF);
+        CATALOGUE.database.call("""
+                select note_edits(?, '1:job:', now() + seconds * interval '1 second', p_written => 1)
+                from unnest('{100, 150, 200, 300}'::integer[]) as seconds""", bucket.value());
+        assertThat(HISTORY.histories.bursts(bucket)).extracting(Burst::written).containsExactly(1L, 3L);
+
+        CATALOGUE.database.call("select note_edits(?, '1:role/' || n || ':', now(), p_written => 1) from generate_series(1, 150) n", bucket.value());
+        CATALOGUE.usage.aggregate();
+        assertThat(HISTORY.histories.bursts(bucket)).filteredOn(burst -> burst.author() == null).extracting(Burst::written).containsExactly(50L);
+    }
+
+    @Test
+    void aMassDeletionInBatchesWithOtherAuthorsIsUndoneAlone() {
+        BucketId bucket = HISTORY.bucket(Versioning.OFF);
+        IntStream.range(0, 150).forEach(i -> HISTORY.put(bucket, "k" + i, 1, JOB));
+        CATALOGUE.deletions.deleteAll(bucket, IntStream.range(0, 150)
+                .mapToObj(i -> new DeletionRequest(new ObjectKey("k" + i), null, WritePreconditions.NONE).by(i % 15 == 0 ? ALICE : JOB)).toList());
+        CATALOGUE.usage.aggregate();
+        CATALOGUE.database.call("select note_mass_deletions()");
+
+        var deletion = Objects.requireNonNull(HISTORY.histories.describe(bucket).massDeletion());
+        assertThat(deletion.author()).isEqualTo(JOB);
+        assertThat(deletion.objects()).isEqualTo(150);
+        HISTORY.run(undo(bucket, JOB.id(), PointInTime.Time.justBefore(deletion.started())));
+        CATALOGUE.database.call("select note_mass_deletions()");
+
+        assertThat(HISTORY.sizes(bucket)).hasSize(140).doesNotContainKey("k15");
+        assertThat(HISTORY.histories.describe(bucket).massDeletion()).isNull();
+    }
+
+    @Test
+    void theHistoryDoesNotExpireWhileAnUndoReadsIt() {
+        BucketId bucket = HISTORY.bucket(Versioning.OFF);
+        BucketId snapshot = HISTORY.snapshot(bucket, "early");
+        HISTORY.put(bucket, "k", 1, ALICE);
+        HISTORY.put(bucket, "k", 2, JOB);
+        UUID change = HISTORY.changes.start(undo(bucket, "job", null), null);
+
+        CATALOGUE.expiry.dropWhile(bucket, () -> true);
+        HISTORY.changes.await(bucket, change, Duration.ofMinutes(1));
+        assertThat(HISTORY.sizes(bucket)).isEqualTo(Map.of("k", 1L));
+
+        CATALOGUE.expiry.dropWhile(bucket, () -> true);
+        assertThatThrownBy(() -> HISTORY.run(undo(bucket, "job", snapshot.at()))).hasMessageContaining("older than the history");
+    }
+
+    private static ChangeRequest undo(BucketId bucket, String by, @Nullable PointInTime since) {
+        return ChangeRequest.undo(bucket, new ChangeRequest.UndoFilter(by, since, null), "", false).by(ALICE);
+    }
+}
