@@ -52,6 +52,9 @@ logging:
   level:
     # Readers cancel a stream when they have the data that they need. Netty logs a warning for each cancellation.
     io.grpc.netty.NettyServerHandler: error
+    # The clients of brokers log their settings and each attempt to connect. The gateway reports an outage in one line.
+    org.apache.kafka: "off"
+    com.rabbitmq: "off"
 
 anvil:
   cluster-secret: ${ANVIL_CLUSTER_SECRET:${CLUSTER_SECRET:}}

@@ -31,6 +31,7 @@ import picocli.CommandLine.Command;
             FormerAdministratorCommands.class,
             IdentityProviderCommands.class,
             GatewaySettingCommands.class,
+            EventTargetCommands.class,
             SecretEncryptionKeyCommands.class,
             GarbageSweepCommands.class,
             ShowUsageCommand.class,

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "settings",
         aliases = "setting",
-        description = "Manage the webhooks and the ways to sign in, for all gateways and without a restart.",
+        description = "Manage the targets of events and the ways to sign in, for all gateways and without a restart.",
         mixinStandardHelpOptions = true)
 final class GatewaySettingCommands {
     @Command(
@@ -33,6 +33,9 @@ final class GatewaySettingCommands {
                 "",
                 "Settings and their fields:",
                 "  webhook/NAME  url, token",
+                "  kafka/NAME    servers, tls, user, password, topic, mechanism",
+                "  nats/NAME     servers, tls, user, password, subject, token",
+                "  amqp/NAME     servers, tls, user, password, exchange, routing-key, vhost",
                 "  openid/NAME   issuer, client, name, scopes, claim, roles, admins",
                 "  ldap          url, bind-dn, bind-password, user-base, user-filter,",
                 "                group-base, group-filter, roles, admins",

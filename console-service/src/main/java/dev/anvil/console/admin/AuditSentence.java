@@ -75,6 +75,7 @@ public record AuditSentence(String actor, List<Fragment> parts, AuditEntry entry
             Map.entry("replication.delete", "stopped the replication of {subject}"),
             Map.entry("setting.put", "changed the setting {subject}"),
             Map.entry("setting.delete", "deleted the setting {subject}"),
+            Map.entry("events.resend", "sent the refused events to {subject} again"),
             Map.entry("task.retry", "retried the task {subject}"),
             Map.entry("task.cancel", "deleted the task {subject}"),
             Map.entry("sweep.resume", "resumed the deletion of shards"),

@@ -100,7 +100,7 @@ final class SettingFormConverter {
         return with(
                 Map.of(
                         "QueueArn",
-                        "arn:minio:sqs::" + text(form, "webhook") + ":webhook",
+                        "arn:minio:sqs::" + text(form, "target") + ":" + text(form, "type"),
                         "Events",
                         form.getOrDefault("event", List.of())),
                 "Filter",

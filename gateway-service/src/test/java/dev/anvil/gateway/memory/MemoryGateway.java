@@ -26,7 +26,7 @@ import dev.anvil.gateway.backend.catalogue.TenantSource;
 import dev.anvil.gateway.backend.cluster.PlacementViewSource;
 import dev.anvil.gateway.backend.setting.StoredSetting;
 import dev.anvil.gateway.backend.setting.StoredSettingCache;
-import dev.anvil.gateway.background.event.WebhookRegistry;
+import dev.anvil.gateway.background.event.EventTargets;
 import dev.anvil.gateway.operation.body.BodyBufferPool;
 import dev.anvil.gateway.operation.body.HttpRequestBody;
 import dev.anvil.gateway.operation.content.ContentReader;
@@ -187,8 +187,8 @@ public final class MemoryGateway implements AutoCloseable {
         context.registerBean(MemoryBudget.class, () -> new MemoryBudget(1 << 30, 1 << 30));
         context.registerBean(Admission.class, () -> new Admission(64, Duration.ofSeconds(10), MinRate.NONE));
         context.registerBean(
-                WebhookRegistry.class,
-                () -> new WebhookRegistry(
+                EventTargets.class,
+                () -> new EventTargets(
                         List.of(),
                         new StoredSettingCache(
                                 () -> List.of(new StoredSetting("webhook/shop", Map.of("url", "https://example.com"))),

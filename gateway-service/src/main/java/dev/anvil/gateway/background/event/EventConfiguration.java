@@ -15,23 +15,41 @@ import org.springframework.context.annotation.Configuration;
 class EventConfiguration {
     @Bean
     StoredSettingSchema<?> webhookSettingType() {
-        return WebhookRegistry.TYPE;
+        return EventTargets.WEBHOOK_TYPE;
     }
 
     @Bean
-    WebhookRegistry webhooks(EventSettings settings, StoredSettingCache stored) {
-        return new WebhookRegistry(settings.webhooks(), stored);
+    StoredSettingSchema<?> kafkaSettingType() {
+        return EventTarget.Kafka.TYPE;
     }
 
     @Bean
-    WebhookClient webhookClient(EventSettings settings, LocalAddressFilter addresses) {
-        return new WebhookClient(settings, addresses);
+    StoredSettingSchema<?> natsSettingType() {
+        return EventTarget.Nats.TYPE;
     }
 
     @Bean
-    BackgroundTask events(
-            EventQueue queue, WebhookClient client, WebhookRegistry webhooks, RegionName region, MeterRegistry meters) {
-        EventSender sender = new EventSender(queue, new EventRecordWriter(region), webhooks, client, meters);
+    StoredSettingSchema<?> amqpSettingType() {
+        return EventTarget.Amqp.TYPE;
+    }
+
+    @Bean
+    EventTargets eventTargets(EventSettings settings, StoredSettingCache stored) {
+        return new EventTargets(settings.webhooks(), stored);
+    }
+
+    @Bean
+    Publishers publishers(EventSettings settings, LocalAddressFilter addresses) {
+        return new Publishers(settings, addresses);
+    }
+
+    @Bean
+    EventSender eventSender(Subscriptions subscriptions, Publishers publishers, EventTargets targets, RegionName region, MeterRegistry meters) {
+        return new EventSender(subscriptions, new EventRecordWriter(region), targets, publishers, meters);
+    }
+
+    @Bean
+    BackgroundTask events(EventSender sender) {
         return new BackgroundTask("events", sender);
     }
 }

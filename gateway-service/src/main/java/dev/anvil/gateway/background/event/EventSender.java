@@ -1,152 +1,123 @@
 package dev.anvil.gateway.background.event;
 
-import dev.anvil.catalogue.queue.ObjectEvent;
-import dev.anvil.gateway.background.event.EventSettings.Webhook;
+import dev.anvil.catalogue.feed.FeedEvent;
+import dev.anvil.catalogue.queue.EventDelivery;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.background.LeasedQueueConsumer;
-import dev.anvil.s3.error.S3ErrorException;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Leases events and sends each to the webhooks of the rules that match. An event is repeated until all of them have
- * accepted it, so webhooks can receive it more than once.
- */
-final class EventSender implements BackgroundTask.Work {
+/** Leases the next events of buckets, sends them to their targets, and reports how far it has come. */
+final class EventSender implements BackgroundTask.Work, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EventSender.class);
-    private static final int CONCURRENCY = 16;
-    private static final Duration LEASE = Duration.ofSeconds(60);
+
+    /** The catalogue lets one target have only a few of these places. */
+    private static final int CONCURRENCY = 128;
+
     private static final Duration WAIT = Duration.ofSeconds(20);
-    private static final Duration PAUSE_WITHOUT_WEBHOOKS = Duration.ofSeconds(5);
+    private static final Duration PAUSE_WITHOUT_TARGETS = Duration.ofSeconds(5);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
 
-    /** The longest pause between two attempts is about an hour. */
-    private static final int MAX_EXPONENT = 12;
-
-    /** About a quarter of an hour. */
-    private static final int ATTEMPTS_WITHOUT_WEBHOOK = 10;
-
-    private static final int SUCCESS = 2;
-    private static final int CLASS_OF_STATUS = 100;
-
-    private final EventQueue queue;
+    private final Subscriptions subscriptions;
     private final EventRecordWriter records;
-    private final WebhookRegistry webhooks;
-    private final LeasedQueueConsumer<ObjectEvent> consumer;
-    private final WebhookClient client;
+    private final EventTargets targets;
+    private final Publishers publishers;
     private final MeterRegistry meters;
-    /** Webhooks that do not respond must not occupy all places. */
-    private final Semaphore placesOfFailing = new Semaphore(CONCURRENCY / 4);
-    /** The webhooks whose last request failed. */
+    private final LeasedQueueConsumer<EventDelivery> consumer;
+    private final LongAdder sent = new LongAdder();
+
+    /** The targets whose last delivery failed. */
     private final Set<String> failing = ConcurrentHashMap.newKeySet();
 
-    EventSender(
-            EventQueue queue,
-            EventRecordWriter records,
-            WebhookRegistry webhooks,
-            WebhookClient client,
-            MeterRegistry meters) {
-        this.queue = queue;
+    private volatile boolean closed;
+
+    EventSender(Subscriptions subscriptions, EventRecordWriter records, EventTargets targets, Publishers publishers, MeterRegistry meters) {
+        this.subscriptions = subscriptions;
         this.records = records;
-        this.webhooks = webhooks;
-        this.client = client;
+        this.targets = targets;
+        this.publishers = publishers;
         this.meters = meters;
-        this.consumer =
-                new LeasedQueueConsumer<>("events", CONCURRENCY, limit -> queue.lease(limit, LEASE, WAIT), this::send);
+        this.consumer = new LeasedQueueConsumer<>("events", CONCURRENCY, _ -> subscriptions.lease(WAIT).stream().toList(), this::drain);
     }
 
     @Override
     public Duration run() throws InterruptedException {
-        return webhooks.isEmpty() ? PAUSE_WITHOUT_WEBHOOKS : consumer.run();
+        List<EventTarget> defined = targets.all();
+        publishers.retain(defined);
+        return defined.isEmpty() ? PAUSE_WITHOUT_TARGETS : consumer.run();
     }
 
     @Override
     public String progress() {
-        return consumer.progress();
+        return sent + " done";
     }
 
-    private void send(ObjectEvent event) {
-        // A webhook gets one request, even if several rules match.
-        Map<String, NotificationRule> matching = new LinkedHashMap<>();
-        for (NotificationRule rule : rulesOf(event)) {
-            if (rule.matches(event.type(), event.key().value())) {
-                matching.putIfAbsent(rule.webhook(), rule);
-            }
-        }
-        boolean accepted = true;
-        for (NotificationRule rule : matching.values()) {
-            accepted &= send(event, rule);
-        }
-        if (accepted) {
-            queue.complete(event);
-        } else {
-            queue.retry(event, Duration.ofSeconds(1L << Math.clamp(event.attempts() - 1, 0, MAX_EXPONENT)));
-        }
-    }
-
-    /** Returns whether the webhook has accepted the event. */
-    private boolean send(ObjectEvent event, NotificationRule rule) {
-        String name = rule.webhook();
-        Webhook webhook = webhooks.find(name).orElse(null);
-        if (webhook == null) {
-            // It may have been added to the settings of other gateways already. Otherwise it was removed.
-            report(name, "it is missing in the settings of this gateway");
-            return event.attempts() > ATTEMPTS_WITHOUT_WEBHOOK;
-        }
-        boolean failed = failing.contains(name);
-        if (failed && !placesOfFailing.tryAcquire()) {
-            return false;
-        }
+    /** Continues at once, because the call that waits for work would notice the end of a lease only after a pause. */
+    private void drain(EventDelivery first) {
         try {
-            String problem = post(webhook, records.write(event, rule));
-            report(name, problem);
-            return problem.isEmpty();
+            Optional<EventDelivery> next = Optional.of(first);
+            while (next.isPresent()) {
+                subscriptions.report(deliver(next.get()));
+                next = closed ? Optional.empty() : subscriptions.lease(Duration.ZERO);
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Logs only the first failure of a target, and the end of its failures. */
+    private EventDelivery.Report deliver(EventDelivery delivery) throws InterruptedException {
+        String id = delivery.lease().target();
+        Optional<EventTarget> target = targets.find(id);
+        EventDelivery.Report report = new DeliveryAttempt(delivery, (event, rule) -> publish(
+                target.orElseThrow(() -> new IOException("the target is not defined")), message(delivery, event, rule))).run();
+        if (report.problem().isEmpty() && delivery.failures() > 0 && failing.remove(id)) {
+            LOG.info("A target accepts events again: {}", id);
+        } else if (!report.problem().isEmpty() && failing.add(id)) {
+            LOG.warn("A target does not accept events, which will be sent again: {}: {}", id, report.problem());
+        }
+        return report;
+    }
+
+    /** The id includes the target, because several of them may lead to one stream, which would drop repetitions. */
+    private Publisher.Message message(EventDelivery delivery, FeedEvent event, NotificationRule rule) {
+        return new Publisher.Message(delivery.lease().target() + "/" + event.cursor(), delivery.bucket() + "/" + event.key().value(),
+                records.write(delivery.bucket(), event, rule.id(), rule.nameOf(event), delivery.sequencerBase()));
+    }
+
+    private void publish(EventTarget target, Publisher.Message message) throws IOException, InterruptedException {
+        if (closed) {
+            throw new InterruptedException("the gateway is stopping");
+        }
+        String outcome = "failed";
+        try {
+            publishers.publish(target, message);
+            outcome = "done";
+            sent.increment();
+        } catch (Publisher.RefusedException e) {
+            outcome = "refused";
+            throw e;
         } finally {
-            if (failed) {
-                placesOfFailing.release();
-            }
+            meters.counter("anvil.events.sent", "target", target.id(), "outcome", outcome).increment();
         }
     }
 
-    private static List<NotificationRule> rulesOf(ObjectEvent event) {
-        if (event.notifications().isEmpty()) {
-            return List.of();
-        }
+    /** Lets the running deliveries report, so that another gateway need not wait for the end of their leases. */
+    @Override
+    public void close() {
+        closed = true;
         try {
-            return NotificationRules.parse(event.notifications().getBytes(StandardCharsets.UTF_8))
-                    .rules();
-        } catch (S3ErrorException e) {
-            throw new IllegalStateException("invalid notifications of bucket " + event.bucket(), e);
-        }
-    }
-
-    /** Returns why the webhook has not accepted the request, or an empty string. */
-    private String post(Webhook webhook, String body) {
-        try {
-            int status = client.post(webhook, body);
-            return status / CLASS_OF_STATUS == SUCCESS ? "" : "status " + status;
-        } catch (IOException e) {
-            return String.valueOf(e.getMessage());
-        }
-    }
-
-    /** Logs only the first failure, and the end of the failures. */
-    private void report(String webhook, String problem) {
-        meters.counter("anvil.events.sent", "webhook", webhook, "outcome", problem.isEmpty() ? "done" : "failed")
-                .increment();
-        if (problem.isEmpty() && failing.remove(webhook)) {
-            LOG.info("Webhook '{}' accepts events again", webhook);
-        } else if (!problem.isEmpty() && failing.add(webhook)) {
-            LOG.warn("Webhook '{}' does not accept events, which will be sent again: {}", webhook, problem);
+            boolean _ = consumer.awaitEnd(STOP_TIMEOUT);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
         }
     }
 }

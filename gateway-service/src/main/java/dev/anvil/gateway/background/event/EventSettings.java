@@ -30,7 +30,7 @@ record EventSettings(
     record Webhook(
             @DefaultValue("") String name,
             @DefaultValue("") String url,
-            @DefaultValue("") String token) {
+            @DefaultValue("") String token) implements EventTarget {
         Webhook {
             throwIf(
                     !name.matches("[A-Za-z0-9_-]{1,64}"),
@@ -47,6 +47,11 @@ record EventSettings(
                 throw new InvalidSettingException(
                         "ANVIL_EVENTS_WEBHOOKS_n_TOKEN", "not valid in a header", "give printable ASCII characters");
             }
+        }
+
+        @Override
+        public String id() {
+            return "webhook/" + name;
         }
 
         URI address() {

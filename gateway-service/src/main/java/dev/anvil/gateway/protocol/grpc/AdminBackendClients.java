@@ -25,6 +25,8 @@ import dev.anvil.metadata.v1.ReplicationCatalogueGrpc;
 import dev.anvil.metadata.v1.ReplicationCatalogueGrpc.ReplicationCatalogueBlockingStub;
 import dev.anvil.metadata.v1.SettingCatalogueGrpc;
 import dev.anvil.metadata.v1.SettingCatalogueGrpc.SettingCatalogueBlockingStub;
+import dev.anvil.metadata.v1.SubscriptionCatalogueGrpc;
+import dev.anvil.metadata.v1.SubscriptionCatalogueGrpc.SubscriptionCatalogueBlockingStub;
 import dev.anvil.metadata.v1.TaskQueueGrpc;
 import dev.anvil.metadata.v1.TaskQueueGrpc.TaskQueueBlockingStub;
 import dev.anvil.metadata.v1.TenantCatalogueGrpc;
@@ -108,6 +110,10 @@ final class AdminBackendClients implements AutoCloseable {
 
     SettingCatalogueBlockingStub settings() {
         return withAuditActor(SettingCatalogueGrpc.newBlockingStub(metadata));
+    }
+
+    SubscriptionCatalogueBlockingStub subscriptions() {
+        return withAuditActor(SubscriptionCatalogueGrpc.newBlockingStub(metadata));
     }
 
     UsageCatalogueBlockingStub usage() {

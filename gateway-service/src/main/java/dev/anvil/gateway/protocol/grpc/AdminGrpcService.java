@@ -1,5 +1,7 @@
 package dev.anvil.gateway.protocol.grpc;
 
+import static dev.anvil.metadata.rpc.UnaryCalls.respond;
+
 import dev.anvil.admin.v1.AddDriveRequest;
 import dev.anvil.admin.v1.AddDriveResponse;
 import dev.anvil.admin.v1.AdminServiceGrpc;
@@ -67,12 +69,16 @@ import dev.anvil.admin.v1.ListAppsResponse;
 import dev.anvil.admin.v1.ListAuditRequest;
 import dev.anvil.admin.v1.ListAuditResponse;
 import dev.anvil.admin.v1.ListBucketsResponse;
+import dev.anvil.admin.v1.ListEventTargetsRequest;
+import dev.anvil.admin.v1.ListEventTargetsResponse;
 import dev.anvil.admin.v1.ListFindingsRequest;
 import dev.anvil.admin.v1.ListFindingsResponse;
 import dev.anvil.admin.v1.ListIdentityProvidersRequest;
 import dev.anvil.admin.v1.ListIdentityProvidersResponse;
 import dev.anvil.admin.v1.ListKeysRequest;
 import dev.anvil.admin.v1.ListKeysResponse;
+import dev.anvil.admin.v1.ListRefusedEventsRequest;
+import dev.anvil.admin.v1.ListRefusedEventsResponse;
 import dev.anvil.admin.v1.ListRegionsRequest;
 import dev.anvil.admin.v1.ListRegionsResponse;
 import dev.anvil.admin.v1.ListReplicationTargetsRequest;
@@ -96,6 +102,8 @@ import dev.anvil.admin.v1.Region;
 import dev.anvil.admin.v1.ReleaseDriveRequest;
 import dev.anvil.admin.v1.ReleaseDriveResponse;
 import dev.anvil.admin.v1.Replication;
+import dev.anvil.admin.v1.ResendEventsRequest;
+import dev.anvil.admin.v1.ResendEventsResponse;
 import dev.anvil.admin.v1.ResetSecretRequest;
 import dev.anvil.admin.v1.ResumeSweepRequest;
 import dev.anvil.admin.v1.RetryTaskRequest;
@@ -598,6 +606,21 @@ final class AdminGrpcService extends AdminServiceGrpc.AdminServiceImplBase {
     public void deleteReplicationTarget(
             DeleteReplicationTargetRequest request, StreamObserver<DeleteReplicationResponse> observer) {
         change(observer, () -> backends.replications().deleteReplicationTarget(request));
+    }
+
+    @Override
+    public void listEventTargets(ListEventTargetsRequest request, StreamObserver<ListEventTargetsResponse> observer) {
+        view(observer, () -> backends.subscriptions().listEventTargets(request));
+    }
+
+    @Override
+    public void listRefusedEvents(ListRefusedEventsRequest request, StreamObserver<ListRefusedEventsResponse> observer) {
+        view(observer, () -> backends.subscriptions().listRefusedEvents(request));
+    }
+
+    @Override
+    public void resendEvents(ResendEventsRequest request, StreamObserver<ResendEventsResponse> observer) {
+        change(observer, () -> backends.subscriptions().resendEvents(request));
     }
 
     @Override

@@ -13,14 +13,19 @@ import dev.anvil.gateway.backend.setting.StoredSettingSchema;
 import dev.anvil.model.AdminRole;
 import dev.anvil.runtime.failure.RequestArguments;
 import dev.anvil.runtime.failure.ServiceFailure;
+import java.net.URL;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Validates settings before they are stored, and hides their secrets from administrators. */
 final class SettingAdministration {
     private static final String HIDDEN = "(hidden)";
     private static final String URL = "url";
+
+    /** The addresses of a message broker, with commas between them. */
+    private static final String SERVERS = "servers";
 
     /** The fields with an address to which gateways connect. */
     private static final List<String> ADDRESSES = List.of(URL, "issuer");
@@ -57,6 +62,9 @@ final class SettingAdministration {
                 .filter(setting::containsFields)
                 .map(setting::getFieldsOrThrow)
                 .forEach(addresses::requirePermitted);
+        if (setting.containsFields(SERVERS)) {
+            Stream.of(setting.getFieldsOrThrow(SERVERS).split(",", -1)).map(String::strip).forEach(addresses::requirePermitted);
+        }
         Setting result = backends.settings()
                 .putSetting(PutSettingRequest.newBuilder()
                         .setSetting(setting)

@@ -127,8 +127,8 @@ class EventSenderIT {
                 List.of(new Webhook("first", url + "/first", "token"), new Webhook("second", url + "/second", "")), "");
         StoredSetting stored =
                 new StoredSetting("webhook/stored", Map.of("url", url.replace("//", "//user:password@")));
-        WebhookRegistry webhooks =
-                new WebhookRegistry(settings.webhooks(), new StoredSettingCache(() -> List.of(stored), () -> 0));
+        EventTargets webhooks =
+                new EventTargets(settings.webhooks(), new StoredSettingCache(() -> List.of(stored), () -> 0));
         try (WebhookClient client = new WebhookClient(
                 settings, LocalAddressFilter.allowing(allowedHosts, SystemDefaultDnsResolver.INSTANCE))) {
             new EventSender(

@@ -65,7 +65,7 @@ final class NotificationRulesTest {
 
     @Test
     void refusesUnknownWebhooks() {
-        WebhookRegistry webhooks = new WebhookRegistry(
+        EventTargets webhooks = new EventTargets(
                 List.of(),
                 new StoredSettingCache(
                         () -> List.of(new StoredSetting("webhook/orders", Map.of("url", "https://example.com"))),

@@ -786,7 +786,7 @@ class ConsoleIT {
         assertThat(setting("Access logs")).containsText("Off");
 
         openSetting("Events");
-        page.getByLabel("Name of the webhook").fill("shop");
+        page.getByLabel("Name of the target").fill("shop");
         page.getByLabel("Keys that end with").fill(".json");
         click("Add rule");
         assertThat(page.locator(".rules")).containsText("suffix .json");

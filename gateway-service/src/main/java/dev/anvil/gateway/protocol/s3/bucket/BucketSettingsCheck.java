@@ -5,7 +5,7 @@ import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.gateway.backend.cache.BucketLookup;
 import dev.anvil.gateway.background.event.NotificationRules;
-import dev.anvil.gateway.background.event.WebhookRegistry;
+import dev.anvil.gateway.background.event.EventTargets;
 import dev.anvil.gateway.operation.bucket.BucketObjectLock;
 import dev.anvil.gateway.operation.encryption.DataKeyFactory;
 import dev.anvil.gateway.protocol.s3.logging.BucketLoggingTarget;
@@ -61,12 +61,12 @@ public final class BucketSettingsCheck {
     public record Result(Bucket bucket, List<BucketSetting> changed, Map<String, String> problems) {}
 
     private final EncryptionValidator encryption;
-    private final WebhookRegistry webhooks;
+    private final EventTargets targets;
     private final BucketLookup buckets;
 
-    BucketSettingsCheck(DataKeyFactory dataKeys, WebhookRegistry webhooks, BucketLookup buckets) {
+    BucketSettingsCheck(DataKeyFactory dataKeys, EventTargets targets, BucketLookup buckets) {
         this.encryption = new EncryptionValidator(dataKeys);
-        this.webhooks = webhooks;
+        this.targets = targets;
         this.buckets = buckets;
     }
 
@@ -209,7 +209,7 @@ public final class BucketSettingsCheck {
             case ENCRYPTION -> encryption.checkFor(bucket, document.get());
             case OWNERSHIP -> new OwnershipValidator().checkFor(bucket, document.get());
             case NOTIFICATION ->
-                webhooks.requireAll(NotificationRules.parse(document.get().getBytes(StandardCharsets.UTF_8)));
+                targets.requireAll(NotificationRules.parse(document.get().getBytes(StandardCharsets.UTF_8)));
             case POLICY ->
                 require(
                         !access.publicAccessBlock().blockPublicPolicy()

@@ -4,7 +4,7 @@ import static dev.anvil.gateway.protocol.s3.S3OperationHandler.onBucket;
 
 import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.gateway.background.event.NotificationRules;
-import dev.anvil.gateway.background.event.WebhookRegistry;
+import dev.anvil.gateway.background.event.EventTargets;
 import dev.anvil.gateway.protocol.s3.S3Operation;
 import dev.anvil.gateway.protocol.s3.S3OperationHandler;
 import dev.anvil.gateway.protocol.s3.S3OperationProvider;
@@ -20,11 +20,11 @@ final class NotificationOperations implements S3OperationProvider {
     private static final NotificationRules NONE = new NotificationRules(List.of());
 
     private final BucketSettingStore settings;
-    private final WebhookRegistry webhooks;
+    private final EventTargets targets;
 
-    NotificationOperations(BucketSettingStore settings, WebhookRegistry webhooks) {
+    NotificationOperations(BucketSettingStore settings, EventTargets targets) {
         this.settings = settings;
-        this.webhooks = webhooks;
+        this.targets = targets;
     }
 
     @Override
@@ -43,7 +43,7 @@ final class NotificationOperations implements S3OperationProvider {
 
     private S3Response put(S3Request.OfBucket request) {
         NotificationRules rules = NotificationRules.parse(settings.body(request));
-        webhooks.requireAll(rules);
+        targets.requireAll(rules);
         if (rules.rules().isEmpty()) {
             settings.remove(request, BucketSetting.NOTIFICATION);
         } else {

@@ -1,0 +1,136 @@
+package dev.anvil.gateway.background.event;
+
+import dev.anvil.gateway.backend.outbound.LocalAddressFilter;
+import dev.anvil.model.FailureMessage;
+import dev.anvil.runtime.setting.HostPort;
+import dev.anvil.runtime.tls.TrustedAuthorities;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import javax.net.ssl.X509TrustManager;
+import org.apache.kafka.clients.CommonClientConfigs;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.InvalidRecordException;
+import org.apache.kafka.common.config.SaslConfigs;
+import org.apache.kafka.common.config.SslConfigs;
+import org.apache.kafka.common.errors.RecordTooLargeException;
+import org.apache.kafka.common.security.plain.PlainLoginModule;
+import org.apache.kafka.common.security.scram.ScramLoginModule;
+import org.apache.kafka.common.serialization.StringSerializer;
+
+/** Publishes to Kafka. The events of an object have the same key, and therefore the same partition. */
+final class KafkaPublisher implements Publisher {
+    private static final int BUFFER_BYTES = 2 << 20;
+    private static final int PROBE_TIMEOUT_MILLIS = 3_000;
+    private static final int MAX_PROBE_RESPONSE_BYTES = 1 << 16;
+
+    /** The request ApiVersions in version 0, which every broker answers before authentication. */
+    private static final String PROBE = "0000000a" + "0012" + "0000" + "00000001" + "0000";
+
+    private final KafkaProducer<String, String> producer;
+    private final String topic;
+
+    KafkaPublisher(EventTarget.Kafka target, LocalAddressFilter addresses, TrustedAuthorities authorities)
+            throws IOException, GeneralSecurityException {
+        Broker broker = target.broker();
+        int timeout = (int) TIMEOUT.toMillis();
+        Map<String, Object> options = new HashMap<>();
+        options.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG,
+                findServer(broker, addresses, authorities).toString());
+        options.put(ProducerConfig.CLIENT_ID_CONFIG, "anvil-" + target.id().replace('/', '-'));
+        options.put(ProducerConfig.ACKS_CONFIG, "all");
+        options.put(ProducerConfig.LINGER_MS_CONFIG, 0);
+        options.put(ProducerConfig.BUFFER_MEMORY_CONFIG, BUFFER_BYTES);
+        options.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, timeout);
+        options.put(ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG, timeout);
+        options.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, timeout);
+        // The client would compress its own metrics, with libraries that Anvil does not contain.
+        options.put(ProducerConfig.ENABLE_METRICS_PUSH_CONFIG, false);
+        String protocol = broker.tls() ? "SSL" : "PLAINTEXT";
+        if (broker.tls()) {
+            options.put(SslConfigs.SSL_TRUSTSTORE_TYPE_CONFIG, "PEM");
+            options.put(SslConfigs.SSL_TRUSTSTORE_CERTIFICATES_CONFIG, pem(authorities));
+        }
+        if (!broker.user().isEmpty()) {
+            protocol = "SASL_" + protocol;
+            Class<?> login = target.mechanism().equals(EventTarget.Kafka.PLAIN) ? PlainLoginModule.class : ScramLoginModule.class;
+            options.put(SaslConfigs.SASL_MECHANISM, target.mechanism());
+            options.put(SaslConfigs.SASL_JAAS_CONFIG,
+                    "%s required username=%s password=%s;".formatted(login.getName(), quote(broker.user()), quote(broker.password())));
+        }
+        options.put(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG, protocol);
+        this.topic = target.topic();
+        this.producer = new KafkaProducer<>(options, new StringSerializer(), new StringSerializer());
+    }
+
+    /**
+     * Returns a server that speaks Kafka's protocol. The client would take the answer of any other, also of a broker
+     * that expects TLS, for the size of a buffer, and exhaust the memory of the process
+     * (<a href="https://issues.apache.org/jira/browse/KAFKA-4090">KAFKA-4090</a>).
+     */
+    private static HostPort findServer(Broker broker, LocalAddressFilter addresses, TrustedAuthorities authorities) throws IOException {
+        List<String> problems = new ArrayList<>();
+        for (Broker.Endpoint endpoint : broker.resolve(addresses)) {
+            HostPort server = endpoint.server();
+            try (Socket plain = new Socket()) {
+                plain.connect(new InetSocketAddress(endpoint.address(), server.port()), PROBE_TIMEOUT_MILLIS);
+                plain.setSoTimeout(PROBE_TIMEOUT_MILLIS);
+                Socket socket = broker.tls() ? authorities.context().getSocketFactory().createSocket(plain, server.host(), server.port(), true) : plain;
+                socket.getOutputStream().write(HexFormat.of().parseHex(PROBE));
+                int size = new DataInputStream(socket.getInputStream()).readInt();
+                if (size > 0 && size <= MAX_PROBE_RESPONSE_BYTES) {
+                    return server;
+                }
+                problems.add(server + " does not answer like Kafka: check the port and the field tls");
+            } catch (IOException e) {
+                problems.add(server + ": " + FailureMessage.of(e));
+            }
+        }
+        throw new IOException(String.join("; ", problems));
+    }
+
+    private static String pem(TrustedAuthorities authorities) throws GeneralSecurityException {
+        StringBuilder pem = new StringBuilder();
+        for (X509Certificate authority : ((X509TrustManager) authorities.trustManagers()[0]).getAcceptedIssuers()) {
+            pem.append("-----BEGIN CERTIFICATE-----\n")
+                    .append(Base64.getEncoder().encodeToString(authority.getEncoded()))
+                    .append("\n-----END CERTIFICATE-----\n");
+        }
+        return pem.toString();
+    }
+
+    private static String quote(String value) {
+        return '"' + value.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+    }
+
+    @Override
+    public void publish(Publisher.Message message) throws IOException, InterruptedException {
+        try {
+            producer.send(new ProducerRecord<>(topic, message.key(), message.json())).get();
+        } catch (ExecutionException e) {
+            Throwable cause = e.getCause();
+            if (cause instanceof RecordTooLargeException || cause instanceof InvalidRecordException) {
+                throw new Publisher.RefusedException(String.valueOf(cause.getMessage()));
+            }
+            throw new IOException(cause);
+        }
+    }
+
+    @Override
+    public void close() {
+        producer.close(Duration.ZERO);
+    }
+}

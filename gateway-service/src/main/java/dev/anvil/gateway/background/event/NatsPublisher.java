@@ -1,0 +1,124 @@
+package dev.anvil.gateway.background.event;
+
+import dev.anvil.gateway.backend.outbound.LocalAddressFilter;
+import dev.anvil.runtime.setting.HostPort;
+import dev.anvil.runtime.tls.TrustedAuthorities;
+import io.nats.client.AuthenticationException;
+import io.nats.client.Connection;
+import io.nats.client.ErrorListener;
+import io.nats.client.JetStreamApiException;
+import io.nats.client.Nats;
+import io.nats.client.Options;
+import io.nats.client.PublishOptions;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509TrustManager;
+import org.apache.hc.client5.http.ssl.DefaultHostnameVerifier;
+import org.jspecify.annotations.Nullable;
+
+/** Publishes to a stream of NATS JetStream, which recognizes a repeated message by its id. */
+final class NatsPublisher implements Publisher {
+    private static final int MESSAGE_TOO_LARGE = 10_054;
+
+    private final Connection connection;
+    private final String subject;
+
+    NatsPublisher(EventTarget.Nats target, LocalAddressFilter addresses, TrustedAuthorities authorities)
+            throws IOException, GeneralSecurityException, InterruptedException {
+        Broker broker = target.broker();
+        LastFailure failure = new LastFailure();
+        Options.Builder options = Options.builder()
+                .connectionName("anvil")
+                .connectionTimeout(TIMEOUT)
+                .socketWriteTimeout(null)
+                .errorListener(failure)
+                .ignoreDiscoveredServers()
+                .noReconnect();
+        for (Broker.Endpoint endpoint : broker.resolve(addresses)) {
+            options.server("nats://" + new HostPort(endpoint.address().getHostAddress(), endpoint.server().port()));
+        }
+        if (broker.tls()) {
+            SSLContext context = SSLContext.getInstance("TLS");
+            X509TrustManager trust = (X509TrustManager) authorities.trustManagers()[0];
+            context.init(null, new TrustManager[] {new NameCheck(trust, broker.servers())}, null);
+            options.sslContext(context);
+        }
+        if (!broker.user().isEmpty()) {
+            options.userInfo(broker.user(), broker.password());
+        } else if (!target.token().isEmpty()) {
+            options.token(target.token().toCharArray());
+        }
+        this.subject = target.subject();
+        try {
+            this.connection = Nats.connect(options.build());
+        } catch (AuthenticationException e) {
+            throw e;
+        } catch (IOException e) {
+            throw new IOException(e.getMessage(), failure.exception);
+        }
+    }
+
+    @Override
+    public void publish(Publisher.Message message) throws IOException {
+        try {
+            connection.jetStream().publish(subject, message.body(), PublishOptions.builder().messageId(message.id()).streamTimeout(TIMEOUT).build());
+        } catch (JetStreamApiException e) {
+            throw e.getApiErrorCode() == MESSAGE_TOO_LARGE ? new Publisher.RefusedException(String.valueOf(e.getMessage())) : new IOException(e);
+        } catch (IOException e) {
+            throw new IOException("no stream has confirmed the message for the subject " + subject, e);
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            connection.close();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** The client tells only its listener why it cannot connect. */
+    private static final class LastFailure implements ErrorListener {
+        private volatile @Nullable Exception exception;
+
+        @Override
+        public void exceptionOccurred(Connection connection, Exception failure) {
+            exception = failure;
+        }
+    }
+
+    /** Requires a certificate for one of the servers. The client itself accepts a certificate for any name. */
+    private record NameCheck(X509TrustManager authorities, List<HostPort> servers) implements X509TrustManager {
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
+            authorities.checkServerTrusted(chain, type);
+            CertificateException mismatch = new CertificateException("the certificate is for none of " + servers);
+            for (HostPort server : servers) {
+                try {
+                    new DefaultHostnameVerifier().verify(server.host(), chain[0]);
+                    return;
+                } catch (SSLException e) {
+                    mismatch.addSuppressed(e);
+                }
+            }
+            throw mismatch;
+        }
+
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
+            authorities.checkClientTrusted(chain, type);
+        }
+
+        @Override
+        public X509Certificate[] getAcceptedIssuers() {
+            return authorities.getAcceptedIssuers();
+        }
+    }
+}

@@ -1,0 +1,46 @@
+package dev.anvil.metadata.metrics;
+
+import dev.anvil.metadata.database.RegionalComponent;
+import dev.anvil.metadata.feed.SubscriptionStore;
+import dev.anvil.runtime.background.BackgroundTask;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToLongFunction;
+import org.springframework.context.annotation.Bean;
+
+/** Gauges of how far the targets of notifications are behind, from the last update. */
+@RegionalComponent
+final class EventTargetMeters {
+    private static final Duration PAUSE = Duration.ofSeconds(15);
+
+    private final SubscriptionStore subscriptions;
+    private final Map<MultiGauge, ToLongFunction<SubscriptionStore.Status>> gauges;
+
+    EventTargetMeters(SubscriptionStore subscriptions, MeterRegistry registry) {
+        this.subscriptions = subscriptions;
+        this.gauges = Map.of(
+                MultiGauge.builder("anvil.events.lag").description("Age of the oldest event that waits for a target").baseUnit("seconds").register(registry),
+                SubscriptionStore.Status::lagSeconds,
+                MultiGauge.builder("anvil.events.waiting").description("Events that wait for a target").register(registry),
+                SubscriptionStore.Status::waiting,
+                MultiGauge.builder("anvil.events.refused").description("Events that a target has refused").register(registry),
+                SubscriptionStore.Status::refused,
+                MultiGauge.builder("anvil.events.expired").description("Events that expired before they were sent to a target").register(registry),
+                SubscriptionStore.Status::expired);
+    }
+
+    private void update() {
+        List<SubscriptionStore.Status> targets = subscriptions.targets();
+        gauges.forEach((gauge, value) -> gauge.register(
+                targets.stream().map(status -> MultiGauge.Row.of(Tags.of("target", status.target()), value.applyAsLong(status))).toList(), true));
+    }
+
+    @Bean
+    BackgroundTask eventMeterUpdates() {
+        return BackgroundTask.every(PAUSE, "event-meters", this::update);
+    }
+}
