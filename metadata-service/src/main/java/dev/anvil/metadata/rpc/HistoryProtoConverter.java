@@ -22,13 +22,16 @@ import dev.anvil.metadata.history.Change;
 import dev.anvil.metadata.history.ChangeRequest;
 import dev.anvil.metadata.history.DifferencePage;
 import dev.anvil.metadata.usage.BucketUsage;
+import dev.anvil.model.Author;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.PointInTime;
+import dev.anvil.runtime.failure.ServiceFailure;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -91,6 +94,14 @@ final class HistoryProtoConverter {
         return message.build();
     }
 
+    static @Nullable Author author(String id) {
+        try {
+            return Author.parse(id);
+        } catch (IllegalArgumentException e) {
+            throw ServiceFailure.invalid(String.valueOf(e.getMessage()));
+        }
+    }
+
     /** Returns the least key of a page. */
     static String pageStart(String token) {
         return PostgresTextValidator.of(
@@ -105,6 +116,7 @@ final class HistoryProtoConverter {
                         snapshot.name().nameOf(bucket).map(BucketName::value).orElse(""));
         setIfPresent(snapshot.lockedUntil(), message::setLockedUntil);
         setIfPresent(snapshot.expires(), message::setExpires);
+        message.setCursor(Objects.toString(snapshot.cursor(), ""));
         return message.build();
     }
 
