@@ -79,7 +79,11 @@ begin
     s.failures := case when p_problem = '' then 0 when cardinality(p_settled) > 0 then 1 else s.failures + 1 end;
     update subscription set
         lease = null, failures = s.failures, problem = p_problem,
-        due = now() + least(longest_pause, interval '1 second' * ((1 << least(s.failures, 10)) / 2)),
+        due = now() + case
+            when s.failures > 0 then least(longest_pause, interval '1 second' * (1 << least(s.failures - 1, 10)))
+            -- A target that has caught up lets some events collect, so that they are numbered together.
+            when p_settled[cardinality(p_settled)] = (select head from feed where bucket_id = p_bucket) then '100 ms'
+            else '0' end,
         expired = s.expired + greatest(p_settled[1] - s.position - 1, 0),
         position = greatest(s.position, p_settled[cardinality(p_settled)])
     where bucket_id = p_bucket and target = p_target;

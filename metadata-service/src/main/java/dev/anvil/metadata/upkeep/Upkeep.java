@@ -50,7 +50,8 @@ public final class Upkeep {
                 () -> database.call("select note_mass_deletions()"),
                 () -> repeat("forget_commits", commitRetention),
                 () -> repeat("forget_deleted_versions", DELETION_MEMORY),
-                this::releaseKeptBlobs,
+                () -> repeat("forget_refusals"),
+                () -> repeat("release_kept_blobs"),
                 overdueReclaims::scheduleReclaims,
                 this::advanceEpoch,
                 () -> reported.ifPresent(rows -> rows.report(usage)));
@@ -84,9 +85,10 @@ public final class Upkeep {
         database.call("select note_drives_of_backups(?)", present);
     }
 
-    private void releaseKeptBlobs() {
+    /** Calls a function that handles a batch of rows, until it finds none. */
+    private void repeat(String function) {
         for (int batch = 0; batch < MAX_BATCHES; batch++) {
-            if (database.value(Integer.class, "select release_kept_blobs(?)", ROWS_PER_BATCH) == 0) {
+            if (database.value(Integer.class, "select " + function + "(?)", ROWS_PER_BATCH) == 0) {
                 return;
             }
         }

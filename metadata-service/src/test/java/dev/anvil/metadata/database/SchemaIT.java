@@ -58,7 +58,7 @@ class SchemaIT {
         String calls = """
                 abort_upload/4 abort_uploads/3 advance_epoch/0 begin_completion/3 close_bucket/1
                 complete_replication/4 describe_parts/5 fail_replication/6 find_version/3 fold_usage/1 forget_shards/3
-                garbage_shards/4 hold_object/8 lease_events/2 lease_unreplicated_versions/2 list_objects/6
+                garbage_shards/4 hold_object/8 lease_unreplicated_versions/2 list_objects/6
                 list_uploads/6 list_versions/6 lock_bucket_exclusively/1 merge_replica/8 note_broken_shards/3
                 note_damage/2 pack_blob/1 pack_parts/6 pause_replication/3 protection_of/1 put_object_acl/6
                 receives_replicas/1 set_versioning/2 start_replication/1 start_replication/2 swap_shard/7 tag_object/6
@@ -89,6 +89,7 @@ class SchemaIT {
                 "create_upload",
                 "delete_object",
                 "delete_objects",
+                "lease_events",
                 "lease_versions",
                 "replace_shards");
         names.forEach(name -> jdbc.sql("create function " + name + "() returns text return 'kept'")

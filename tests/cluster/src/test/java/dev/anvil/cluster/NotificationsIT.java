@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.anvil.testkit.Document;
 import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
@@ -27,13 +28,13 @@ import software.amazon.awssdk.services.s3.model.Event;
 import software.amazon.awssdk.services.s3.model.FilterRuleName;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
-/** A webhook that is added during operation receives the events of a bucket, also if it refuses them at first. */
+/** A webhook that is added during operation receives the events of a bucket, also if it fails at first. */
 @ExtendWith(SharedInstance.class)
 @RunsIn(Level.CI)
 class NotificationsIT {
     private static final String BUCKET = "orders";
     private static final String ARN = "arn:minio:sqs::shop:webhook";
-    private static final int REFUSED = 2;
+    private static final int FAILURES = 2;
 
     @TempDir
     static Path folder;
@@ -75,18 +76,42 @@ class NotificationsIT {
                             .contains("\"eventName\":\"ObjectCreated:Put\"", "\"key\":\"in%2Fa+b.json\"", "\"size\":2"))
                     .anySatisfy(event -> assertThat(event).contains("\"EventName\":\"s3:ObjectRemoved:Delete\""))
                     .noneSatisfy(event -> assertThat(event).contains("other.json"));
+            assertThat(received.getFirst()).as("the order of a key").contains("ObjectCreated:Put");
+            sendRefusedEventAgain(suite, s3);
         } finally {
             webhook.stop(0);
         }
     }
 
+    private void sendRefusedEventAgain(Instance suite, S3Client s3) {
+        s3.putObject(b -> b.bucket(BUCKET).key("in/tagged"), RequestBody.empty());
+        s3.putObjectTagging(b -> b.bucket(BUCKET).key("in/tagged").tagging(all -> all.tagSet(tag -> tag.key("a").value("b"))));
+        Waiting.until("the refusal is listed", Duration.ofSeconds(30), () -> run(suite, "anvil admin events refused webhook/shop").contains("ObjectTagging:Put  orders/in/tagged"));
+        assertThat(run(suite, "anvil admin events status")).containsPattern("webhook/shop +1 +0 +0 s +1 +0");
+        refusesTags = false;
+        assertThat(run(suite, "anvil admin events resend webhook/shop")).contains("again: 1");
+        Waiting.until("the event has arrived", Duration.ofSeconds(30), () -> received.getLast().contains("ObjectTagging:Put"));
+        assertThat(received).allSatisfy(event -> assertThat(event).containsPattern("\"principalId\":\"\\w"));
+        assertThat(suite.anvil("admin", "audit", "--limit", "1000").succeeded().output()).contains("events.resend");
+    }
+
+    private static String run(Instance suite, String command) {
+        String documented = Document.read("docs/operations/notifications.md").command(command);
+        return suite.anvil(documented.substring("anvil ".length()).split(" ", -1)).succeeded().output();
+    }
+
     private int requests;
+    private volatile boolean refusesTags = true;
 
     private synchronized void receive(HttpExchange exchange) throws IOException {
         try (exchange) {
             String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+            if (refusesTags && body.contains("ObjectTagging")) {
+                exchange.sendResponseHeaders(422, -1);
+                return;
+            }
             requests++;
-            boolean accepted = requests > REFUSED
+            boolean accepted = requests > FAILURES
                     && "Bearer secret-token".equals(exchange.getRequestHeaders().getFirst("Authorization"));
             if (accepted) {
                 received.add(body);
@@ -98,7 +123,7 @@ class NotificationsIT {
     private static void subscribe(S3Client s3, String arn) {
         s3.putBucketNotificationConfiguration(b -> b.bucket(BUCKET)
                 .notificationConfiguration(all -> all.queueConfigurations(rule -> rule.queueArn(arn)
-                        .events(Event.S3_OBJECT_CREATED, Event.S3_OBJECT_REMOVED)
+                        .events(Event.S3_OBJECT_CREATED, Event.S3_OBJECT_REMOVED, Event.S3_OBJECT_TAGGING)
                         .filter(filter -> filter.key(key -> key.filterRules(
                                 prefix -> prefix.name(FilterRuleName.PREFIX).value("in/")))))));
     }

@@ -38,6 +38,7 @@ public enum Level {
             "proxies, the shared cache, monitoring and single sign-on",
             "-Danvil.proxy.upload-megabytes=2048",
             "-Danvil.test.jvm="),
+    BROKERS("notifications to Kafka, NATS and RabbitMQ"),
     UPGRADES("rolling restarts, and an upgrade from an earlier version"),
     ATTACKS("the fuzzer, and long attacks", "-Danvil.fuzz.seconds=480", "-Danvil.hostile.seconds=300"),
     APPLICATIONS("all real programs", "-Danvil.applications=all"),

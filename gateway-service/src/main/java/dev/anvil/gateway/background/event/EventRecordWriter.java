@@ -18,16 +18,21 @@ public final class EventRecordWriter {
         this.region = region;
     }
 
-    /** Returns one line. */
-    public String write(String bucket, FeedEvent event, String configurationId) {
-        return write(bucket, event, configurationId, event.s3Name(), 0);
-    }
-
     String write(String bucket, FeedEvent event, String configurationId, String name, long sequencerBase) {
         ObjectNode root = JSON.createObjectNode();
         root.put("EventName", "s3:" + name);
         root.put("Key", bucket + "/" + event.key().value());
-        ObjectNode entry = root.putArray("Records").addObject();
+        root.putArray("Records").add(record(bucket, event, configurationId, name, sequencerBase));
+        return root.toString();
+    }
+
+    /** Returns an entry of {@code Records}. */
+    public ObjectNode record(String bucket, FeedEvent event, String configurationId) {
+        return record(bucket, event, configurationId, event.s3Name(), 0);
+    }
+
+    private ObjectNode record(String bucket, FeedEvent event, String configurationId, String name, long sequencerBase) {
+        ObjectNode entry = JSON.createObjectNode();
         entry.put("eventVersion", "2.1")
                 .put("eventSource", "aws:s3")
                 .put("awsRegion", region.value())
@@ -50,6 +55,6 @@ public final class EventRecordWriter {
             object.put("versionId", event.version().id().value());
         }
         object.put("sequencer", "%016X".formatted(sequencerBase + event.cursor().position()));
-        return root.toString();
+        return entry;
     }
 }

@@ -3,11 +3,17 @@ package dev.anvil.gateway.background.event;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.anvil.catalogue.queue.ObjectEvent;
+import dev.anvil.catalogue.feed.FeedCursor;
+import dev.anvil.catalogue.feed.FeedEvent;
+import dev.anvil.catalogue.feed.FeedEvent.Cause;
+import dev.anvil.catalogue.queue.EventDelivery;
+import dev.anvil.catalogue.queue.EventDelivery.Report;
+import dev.anvil.catalogue.queue.EventDelivery.Settled;
 import dev.anvil.gateway.backend.outbound.LocalAddressFilter;
 import dev.anvil.gateway.backend.setting.StoredSetting;
 import dev.anvil.gateway.backend.setting.StoredSettingCache;
-import dev.anvil.gateway.background.event.EventSettings.Webhook;
+import dev.anvil.model.Author;
+import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.RegionName;
 import dev.anvil.model.VersionId;
@@ -17,37 +23,45 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.BlockingQueue;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.hc.client5.http.SystemDefaultDnsResolver;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Sends events to webhooks on the loopback interface. */
 @RunsIn(Level.CI)
 class EventSenderIT {
-    private final List<String> received = new CopyOnWriteArrayList<>();
-    private final Map<String, Integer> statusByPath = new ConcurrentHashMap<>();
+    private static final String RULE = rule("first", "ObjectCreated");
+
+    private final List<JsonNode> received = new CopyOnWriteArrayList<>();
+    private final Set<String> tokens = ConcurrentHashMap.newKeySet();
+    private final Map<String, Integer> statusByKey = new ConcurrentHashMap<>();
     private final Set<String> allowedHosts = new HashSet<>();
     private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 
     EventSenderIT() throws IOException {
         server.createContext("/", exchange -> {
-            String path = exchange.getRequestURI().getPath();
-            String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-            received.add(path + " " + exchange.getRequestHeaders().getFirst("Authorization") + " " + body);
-            exchange.sendResponseHeaders(statusByPath.getOrDefault(path, 204), -1);
+            JsonNode event = JsonMapper.shared().readTree(exchange.getRequestBody().readAllBytes()).at("/Records/0");
+            received.add(event);
+            tokens.add(String.valueOf(exchange.getRequestHeaders().getFirst("Authorization")));
+            exchange.sendResponseHeaders(statusByKey.getOrDefault(key(event), 204), -1);
             exchange.close();
         });
         server.start();
@@ -59,103 +73,116 @@ class EventSenderIT {
     }
 
     @Test
-    void aWebhookGetsOneRequestWithItsTokenEvenIfSeveralRulesMatch() throws InterruptedException {
-        assertThat(send(1, rule("first", "Created") + rule("first", "Created") + rule("second", "Removed")))
-                .isEqualTo("complete");
+    void aWebhookGetsOneRequestWithItsTokenEvenIfSeveralRulesMatch() throws Exception {
+        List<FeedEvent> events = List.of(event(1, "a", FeedEvent.Type.PUT, Cause.REQUEST), event(2, "a", FeedEvent.Type.DELETE, Cause.REQUEST));
 
-        assertThat(received)
-                .singleElement()
-                .asString()
-                .startsWith("/first Bearer token {")
-                .contains("\"key\":\"cat.jpg\"");
+        assertThat(send("first", 0, RULE + RULE + rule("second", "ObjectRemoved"), events).settled()).containsExactly(new Settled(1, ""), new Settled(2, ""));
+
+        assertThat(tokens).containsExactly("Bearer token");
+        assertThat(received).singleElement().asString().contains("\"principalId\":\"ada\"", "\"sequencer\":\"0000000000000101\"");
     }
 
     @Test
-    void anEventIsRepeatedWithGrowingPausesUntilAllWebhooksAcceptIt() throws InterruptedException {
-        String rules = rule("first", "Created") + rule("second", "Created");
-        statusByPath.put("/first", 500);
+    void theEventsOfAKeyArriveInOrder() throws Exception {
+        String[] keys = IntStream.range(0, 30).mapToObj(number -> "key" + number % 5).toArray(String[]::new);
 
-        assertThat(send(1, rules)).isEqualTo("retry after 1 s");
-        assertThat(received)
-                .as("a failing webhook does not hold back another one")
-                .hasSize(2);
-        assertThat(send(4, rules)).isEqualTo("retry after 8 s");
-        assertThat(send(100, rules)).isEqualTo("retry after 4096 s");
+        assertThat(send("first", 0, RULE, puts(keys)).problem()).isEmpty();
 
-        statusByPath.clear();
-        assertThat(send(101, rules)).isEqualTo("complete");
+        assertThat(received.stream().collect(Collectors.groupingBy(EventSenderIT::key)).values()).hasSize(5)
+                .allSatisfy(events -> assertThat(events).map(event -> event.at("/s3/object/sequencer").asString()).isSorted());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {302, 401, 404, 429, 500, 503})
+    void noEventOvertakesOrIsSkippedWhileAWebhookFails(int status) throws Exception {
+        statusByKey.putAll(Map.of("a", status, "b", status));
+
+        assertThat(send("first", 0, RULE, puts("a", "a")).problem()).contains("status " + status);
+        assertThat(received).hasSize(1);
+        assertThat(send("first", 100, RULE, puts("a", "b")).settled()).isEmpty();
     }
 
     @Test
-    void anEventForAnUnknownWebhookIsDroppedAfterTenAttempts() throws InterruptedException {
-        assertThat(send(10, rule("removed", "Created"))).startsWith("retry");
-        assertThat(send(11, rule("removed", "Created"))).isEqualTo("complete");
-        assertThat(received).isEmpty();
+    void aRefusedEventIsSetAside() throws Exception {
+        statusByKey.put("a", 422);
+
+        assertThat(send("first", 0, RULE, puts("a", "b")).settled()).containsExactly(new Settled(1, "the webhook answered with status 422"), new Settled(2, ""));
     }
 
     @Test
-    void aStoredWebhookOnThisMachineGetsEventsOnlyIfItsHostIsAllowed() throws InterruptedException {
-        assertThat(send(1, rule("stored", "Created"))).startsWith("retry");
+    void anEventThatAlwaysFailsIsSetAsideIfOthersAreAccepted() throws Exception {
+        statusByKey.put("a", 500);
+
+        assertThat(send("first", 1, RULE, puts("a", "b")).settled()).isEmpty();
+        assertThat(send("first", DeliveryAttempt.FAILURES_BEFORE_REFUSAL - 1, RULE, puts("a", "b")).settled())
+                .containsExactly(new Settled(1, "the webhook answered with status 500"), new Settled(2, ""));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ObjectRemoved", "LifecycleExpiration"})
+    void anExpirationHasTheNameThatTheRuleAsksFor(String family) throws Exception {
+        send("first", 0, rule("first", family), List.of(event(1, "a", FeedEvent.Type.DELETE, Cause.LIFECYCLE)));
+
+        assertThat(received).map(event -> event.path("eventName").asString()).containsExactly(family + ":Delete");
+    }
+
+    @Test
+    void eventsForAnUnknownTargetWait() throws Exception {
+        Report report = send("removed", 100, rule("removed", "ObjectCreated"), puts("a"));
+
+        assertThat(report.settled()).isEmpty();
+        assertThat(report.problem()).isEqualTo("the target is not defined");
+    }
+
+    @Test
+    void aStoredWebhookOnThisMachineGetsEventsOnlyIfItsHostIsAllowed() throws Exception {
+        assertThat(send("stored", 0, rule("stored", "ObjectCreated"), puts("a")).settled()).isEmpty();
         assertThat(received).isEmpty();
 
         allowedHosts.add("127.0.0.1");
-        assertThat(send(2, rule("stored", "Created"))).isEqualTo("complete");
+        assertThat(send("stored", 1, rule("stored", "ObjectCreated"), puts("a")).settled()).hasSize(1);
     }
 
-    private static String rule(String webhook, String change) {
-        return "<QueueConfiguration><Queue>arn:minio:sqs::" + webhook + ":webhook</Queue><Event>s3:Object" + change
-                + ":*</Event></QueueConfiguration>";
+    private static String key(JsonNode event) {
+        return event.at("/s3/object/key").asString();
     }
 
-    /** Returns what the sender reports to the queue. */
-    private @Nullable String send(int attempts, String rules) throws InterruptedException {
-        ObjectEvent event = new ObjectEvent(
-                1,
-                "ObjectCreated:Put",
-                "photos",
-                "<NotificationConfiguration>" + rules + "</NotificationConfiguration>",
-                new ObjectKey("cat.jpg"),
-                VersionId.NULL,
-                3,
-                "tag",
-                null,
-                Instant.EPOCH,
-                attempts);
-        OneEvent queue = new OneEvent(event, new LinkedBlockingQueue<>());
+    private static String rule(String webhook, String family) {
+        return "<QueueConfiguration><Queue>arn:minio:sqs::" + webhook + ":webhook</Queue><Event>s3:" + family + ":*</Event></QueueConfiguration>";
+    }
+
+    private static List<FeedEvent> puts(String... keys) {
+        return IntStream.range(0, keys.length).mapToObj(index -> event(index + 1, keys[index], FeedEvent.Type.PUT, Cause.REQUEST)).toList();
+    }
+
+    private static FeedEvent event(int position, String key, FeedEvent.Type type, Cause cause) {
+        return new FeedEvent(new FeedCursor(position, 0), type, cause, new ObjectKey(key), new FeedEvent.Version(VersionId.NULL, 3, "tag"), null,
+                Instant.EPOCH, new Author("1", "ada", "KEY"));
+    }
+
+    private Report send(String webhook, int failures, String rules, List<FeedEvent> events) throws Exception {
+        OneDelivery catalogue = new OneDelivery(new EventDelivery(new EventDelivery.Lease(BucketId.create(), "webhook/" + webhook, new UUID(0, 1)),
+                "photos", "<NotificationConfiguration>" + rules + "</NotificationConfiguration>", 0x100, failures, events), new CompletableFuture<>());
         String url = "http://127.0.0.1:" + server.getAddress().getPort();
-        EventSettings settings = new EventSettings(
-                List.of(new Webhook("first", url + "/first", "token"), new Webhook("second", url + "/second", "")), "");
-        StoredSetting stored =
-                new StoredSetting("webhook/stored", Map.of("url", url.replace("//", "//user:password@")));
-        EventTargets webhooks =
-                new EventTargets(settings.webhooks(), new StoredSettingCache(() -> List.of(stored), () -> 0));
-        try (WebhookClient client = new WebhookClient(
-                settings, LocalAddressFilter.allowing(allowedHosts, SystemDefaultDnsResolver.INSTANCE))) {
-            new EventSender(
-                            queue,
-                            new EventRecordWriter(new RegionName("us-east-1")),
-                            webhooks,
-                            client,
-                            new SimpleMeterRegistry())
-                    .run();
-            return queue.reports().poll(30, TimeUnit.SECONDS);
+        EventSettings settings = new EventSettings(List.of(new EventSettings.Webhook("first", url, "token")), "");
+        StoredSetting stored = new StoredSetting("webhook/stored", Map.of("url", url.replace("//", "//user:password@")));
+        EventTargets targets = new EventTargets(settings.webhooks(), new StoredSettingCache(() -> List.of(stored), () -> 0));
+        try (Publishers publishers = new Publishers(settings, LocalAddressFilter.allowing(allowedHosts, SystemDefaultDnsResolver.INSTANCE));
+                EventSender sender = new EventSender(catalogue, new EventRecordWriter(new RegionName("us-east-1")), targets, publishers, new SimpleMeterRegistry())) {
+            sender.run();
+            return catalogue.result().get(1, TimeUnit.MINUTES);
         }
     }
 
-    private record OneEvent(ObjectEvent event, BlockingQueue<String> reports) implements EventQueue {
+    private record OneDelivery(EventDelivery delivery, CompletableFuture<Report> result) implements Subscriptions {
         @Override
-        public List<ObjectEvent> lease(int limit, Duration lease, Duration wait) {
-            return List.of(event);
+        public Optional<EventDelivery> lease(Duration wait) {
+            return result.isDone() ? Optional.empty() : Optional.of(delivery);
         }
 
         @Override
-        public void complete(ObjectEvent sent) {
-            reports.add("complete");
-        }
-
-        @Override
-        public void retry(ObjectEvent failed, Duration pause) {
-            reports.add("retry after " + pause.toSeconds() + " s");
+        public void report(Report report) {
+            result.complete(report);
         }
     }
 }

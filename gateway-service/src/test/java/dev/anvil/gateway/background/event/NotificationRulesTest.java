@@ -32,6 +32,7 @@ final class NotificationRulesTest {
     @CsvSource({
         "ObjectCreated:Put,                  in/cat.jpg,  true",
         "ObjectCreated:Copy,                 in/cat.jpg,  true",
+        "ObjectCreated:PutRetention,         in/cat.jpg,  false",
         "ObjectRemoved:Delete,               in/cat.jpg,  true",
         "ObjectRemoved:DeleteMarkerCreated,  in/cat.jpg,  false",
         "ObjectCreated:Put,                  out/cat.jpg, false",
@@ -49,7 +50,7 @@ final class NotificationRulesTest {
     })
     void arnsNameTheWebhook(String arn) {
         NotificationRule rule = new NotificationRule("", "", "", arn, List.of(), "", "");
-        assertThat(rule.webhook()).isEqualTo("thumbnails");
+        assertThat(rule.target()).isEqualTo("webhook/thumbnails");
     }
 
     @ParameterizedTest

@@ -207,7 +207,7 @@ public enum KnownSetting {
             Hosts with a [local address](security.md#addresses-that-are-set-through-the-api) that administrators
             may use for webhooks, replication, regions and sign-in, separated by commas"""),
     ANVIL_EVENTS_CA(GATEWAY, "G U", LOCAL, "", """
-            A PEM file with authorities to trust for webhooks, in addition to those of Java"""),
+            A PEM file with authorities to trust for webhooks and brokers, in addition to those of Java"""),
     ANVIL_FORWARD_TO_REGIONS(GATEWAY, "G U", SHARED, "`true` if `JWT_SECRET` is set", """
             `true`: requests for a bucket of another region are forwarded to that region. `false`: the client is
             redirected ([regions](regions.md#what-a-client-sees))"""),

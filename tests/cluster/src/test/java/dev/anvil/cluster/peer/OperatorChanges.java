@@ -112,6 +112,8 @@ public final class OperatorChanges implements AutoCloseable {
                 .filter(name -> LOOKING.stream().noneMatch(name::startsWith))
                 // It needs a node in a network. JoinIT checks its entry.
                 .filter(name -> !name.equals("InviteNode"))
+                // It needs a subscribed bucket. NotificationsIT checks its entry.
+                .filter(name -> !name.equals("ResendEvents"))
                 // They need disks. DriveCommandsIT checks their entries.
                 .filter(name -> !Set.of("AddDrive", "ReleaseDrive").contains(name))
                 .collect(Collectors.toSet());

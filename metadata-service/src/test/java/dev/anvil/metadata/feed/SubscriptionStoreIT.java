@@ -1,0 +1,179 @@
+package dev.anvil.metadata.feed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.anvil.catalogue.bucket.Versioning;
+import dev.anvil.catalogue.feed.FeedEvent;
+import dev.anvil.catalogue.queue.EventDelivery;
+import dev.anvil.metadata.RegionalCatalogue;
+import dev.anvil.metadata.database.LongPoll;
+import dev.anvil.metadata.database.RegionalDatabase;
+import dev.anvil.metadata.database.Schema;
+import dev.anvil.metadata.database.TestPostgres;
+import dev.anvil.model.BucketId;
+import dev.anvil.model.BucketName;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+final class SubscriptionStoreIT {
+    private static final String SHOP = "arn:minio:sqs::shop:webhook";
+    private static final String ORDERS = "arn:minio:sqs:us-east-1:orders:kafka";
+
+    @AutoClose
+    private final RegionalCatalogue catalogue = new RegionalCatalogue();
+
+    private final SubscriptionStore store = new SubscriptionStore(catalogue.database, new FeedStore(catalogue.database));
+    private final BucketId bucket = catalogue.bucket(Versioning.OFF);
+
+    @Test
+    void eachTargetHasItsOwnPositionFromItsSubscriptionOn() throws InterruptedException {
+        put("before");
+        subscribe(bucket, SHOP);
+        put("a");
+        subscribe(bucket, SHOP, ORDERS, "arn:aws:sns:us-east-1:111122223333:shop");
+        put("b");
+
+        EventDelivery shop = lease().orElseThrow();
+        EventDelivery orders = lease().orElseThrow();
+        assertThat(keys(shop)).containsExactly("a", "b");
+        assertThat(keys(orders)).containsExactly("b");
+        assertThat(lease()).as("while both are leased").isEmpty();
+
+        report(shop, "down", "");
+        report(orders, "", "");
+        assertThat(store.targets()).map(status -> status.target() + " " + status.waiting() + " " + status.problem())
+                .containsExactly("kafka/orders 0 ", "webhook/shop 1 down");
+        EventDelivery again = lease().orElseThrow();
+        assertThat(keys(again)).containsExactly("b");
+        assertThat(again.failures()).isEqualTo(1);
+
+        subscribe(bucket, ORDERS);
+        assertThat(store.targets()).hasSize(1);
+    }
+
+    @Test
+    void anotherGatewayTakesOverALeaseThatHasEnded() throws InterruptedException {
+        subscribe(bucket, SHOP);
+        put("a");
+        EventDelivery lost = lease().orElseThrow();
+        catalogue.database.update("update subscription set due = now()");
+
+        assertThat(lease().orElseThrow().events()).isEqualTo(lost.events());
+        put("b");
+        report(lost, "", "");
+        assertThat(lease()).as("the late report has not ended the new lease").isEmpty();
+    }
+
+    @Test
+    void aTargetWithManyBucketsLeavesPlacesToOthers() throws InterruptedException {
+        for (int number = 0; number < 7; number++) {
+            BucketId other = catalogue.bucket(Versioning.OFF);
+            subscribe(other, number < 6 ? SHOP : ORDERS);
+            catalogue.put(other, "a", 1);
+        }
+        for (int number = 0; number < 4; number++) {
+            assertThat(lease().orElseThrow().lease().target()).isEqualTo("webhook/shop");
+        }
+        assertThat(lease().orElseThrow().lease().target()).isEqualTo("kafka/orders");
+    }
+
+    @Test
+    void refusedEventsAreListedAndSentAgain() throws InterruptedException {
+        subscribe(bucket, SHOP);
+        put("a", "b", "c", "d");
+        report(lease().orElseThrow(), "", "too\0large", "", "invalid", "");
+        assertThat(lease()).isEmpty();
+        assertThat(forgetRefusals()).isZero();
+        assertThat(store.refusals("webhook/shop", "", 10)).map(refusal -> refusal.event().key() + " " + refusal.reason()).containsExactly("c invalid", "a too large");
+        assertThatThrownBy(() -> store.resend("webhook/shop", "other")).hasMessageContaining("no bucket 'other'");
+
+        assertThat(store.resend("webhook/shop", "photos")).isEqualTo(2);
+        EventDelivery again = lease().orElseThrow();
+        assertThat(keys(again)).containsExactly("a", "c");
+        report(again, "", "", "still invalid");
+
+        assertThat(lease()).isEmpty();
+        assertThat(store.targets()).containsExactly(new SubscriptionStore.Status("webhook/shop", 1, 0, 0, 1, 0, ""));
+        subscribe(bucket);
+        assertThat(forgetRefusals()).isEqualTo(1);
+    }
+
+    @Test
+    void eventsThatExpireBeforeTheyAreSentAreCounted() throws InterruptedException {
+        subscribe(bucket, SHOP);
+        put("a", "b", "c");
+        report(lease().orElseThrow(), "down", "invalid");
+        catalogue.database.update("update feed_event set event.occurred = now() - interval '1 hour'");
+        catalogue.database.call("select drop_oldest_events(?, now(), 1, 100)", bucket.value());
+
+        assertThat(store.targets().getFirst().lagSeconds()).isGreaterThanOrEqualTo(3_600);
+        assertThat(forgetRefusals()).isEqualTo(1);
+        EventDelivery rest = lease().orElseThrow();
+        assertThat(keys(rest)).containsExactly("c");
+        report(rest, "", "");
+        assertThat(store.targets()).containsExactly(new SubscriptionStore.Status("webhook/shop", 1, 0, 0, 0, 1, ""));
+    }
+
+    @Test
+    void eventsInTheQueueOfTheEarlierReleaseAreSent() throws InterruptedException {
+        DataSource source = TestPostgres.empty().dataSource();
+        RegionalDatabase database = new RegionalDatabase(JdbcClient.create(source), new TransactionTemplate(new DataSourceTransactionManager(source)));
+        String add = """
+                insert into event (bucket_id, type, key, version_id, size, etag, occurred)
+                select bucket_id, ?, 'a', gen_random_uuid(), 1, 'tag', now() from bucket""";
+        assertThat(Schema.REGIONAL.createTables(source, "27")).isTrue();
+        database.update("insert into bucket (bucket_id, versioning, name, notifications) values (?, 0, 'photos', ?)", bucket.value(), rules(SHOP));
+        database.update(add, "ObjectCreated:Put");
+        assertThat(Schema.REGIONAL.createTables(source, "30")).isTrue();
+        // The earlier release goes on writing until its functions are replaced.
+        database.update(add, "ObjectRemoved:Delete");
+
+        Schema.REGIONAL.migrate(source);
+
+        EventDelivery delivery = new SubscriptionStore(database, new FeedStore(database)).lease(new LongPoll(Duration.ZERO, () -> true)).orElseThrow();
+        assertThat(delivery.events()).map(FeedEvent::s3Name).containsExactly("ObjectCreated:Put", "ObjectRemoved:Delete");
+    }
+
+    private int forgetRefusals() {
+        return catalogue.database.value(Integer.class, "select forget_refusals(100)");
+    }
+
+    private void put(String... keys) {
+        Stream.of(keys).forEach(key -> catalogue.put(bucket, key, 1));
+    }
+
+    private void subscribe(BucketId subscribed, String... arns) {
+        catalogue.buckets.setNotifications(subscribed, new BucketName("photos"), arns.length == 0 ? null : rules(arns));
+    }
+
+    private static String rules(String... arns) {
+        return Stream.of(arns).map(arn -> "<QueueConfiguration><Queue>" + arn + "</Queue></QueueConfiguration>").collect(Collectors.joining());
+    }
+
+    /** Skips the pauses between deliveries. */
+    private Optional<EventDelivery> lease() throws InterruptedException {
+        catalogue.database.update("update subscription set due = least(due, now()) where lease is null");
+        return store.lease(new LongPoll(Duration.ZERO, () -> true));
+    }
+
+    private void report(EventDelivery delivery, String problem, String... refusals) {
+        List<EventDelivery.Settled> settled = IntStream.range(0, refusals.length)
+                .mapToObj(index -> new EventDelivery.Settled(delivery.events().get(index).cursor().position(), refusals[index])).toList();
+        store.report(new EventDelivery.Report(delivery.lease(), settled, problem));
+    }
+
+    private static List<String> keys(EventDelivery delivery) {
+        return delivery.events().stream().map(event -> event.key().value()).toList();
+    }
+}

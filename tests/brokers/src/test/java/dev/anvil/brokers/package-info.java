@@ -1,0 +1,5 @@
+/** Notifications with real message brokers. */
+@NullMarked
+package dev.anvil.brokers;
+
+import org.jspecify.annotations.NullMarked;
