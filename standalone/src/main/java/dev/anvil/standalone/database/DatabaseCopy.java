@@ -5,6 +5,7 @@ import dev.anvil.metadata.database.Schema;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * Copies a database that is in use. Each step takes the target from one snapshot of the source to a later one.
@@ -125,8 +126,14 @@ final class DatabaseCopy implements AutoCloseable {
                 "the included PostgreSQL has tables or columns that Anvil did not create: drop them");
         // An update is applied as a deletion and an insertion, which must not delete the rows that refer to it.
         foreignKeyStatements = target.dropForeignKeys();
+        // The rows that triggers would add are copied too.
+        alterTables("disable trigger user");
         // Migrations insert some rows.
         target.execute("truncate " + CopiedTable.namesOf(tables));
+    }
+
+    private void alterTables(String action) throws SQLException {
+        target.execute(tables.stream().map(table -> "alter table " + table.name() + " " + action).collect(Collectors.joining(";")));
     }
 
     /** Copies a snapshot and starts to record the later changes. Returns the number of rows. */
@@ -184,7 +191,8 @@ final class DatabaseCopy implements AutoCloseable {
     }
 
     /**
-     * Applies the last changes and restores the foreign keys. The source stays locked until this object is closed.
+     * Applies the last changes and restores the foreign keys and triggers. The source stays locked until this object is
+     * closed.
      *
      * @param timeout for each statement, because requests fail meanwhile
      */
@@ -194,6 +202,7 @@ final class DatabaseCopy implements AutoCloseable {
         source.execute("begin");
         source.execute("lock table " + CopiedTable.namesOf(tables) + " in exclusive mode");
         catchUp();
+        alterTables("enable trigger user");
         target.executeAll(source.sequenceStatements());
         target.executeAll(foreignKeyStatements);
         target.execute("drop function anvil_move.row_hash cascade");

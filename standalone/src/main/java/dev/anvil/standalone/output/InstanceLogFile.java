@@ -76,6 +76,9 @@ public final class InstanceLogFile {
         context.getLogger("org.apache").setLevel(Level.WARN);
         // Ratis warns of each message that a stopped member does not answer.
         context.getLogger("org.apache.ratis").setLevel(Level.ERROR);
+        // The gateway reports the outage of a broker in one line.
+        context.getLogger("org.apache.kafka").setLevel(Level.OFF);
+        context.getLogger("com.rabbitmq").setLevel(Level.OFF);
         context.getLogger("com.zaxxer.hikari").setLevel(Level.WARN);
         // As in metadata.yml: the health check reports a database that is not reachable, in one line.
         context.getLogger("com.zaxxer.hikari.pool.ProxyConnection").setLevel(Level.ERROR);

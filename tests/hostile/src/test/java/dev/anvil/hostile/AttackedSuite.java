@@ -4,6 +4,8 @@ import dev.anvil.admin.v1.AdminRole;
 import dev.anvil.admin.v1.AppWithSecret;
 import dev.anvil.admin.v1.CreateAppRequest;
 import dev.anvil.admin.v1.PutReplicationRequest;
+import dev.anvil.admin.v1.PutSettingRequest;
+import dev.anvil.admin.v1.Setting;
 import dev.anvil.admin.v1.TenantReplicationTarget;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.Replications;
@@ -62,6 +64,7 @@ record AttackedSuite(Instance process, Target target, SigV4 wellBehaved, SlowSer
                 slowServer.address(),
                 URI.create(process.value("GLOBAL_DATABASE_URL")),
                 credentials);
+        defineBrokers(target);
         try (S3Client s3 = client(credentials)) {
             prepare(s3);
         }
@@ -87,6 +90,15 @@ record AttackedSuite(Instance process, Target target, SigV4 wellBehaved, SlowSer
                 "ldap://" + server.getAuthority(),
                 "ANVIL_IDENTITY_LDAP_BIND_DN",
                 "uid={},dc=example");
+    }
+
+    private static void defineBrokers(Target target) {
+        try (GatewayConnection server = target.connect()) {
+            Map.of("kafka", "topic", "nats", "subject", "amqp", "exchange").forEach((type, destination) -> {
+                Setting.Builder broker = Setting.newBuilder().setName(type + "/slow").putFields("servers", target.slowServer().getAuthority()).putFields(destination, "events");
+                var _ = server.administration().putSetting(PutSettingRequest.newBuilder().setSetting(broker).build());
+            });
+        }
     }
 
     private static SigV4 otherUser(Target target) {
@@ -136,11 +148,9 @@ record AttackedSuite(Instance process, Target target, SigV4 wellBehaved, SlowSer
             s3.putBucketVersioning(put -> put.bucket(bucket)
                     .versioningConfiguration(versioning -> versioning.status(BucketVersioningStatus.ENABLED)));
         }
+        List<QueueConfiguration> rules = Stream.of("webhook", "kafka", "nats", "amqp").map(type -> QueueConfiguration.builder().queueArn("arn:minio:sqs::slow:" + type).events(Event.S3_OBJECT_CREATED).build()).toList();
         s3.putBucketNotificationConfiguration(put -> put.bucket(Target.REPLICATED_BUCKET)
-                .notificationConfiguration(events -> events.queueConfigurations(QueueConfiguration.builder()
-                        .queueArn("arn:minio:sqs::slow:webhook")
-                        .events(Event.S3_OBJECT_CREATED)
-                        .build())));
+                .notificationConfiguration(events -> events.queueConfigurations(rules)));
         s3.putObject(put -> put.bucket(Target.PUBLIC_BUCKET).key(Target.SMALL_OBJECT), RequestBody.fromString("small"));
         s3.putObject(
                 put -> put.bucket(Target.PUBLIC_BUCKET).key(Target.LARGE_OBJECT),

@@ -219,7 +219,7 @@ enum Scenario {
             "query StsApi"),
     SLOW_EVENT_TARGETS(
             SIGNED_IN,
-            "events and versions that a slow webhook or replica does not accept",
+            "events and versions that a slow webhook, broker or replica does not accept",
             SlowEventTargets::new,
             "s3 PutBucketNotificationConfiguration",
             "grpc anvil.admin.v1.AdminService"),

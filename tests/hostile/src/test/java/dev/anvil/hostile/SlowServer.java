@@ -15,7 +15,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * A server of the operator or of a partner that fails in the worst way: half of the requests get no response, the
- * others one without an end. It serves as identity provider, LDAP directory, webhook and replica.
+ * others one without an end. It serves as identity provider, LDAP directory, webhook, broker and replica.
  */
 final class SlowServer implements AutoCloseable {
     private static final int MAX_HEAD = 16 << 10;
