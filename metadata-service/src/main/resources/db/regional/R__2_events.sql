@@ -17,7 +17,8 @@ begin
 end $$;
 
 -- What a listing shows for a key, or null.
-create or replace function current_object(p_bucket uuid, p_key text) returns object_version language plpgsql stable as $$
+create or replace function current_object(p_bucket uuid, p_key text) returns object_version
+language plpgsql stable as $$
 declare
     shown object_version := visible_version(p_bucket, null, p_key, null);
 begin

@@ -14,7 +14,8 @@ begin
     update bucket set has_feed = true where bucket_id = p_bucket and not has_feed;
     if found then
         insert into feed (bucket_id) values (p_bucket)
-        on conflict (bucket_id) do update set complete_since = excluded.complete_since;
+        on conflict (bucket_id) do update set
+            complete_since = excluded.complete_since, tail_numbered = excluded.tail_numbered;
     end if;
 end $$;
 

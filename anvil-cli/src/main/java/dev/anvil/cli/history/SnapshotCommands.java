@@ -68,7 +68,10 @@ public final class SnapshotCommands {
             @Option(names = "--cursor", description = "Switch the change feed on, and show the cursor of the snapshot.")
                     boolean withCursor) {
         Instant lockedUntil = lock == null ? null : endOf(lock);
-        var request = CreateSnapshotRequest.newBuilder().setBucket(bucket).setName(name).setWithCursor(withCursor);
+        var request = CreateSnapshotRequest.newBuilder()
+                .setBucket(bucket)
+                .setName(name)
+                .setWithCursor(withCursor);
         if (lockedUntil != null) {
             request.setLockedUntil(MessageTimes.message(lockedUntil));
         }

@@ -49,7 +49,8 @@ final class GrpcFeedCatalogue implements FeedCatalogue {
 
     @Override
     public FeedPage readBackwards(BucketId bucket, FeedCursor cursor, String prefix, int limit) {
-        ReadFeedRequest request = request(bucket, cursor, prefix, limit).setBackwards(true).build();
+        ReadFeedRequest request =
+                request(bucket, cursor, prefix, limit).setBackwards(true).build();
         return FeedProtoConverter.page(CatalogueCallExecutor.callWithRetries(() -> stub.readFeed(request)));
     }
 

@@ -48,7 +48,7 @@ public final class BucketSnapshotStore {
             Instant created,
             @Nullable Instant lockedUntil,
             @Nullable Instant expires,
- @Nullable FeedCursor cursor) {}
+            @Nullable FeedCursor cursor) {}
 
     /** With {@code locked}, the snapshots are locked for as long as they are kept. */
     public record Schedule(Duration every, Duration keep, boolean locked) implements HistoryLimits.Schedule {
@@ -95,7 +95,9 @@ public final class BucketSnapshotStore {
         String row = database.value(
                 String.class,
                 "select " + function + "(?, ?, ?::timestamptz)::text",
-                bucket.value(), name.value(), SqlValues.timestamp(lock));
+                bucket.value(),
+                name.value(),
+                SqlValues.timestamp(lock));
         return withCursors(bucket, "unnest(array[?::snapshot])", row).getFirst();
     }
 
@@ -172,6 +174,6 @@ public final class BucketSnapshotStore {
                 SqlValues.instant(row, "at"),
                 SqlValues.instantOrNull(row, "locked_until"),
                 SqlValues.instantOrNull(row, "expires"),
- row.getObject("stamp") == null ? null : FeedStore.cursor(row));
+                row.getObject("stamp") == null ? null : FeedStore.cursor(row));
     }
 }

@@ -90,9 +90,7 @@ public final class HistoryExpiry {
     void dropWhile(BucketId bucket, BooleanSupplier condition) {
         LoopDeadline limit = LoopDeadline.of(DROP_TIME);
         int rows = FIRST_STEP;
-        while (!limit.isReached()
-                && condition.getAsBoolean()
-                && dropOldest(bucket.value(), rows) > 0) {
+        while (!limit.isReached() && condition.getAsBoolean() && dropOldest(bucket.value(), rows) > 0) {
             rows = Math.min(2 * rows, ROWS_PER_STEP);
         }
     }

@@ -9,7 +9,6 @@ import dev.anvil.catalogue.ObjectCommit;
 import dev.anvil.catalogue.ObjectLockChange;
 import dev.anvil.catalogue.Original;
 import dev.anvil.catalogue.WritePreconditions;
-import dev.anvil.catalogue.attribute.Retention;
 import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.catalogue.feed.FeedCursor;
@@ -74,7 +73,8 @@ class FeedStoreIT {
         delete(author("deleter"));
         HISTORY.run(ChangeRequest.restore(bucket, past, "", false).by(author("restorer")));
         CATALOGUE.updates.putLock(bucket, KEY, null, new ObjectLockChange.LegalHoldChange(false), author("lawyer"));
-        CATALOGUE.updates.putLock(bucket, KEY, null, new ObjectLockChange.RetentionChange(null, true), author("lawyer"));
+        CATALOGUE.updates.putLock(
+                bucket, KEY, null, new ObjectLockChange.RetentionChange(null, true), author("lawyer"));
         delete(Author.LIFECYCLE);
 
         assertThat(follower.catchUp())
@@ -143,7 +143,9 @@ class FeedStoreIT {
         sql("select create_snapshot(?, 'scheduled', null)");
         CATALOGUE.put(bucket, "after", 3);
 
-        assertThat(keysAfter(requireNonNull(HISTORY.snapshots.list(bucket).getFirst().cursor()))).containsExactly("after");
+        assertThat(keysAfter(
+                        requireNonNull(HISTORY.snapshots.list(bucket).getFirst().cursor())))
+                .containsExactly("after");
         assertThat(keysAfter(requireNonNull(snapshot.cursor()))).containsExactly("between", "after");
     }
 
@@ -164,7 +166,9 @@ class FeedStoreIT {
 
         List<FeedEvent> events = reading.getFirst().join();
         assertThat(events).hasSize(writers * puts).isEqualTo(reading.getLast().join());
-        assertThat(events.stream().collect(Collectors.groupingBy(FeedEvent::key)).values())
+        assertThat(events.stream()
+                        .collect(Collectors.groupingBy(FeedEvent::key))
+                        .values())
                 .allSatisfy(ofKey -> assertThat(ofKey).map(FeedEvent::time).isSorted());
         assertThat(followers.getFirst().currentSizes()).isEqualTo(HISTORY.sizes(bucket));
     }
@@ -199,7 +203,10 @@ class FeedStoreIT {
         VersionId newer = CATALOGUE.put(bucket, "key", 1).version();
         Follower follower = Follower.of(HISTORY, bucket);
 
-        put(2, author("site"), new Original(RegionalCatalogue.versionId(), Instant.now().minusSeconds(3_600), false));
+        put(
+                2,
+                author("site"),
+                new Original(RegionalCatalogue.versionId(), Instant.now().minusSeconds(3_600), false));
         assertThat(follower.catchUp()).map(FeedStoreIT::describe).containsExactly("ObjectCreated:Put REPLICATION site");
         assertThat(follower.currentSizes()).containsEntry("key", 1L);
 
@@ -220,7 +227,9 @@ class FeedStoreIT {
         HISTORY.histories.purge(bucket, KEY, author("officer"));
 
         assertThat(followers).allSatisfy(follower -> {
-            assertThat(follower.catchUp()).map(FeedStoreIT::describe).containsExactly("ObjectRemoved:Delete PURGE officer");
+            assertThat(follower.catchUp())
+                    .map(FeedStoreIT::describe)
+                    .containsExactly("ObjectRemoved:Delete PURGE officer");
             assertThat(follower.currentSizes()).isEmpty();
         });
     }
@@ -237,7 +246,8 @@ class FeedStoreIT {
         FeedPage forwards = FEEDS.read(bucket, start, "a", 10, Duration.ZERO);
         assertThat(keys(forwards)).containsExactly("a1", "a2", "a3");
         assertThat(forwards).returns(end(), FeedPage::cursor).returns(false, FeedPage::more);
-        assertThat(FeedProtoConverter.page(FeedProtoConverter.message(forwards))).isEqualTo(forwards);
+        assertThat(FeedProtoConverter.page(FeedProtoConverter.message(forwards)))
+                .isEqualTo(forwards);
         FeedPage newest = FEEDS.readBackwards(bucket, end(), "a", 2);
         assertThat(keys(newest)).containsExactly("a3", "a2");
         assertThat(FEEDS.readBackwards(bucket, newest.cursor(), "a", 2))
@@ -249,7 +259,8 @@ class FeedStoreIT {
     void waitEndsWithAnEventOrWhenTheCallerLeaves() {
         FeedCursor start = end();
         Duration endless = Duration.ofDays(1);
-        assertThat(FEEDS.read(bucket, start, "", 10, endless, () -> false).cursor()).isEqualTo(start);
+        assertThat(FEEDS.read(bucket, start, "", 10, endless, () -> false).cursor())
+                .isEqualTo(start);
         CompletableFuture<Boolean> waits = new CompletableFuture<>();
         CompletableFuture<FeedPage> page = inThread(() -> FEEDS.read(bucket, start, "", 10, endless, () -> {
             waits.complete(true);
@@ -387,11 +398,14 @@ class FeedStoreIT {
     /** This changes their cursors. */
     private void ageEvents(String interval) {
         CATALOGUE.database.update(
-                "update feed_event set numbered = numbered - ?::interval where bucket_id = ?", interval, bucket.value());
+                "update feed_event set numbered = numbered - ?::interval where bucket_id = ?",
+                interval,
+                bucket.value());
     }
 
     private long storedEvents() {
-        return CATALOGUE.database.value(Long.class, "select count(*) from feed_event where bucket_id = ?", bucket.value());
+        return CATALOGUE.database.value(
+                Long.class, "select count(*) from feed_event where bucket_id = ?", bucket.value());
     }
 
     private static void upkeep() {
@@ -413,7 +427,14 @@ class FeedStoreIT {
     private void put(long size, Author author, @Nullable Original original) {
         ObjectCommit plain = RegionalCatalogue.commit(bucket, KEY.value(), size);
         CATALOGUE.commits.commit(new ObjectCommit(
-                bucket, KEY, plain.version(), plain.content(), plain.attributes(), plain.preconditions(), author, original));
+                bucket,
+                KEY,
+                plain.version(),
+                plain.content(),
+                plain.attributes(),
+                plain.preconditions(),
+                author,
+                original));
     }
 
     private void delete(Author author) {
@@ -444,7 +465,8 @@ class FeedStoreIT {
     }
 
     private static String describe(FeedEvent event) {
-        return event.s3Name() + " " + event.cause() + " " + requireNonNull(event.author()).name();
+        return event.s3Name() + " " + event.cause() + " "
+                + requireNonNull(event.author()).name();
     }
 
     private static Author author(String name) {

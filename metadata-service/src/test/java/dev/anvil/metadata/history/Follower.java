@@ -28,7 +28,8 @@ final class Follower {
     }
 
     static Follower of(HistoryFixture history, BucketId bucket) {
-        return new Follower(history, bucket, history.catalogue.feeds.open(bucket, null).cursor());
+        return new Follower(
+                history, bucket, history.catalogue.feeds.open(bucket, null).cursor());
     }
 
     /** Applies and returns the next page. */

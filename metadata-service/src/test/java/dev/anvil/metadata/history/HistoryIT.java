@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
-import dev.anvil.api.v1.MassDeletion;
 import dev.anvil.catalogue.DeletionRequest;
 import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.WritePreconditions;
