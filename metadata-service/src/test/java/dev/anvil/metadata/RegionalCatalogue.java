@@ -177,7 +177,15 @@ public final class RegionalCatalogue implements AutoCloseable {
 
     public static ObjectCommit commitBy(@Nullable Author author, BucketId bucket, String key, long size) {
         ObjectCommit plain = commit(bucket, key, size);
-        return new ObjectCommit(bucket, plain.key(), plain.version(), plain.content(), plain.attributes(), plain.preconditions(), author, null);
+        return new ObjectCommit(
+                bucket,
+                plain.key(),
+                plain.version(),
+                plain.content(),
+                plain.attributes(),
+                plain.preconditions(),
+                author,
+                null);
     }
 
     public CommittedVersion put(BucketId bucket, String key, long size) {
@@ -214,7 +222,8 @@ public final class RegionalCatalogue implements AutoCloseable {
         return copyBy(null, fromBucket, from, toBucket, to);
     }
 
-    public static ObjectCopyCommit copyBy(@Nullable Author author, BucketId fromBucket, String from, BucketId toBucket, String to) {
+    public static ObjectCopyCommit copyBy(
+            @Nullable Author author, BucketId fromBucket, String from, BucketId toBucket, String to) {
         return new ObjectCopyCommit(
                 fromBucket,
                 new ObjectKey(from),

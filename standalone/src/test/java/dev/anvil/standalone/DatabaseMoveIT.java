@@ -67,9 +67,13 @@ class DatabaseMoveIT {
                         Map.of("GLOBAL_DATABASE_URL", up.value("GLOBAL_DATABASE_URL"), "REGIONAL_DATABASE_URL", source);
                 writers.awaitProgress();
                 // A trigger adds a subscription for this bucket, and must not do so again on the new server.
-                up.anvil("admin", "settings", "set", "webhook/down", "url=http://127.0.0.1:1").succeeded();
+                up.anvil("admin", "settings", "set", "webhook/down", "url=http://127.0.0.1:1")
+                        .succeeded();
                 try (S3Client s3 = up.client()) {
-                    s3.putBucketNotificationConfiguration(b -> b.bucket(BUCKET).notificationConfiguration(all -> all.queueConfigurations(rule -> rule.queueArn("arn:minio:sqs::down:webhook").eventsWithStrings("s3:ObjectCreated:*"))));
+                    s3.putBucketNotificationConfiguration(b -> b.bucket(BUCKET)
+                            .notificationConfiguration(
+                                    all -> all.queueConfigurations(rule -> rule.queueArn("arn:minio:sqs::down:webhook")
+                                            .eventsWithStrings("s3:ObjectCreated:*"))));
                 }
                 query(superuser, "create table important (id integer)");
                 assertThat(move(up, superuser).output()).contains("anvil_global of the new server is not empty");
@@ -104,7 +108,8 @@ class DatabaseMoveIT {
             }
             assertThat(query(server + "/store_global", "select count(*) > 10 from pg_constraint where contype = 'f'"))
                     .isEqualTo("t");
-            assertThat(query(server + "/store_regional", "select count(*) from pg_trigger where tgenabled = 'D'")).isEqualTo("0");
+            assertThat(query(server + "/store_regional", "select count(*) from pg_trigger where tgenabled = 'D'"))
+                    .isEqualTo("0");
             FileSystemUtils.deleteRecursively(data.resolve("postgres"));
             // A shell may still have the variables of the included server.
             try (Instance up = Instance.up(data, earlierVariables);

@@ -190,30 +190,41 @@ class HistoryCommandsIT {
     void undoTakesBackWhatOneUserDidAndCanBeUndone() {
         Document guide = Document.read("docs/operations/history.md");
         String list = guide.command("anvil undo team-files").substring("anvil ".length());
-        String undo = guide.command("anvil undo team-files --by ci-job --since 2h").substring("anvil ".length());
+        String undo =
+                guide.command("anvil undo team-files --by ci-job --since 2h").substring("anvil ".length());
         create("team-files", Map.of("deleted", "old", "replaced", "old", "conflict", "old", "tagged", "old"));
         JsonObject key = Json.parseObject(anvil("user create ci-job --policy readwrite --json"));
         String keyId = key.getAsJsonObject("app").get("clientId").getAsString();
         try (S3Client job = S3Client.builder()
-                .endpointOverride(s3.serviceClientConfiguration().endpointOverride().orElseThrow())
+                .endpointOverride(
+                        s3.serviceClientConfiguration().endpointOverride().orElseThrow())
                 .region(s3.serviceClientConfiguration().region())
-                .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create(keyId, key.get("clientSecret").getAsString())))
+                .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create(
+                        keyId, key.get("clientSecret").getAsString())))
                 .httpClient(UrlConnectionHttpClient.create())
                 .forcePathStyle(true)
                 .build()) {
             for (String name : List.of("replaced", "conflict")) {
                 job.putObject(put -> put.bucket("team-files").key(name), RequestBody.fromString("bad"));
             }
-            job.copyObject(copy -> copy.sourceBucket("team-files").sourceKey("deleted").destinationBucket("team-files").destinationKey("added"));
+            job.copyObject(copy -> copy.sourceBucket("team-files")
+                    .sourceKey("deleted")
+                    .destinationBucket("team-files")
+                    .destinationKey("added"));
             job.deleteObject(delete -> delete.bucket("team-files").key("deleted"));
-            job.putObjectTagging(tag -> tag.bucket("team-files").key("tagged").tagging(tags -> tags.tagSet(Tag.builder().key("a").value("b").build())));
+            job.putObjectTagging(tag -> tag.bucket("team-files")
+                    .key("tagged")
+                    .tagging(tags ->
+                            tags.tagSet(Tag.builder().key("a").value("b").build())));
         }
         anvil("user delete ci-job");
         put("team-files", "conflict", "good");
         Map<String, String> damaged = content("team-files");
 
         assertThat(anvil(list)).containsPattern("ci-job +" + keyId + " +4 +1");
-        assertThat(refused(undo)).containsPattern("CONFLICT with .* conflict").contains("would change 4 objects", "--yes");
+        assertThat(refused(undo))
+                .containsPattern("CONFLICT with .* conflict")
+                .contains("would change 4 objects", "--yes");
         assertThat(anvil("undo team-files --dry-run --keep-new --by", keyId)).contains("would change 3 objects");
         assertThat(refused("undo team-files --by ci --yes")).contains("nothing to undo");
         assertThat(run(1, "undo team-files --yes --by", "ci job")).contains("'ci job'");
@@ -221,7 +232,8 @@ class HistoryCommandsIT {
         assertThat(content("team-files")).isEqualTo(damaged);
 
         String output = anvil(undo, "--yes");
-        assertThat(content("team-files")).isEqualTo(Map.of("deleted", "old", "replaced", "old", "conflict", "good", "tagged", "old"));
+        assertThat(content("team-files"))
+                .isEqualTo(Map.of("deleted", "old", "replaced", "old", "conflict", "good", "tagged", "old"));
         assertThat(anvil("admin audit")).containsPattern("bucket.undo +team-files +team-files/ by ci-job");
         undo(output.strip() + " --yes");
         assertThat(content("team-files")).isEqualTo(damaged);

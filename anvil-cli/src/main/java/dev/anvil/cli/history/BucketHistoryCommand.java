@@ -167,11 +167,15 @@ public final class BucketHistoryCommand implements Callable<Integer> {
     }
 
     private String massDeletion(MassDeletion deletion) {
-        String undo = history.undoCommand(ObjectSelection.wholeBucket(bucket).undo(deletion.getAuthor().getId(), deletion.getUndoAt()).setKeepNew(true).build());
+        String undo = history.undoCommand(ObjectSelection.wholeBucket(bucket)
+                .undo(deletion.getAuthor().getId(), deletion.getUndoAt())
+                .setKeepNew(true)
+                .build());
         return "\nwarning: " + HumanReadableText.count(deletion.getObjects(), "object")
                 + " were deleted or overwritten since "
-                + HistoryOutputFormatter.time(deletion.getStarted()) + (deletion.hasAuthor() ? " by " + deletion.getAuthor().getName() : "")
- + "\nto undo this: "
+                + HistoryOutputFormatter.time(deletion.getStarted())
+                + (deletion.hasAuthor() ? " by " + deletion.getAuthor().getName() : "")
+                + "\nto undo this: "
                 + undo;
     }
 }

@@ -68,13 +68,14 @@ final class ChangeMixin {
     }
 
     static String previewText(DifferencePages.Summary summary, String subject) {
-        return DifferenceListMixin.list(summary) + subject
+        return DifferenceListMixin.list(summary)
+                + subject
                 + (summary.objects() == 0
                         ? " would change nothing"
                         : " would change " + HumanReadableText.count(summary.objects(), "object") + ": "
                                 + HistoryOutputFormatter.totals(summary))
-+ HistoryOutputFormatter.skipped(summary.skipped())
- + (summary.grantsRemoved() == 0
+                + HistoryOutputFormatter.skipped(summary.skipped())
+                + (summary.grantsRemoved() == 0
                         ? ""
                         : "\n" + HumanReadableText.count(summary.grantsRemoved(), "object")
                                 + " would return without the grants that the bucket now blocks");

@@ -70,6 +70,8 @@ final class HistoryOutputFormatter {
 
     /** Returns a further line about the conflicts of an undo, or nothing. */
     static String skipped(long objects) {
-        return objects == 0 ? "" : "\nleft alone because of later changes: " + HumanReadableText.count(objects, "object");
+        return objects == 0
+                ? ""
+                : "\nleft alone because of later changes: " + HumanReadableText.count(objects, "object");
     }
 }

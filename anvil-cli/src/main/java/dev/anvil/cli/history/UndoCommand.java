@@ -49,17 +49,31 @@ public final class UndoCommand implements Callable<Integer> {
     @Mixin
     private final HistoryCommandMixin history = new HistoryCommandMixin();
 
-    @Parameters(paramLabel = "BUCKET[/PREFIX]", converter = ObjectReference.WithPrefix.class, description = "The bucket or the prefix.")
+    @Parameters(
+            paramLabel = "BUCKET[/PREFIX]",
+            converter = ObjectReference.WithPrefix.class,
+            description = "The bucket or the prefix.")
     private ObjectReference location = new ObjectReference("", "");
 
-    @Option(names = "--by", paramLabel = "USER_OR_KEY", description = "A user, an access key id, a role, or ROLE/SESSION (default: all authors).")
+    @Option(
+            names = "--by",
+            paramLabel = "USER_OR_KEY",
+            description = "A user, an access key id, a role, or ROLE/SESSION (default: all authors).")
     private @Nullable String by;
 
-    @Option(names = "--since", paramLabel = "WHEN", converter = PointInTimeConverter.class,
-            description = "Only changes after this time (default: 24h ago). For example " + PointInTimeConverter.FORMS + ".")
+    @Option(
+            names = "--since",
+            paramLabel = "WHEN",
+            converter = PointInTimeConverter.class,
+            description =
+                    "Only changes after this time (default: 24h ago). For example " + PointInTimeConverter.FORMS + ".")
     private @Nullable PointInTime since;
 
-    @Option(names = "--until", paramLabel = "WHEN", converter = PointInTimeConverter.class, description = "Only changes up to this time.")
+    @Option(
+            names = "--until",
+            paramLabel = "WHEN",
+            converter = PointInTimeConverter.class,
+            description = "Only changes up to this time.")
     private @Nullable PointInTime until;
 
     @Option(names = "--single-key", description = "Only the object whose key is PREFIX.")
@@ -90,7 +104,8 @@ public final class UndoCommand implements Callable<Integer> {
         if (confirmed || keepNew || until != null) {
             throw new ClientFailure("nothing was changed: choose what to undo with --by or --since");
         }
-        ListBurstsResponse bursts = history.send(server -> server.listBursts(ListBurstsRequest.newBuilder().setBucket(objects.bucket()).build()));
+        ListBurstsResponse bursts = history.send(server -> server.listBursts(
+                ListBurstsRequest.newBuilder().setBucket(objects.bucket()).build()));
         return history.show(bursts, () -> list(bursts.getBurstsList(), objects));
     }
 
@@ -106,10 +121,13 @@ public final class UndoCommand implements Callable<Integer> {
                     HistoryOutputFormatter.time(burst.getStarted()),
                     HistoryOutputFormatter.earliestTime(MessageTimes.instant(burst.getEnded())),
                     HistoryOutputFormatter.name(burst.getAuthor()),
-                    key.isEmpty() ? "-" : key, burst.getWritten(), burst.getDeleted());
+                    key.isEmpty() ? "-" : key,
+                    burst.getWritten(),
+                    burst.getDeleted());
         }
         Burst last = bursts.getFirst();
-        String undo = history.undoCommand(objects.undo(last.getAuthor().getId(), last.getSince()).build());
+        String undo = history.undoCommand(
+                objects.undo(last.getAuthor().getId(), last.getSince()).build());
         return table.render()
                 + (objects.prefix().isEmpty() ? "" : "these are the changes of the whole bucket\n")
                 + (last.hasAuthor() ? "to undo the last one: " + undo : "");
@@ -117,9 +135,14 @@ public final class UndoCommand implements Callable<Integer> {
 
     private int undo(HistoryServiceBlockingStub server, ObjectSelection objects) {
         PointInTime first = beginning(server);
-        PlannedChange planned = change.withOptions(PlannedChange.undo(server,
-                objects.undo(by == null ? "" : by, first.toString()).setUntil(until == null ? "" : until.toString()).setKeepNew(keepNew).build()));
-        String subject = "the changes by " + (by == null ? "all authors" : by) + " in " + objects + " since " + HistoryOutputFormatter.point(first)
+        PlannedChange planned = change.withOptions(PlannedChange.undo(
+                server,
+                objects.undo(by == null ? "" : by, first.toString())
+                        .setUntil(until == null ? "" : until.toString())
+                        .setKeepNew(keepNew)
+                        .build()));
+        String subject = "the changes by " + (by == null ? "all authors" : by) + " in " + objects + " since "
+                + HistoryOutputFormatter.point(first)
                 + (until == null ? "" : " until " + HistoryOutputFormatter.point(until));
         DifferencePages.Summary summary = change.preview(planned);
         if (change.isDryRun() || summary.encryptionRefused() > 0) {
@@ -127,24 +150,33 @@ public final class UndoCommand implements Callable<Integer> {
         }
         history.print(ChangeMixin.previewText(summary, "undoing " + subject));
         if (summary.objects() == 0) {
-            throw new ClientFailure("there is nothing to undo: `" + history.command("undo", objects.bucket()) + "` lists who has changed the bucket");
+            throw new ClientFailure("there is nothing to undo: `" + history.command("undo", objects.bucket())
+                    + "` lists who has changed the bucket");
         }
         if (!confirmed && !Terminal.confirm("Undo these changes?")) {
             throw new ClientFailure("nothing was changed: to undo these changes, repeat the command with --yes");
         }
         BucketChange done = ChangeMixin.run(planned, objects.bucket());
-        String redo = history.undoCommand(objects.undo(done.getAuthor().getId(), done.getUndoAt()).setUntil(done.getPublishedAt()).build());
-        return history.show(new ChangeMixin.Report(objects.bucket(), done, redo),
-                () -> "undone: " + HistoryOutputFormatter.totals(done) + HistoryOutputFormatter.skipped(done.getSkipped()) + "\nto undo this: " + redo);
+        String redo = history.undoCommand(objects.undo(done.getAuthor().getId(), done.getUndoAt())
+                .setUntil(done.getPublishedAt())
+                .build());
+        return history.show(
+                new ChangeMixin.Report(objects.bucket(), done, redo),
+                () -> "undone: " + HistoryOutputFormatter.totals(done)
+                        + HistoryOutputFormatter.skipped(done.getSkipped()) + "\nto undo this: " + redo);
     }
 
     /** Returns the time since which changes are undone, and says so if the history is shorter than requested. */
     private PointInTime beginning(HistoryServiceBlockingStub server) {
-        History state = server.getHistory(GetHistoryRequest.newBuilder().setBucket(location.bucket()).build());
+        History state = server.getHistory(
+                GetHistoryRequest.newBuilder().setBucket(location.bucket()).build());
         Instant earliest = MessageTimes.instant(state.getEarliest());
-        PointInTime requested = since != null ? since : new PointInTime.Time(MessageTimes.instant(state.getNow()).minus(DEFAULT_PERIOD));
+        PointInTime requested = since != null
+                ? since
+                : new PointInTime.Time(MessageTimes.instant(state.getNow()).minus(DEFAULT_PERIOD));
         if (requested instanceof PointInTime.Time(Instant time) && time.isBefore(earliest)) {
-            history.print("the history of " + location.bucket() + " begins at " + HistoryOutputFormatter.time(earliest) + ", so earlier changes stay");
+            history.print("the history of " + location.bucket() + " begins at " + HistoryOutputFormatter.time(earliest)
+                    + ", so earlier changes stay");
             return new PointInTime.Time(earliest);
         }
         return requested;

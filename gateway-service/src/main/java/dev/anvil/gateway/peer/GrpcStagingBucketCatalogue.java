@@ -95,7 +95,8 @@ final class GrpcStagingBucketCatalogue implements StagingBucketCatalogue {
         }
     }
 
-    private BucketChange start(BucketId staging, Bucket target, @Nullable Retention retention, Author author, String caller) {
+    private BucketChange start(
+            BucketId staging, Bucket target, @Nullable Retention retention, Author author, String caller) {
         ChangeOptions.Builder options = ChangeOptions.newBuilder().setAuthor(author.id());
         if (retention != null) {
             Instant until = retention.until();

@@ -23,13 +23,17 @@ final class GrpcSubscriptions implements Subscriptions {
 
     @Override
     public Optional<EventDelivery> lease(Duration wait) {
-        LeaseDeliveryRequest request = LeaseDeliveryRequest.newBuilder().setWaitMillis((int) wait.toMillis()).build();
-        LeaseDeliveryResponse response = CatalogueCallExecutor.callOnce(stub, wait, catalogue -> catalogue.leaseDelivery(request));
+        LeaseDeliveryRequest request = LeaseDeliveryRequest.newBuilder()
+                .setWaitMillis((int) wait.toMillis())
+                .build();
+        LeaseDeliveryResponse response =
+                CatalogueCallExecutor.callOnce(stub, wait, catalogue -> catalogue.leaseDelivery(request));
         return response.hasLease() ? Optional.of(DeliveryProtoConverter.delivery(response)) : Optional.empty();
     }
 
     @Override
     public void report(EventDelivery.Report report) {
-        var _ = CatalogueCallExecutor.callWithRetries(() -> stub.reportDelivery(DeliveryProtoConverter.message(report)));
+        var _ = CatalogueCallExecutor.callWithRetries(
+                () -> stub.reportDelivery(DeliveryProtoConverter.message(report)));
     }
 }

@@ -83,8 +83,9 @@ final class GrpcLifecycleCatalogue implements LifecycleCatalogue {
 
     @Override
     public int delete(BucketId bucket, List<DeletionRequest> deletions) {
-        List<DeletionRequest> expirations =
-                deletions.stream().map(deletion -> deletion.by(Author.LIFECYCLE)).toList();
+        List<DeletionRequest> expirations = deletions.stream()
+                .map(deletion -> deletion.by(Author.LIFECYCLE))
+                .toList();
         return deletions.isEmpty()
                 ? 0
                 : (int) objects.deleteAll(bucket, expirations).stream()

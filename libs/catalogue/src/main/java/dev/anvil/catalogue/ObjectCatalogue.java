@@ -55,7 +55,12 @@ public interface ObjectCatalogue {
     VersionId putTags(BucketId bucket, ObjectVersion version, List<Tag> tags, @Nullable Author author);
 
     /** Changes the object lock of the given version, or of the current one, and returns its id. */
-    VersionId changeObjectLock(BucketId bucket, ObjectKey key, @Nullable VersionId version, ObjectLockChange change, @Nullable Author author);
+    VersionId changeObjectLock(
+            BucketId bucket,
+            ObjectKey key,
+            @Nullable VersionId version,
+            ObjectLockChange change,
+            @Nullable Author author);
 
     /**
      * Merges the tags and the object lock of a replica into the version, which is stored already. Of each setting, the
@@ -63,7 +68,12 @@ public interface ObjectCatalogue {
      *
      * @param bypassGovernance whether the replica may shorten or remove retention in governance mode
      */
-    void mergeReplica(BucketId bucket, ObjectVersion stored, ObjectAttributes replica, boolean bypassGovernance, @Nullable Author author);
+    void mergeReplica(
+            BucketId bucket,
+            ObjectVersion stored,
+            ObjectAttributes replica,
+            boolean bypassGovernance,
+            @Nullable Author author);
 
     /**
      * Replaces the access control list of exactly this version, and returns its id. Refused if it was overwritten since

@@ -29,11 +29,18 @@ public final class SubscriptionStore {
     private final FeedStore feeds;
 
     /** The sums over the buckets of a target, as {@code notifications.proto} describes them. */
-    public record Status(String target, long buckets, long waiting, long lagSeconds, long refused, long expired, String problem) {}
+    public record Status(
+            String target, long buckets, long waiting, long lagSeconds, long refused, long expired, String problem) {}
 
     public record Refusal(String bucket, FeedEvent event, String reason) {}
 
-    private record Leased(EventDelivery.Lease lease, String bucket, String notifications, long sequencerBase, int failures, long position) {}
+    private record Leased(
+            EventDelivery.Lease lease,
+            String bucket,
+            String notifications,
+            long sequencerBase,
+            int failures,
+            long position) {}
 
     public SubscriptionStore(RegionalDatabase database, FeedStore feeds) {
         this.database = database;
@@ -41,38 +48,58 @@ public final class SubscriptionStore {
     }
 
     public Optional<EventDelivery> lease(LongPoll poll) throws InterruptedException {
-        return poll.poll(this::lease, pause -> LongPoll.shorter(pause, LONGEST_PAUSE)).stream().findFirst().map(this::delivery);
+        return poll.poll(this::lease, pause -> LongPoll.shorter(pause, LONGEST_PAUSE)).stream()
+                .findFirst()
+                .map(this::delivery);
     }
 
     private List<Leased> lease() {
-        return database.list((row, _) -> new Leased(
-                new EventDelivery.Lease(new BucketId(row.getObject("bucket_id", UUID.class)), row.getString("target"), row.getObject("lease", UUID.class)),
-                row.getString("name"), row.getString("notifications"), row.getLong("sequencer_base"), row.getInt("failures"), row.getLong("position")),
+        return database.list(
+                (row, _) -> new Leased(
+                        new EventDelivery.Lease(
+                                new BucketId(row.getObject("bucket_id", UUID.class)),
+                                row.getString("target"),
+                                row.getObject("lease", UUID.class)),
+                        row.getString("name"),
+                        row.getString("notifications"),
+                        row.getLong("sequencer_base"),
+                        row.getInt("failures"),
+                        row.getLong("position")),
                 """
                 select s.*, b.name, b.notifications from lease_subscription(?::interval) s, lateral (
                     select name, notifications from bucket
-                    where bucket_id = s.bucket_id and notifications is not null limit 1) as b""", SqlValues.interval(EventDelivery.LEASE));
+                    where bucket_id = s.bucket_id and notifications is not null limit 1) as b""",
+                SqlValues.interval(EventDelivery.LEASE));
     }
 
     /** Events that are sent again come before new ones. The delivery is empty if its events have just expired. */
     private EventDelivery delivery(Leased leased) {
         EventDelivery.Lease lease = leased.lease();
-        List<FeedEvent> events = database.list((row, _) -> FeedStore.event(row), """
+        List<FeedEvent> events = database.list(
+                (row, _) -> FeedStore.event(row), """
                 select position as feed_position, stamp_at(bucket_id, position) as stamp, (event).*
                 from refused_event join feed_event using (bucket_id, position)
-                where bucket_id = ? and target = ? and resend order by position limit ?""",
-                lease.bucket().value(), lease.target(), EVENTS_PER_DELIVERY);
+                where bucket_id = ? and target = ? and resend order by position limit ?""", lease.bucket().value(), lease.target(), EVENTS_PER_DELIVERY);
         if (events.isEmpty()) {
-            events = feeds.readAfter(lease.bucket(), leased.position(), EVENTS_PER_DELIVERY).events();
+            events = feeds.readAfter(lease.bucket(), leased.position(), EVENTS_PER_DELIVERY)
+                    .events();
         }
-        return new EventDelivery(lease, leased.bucket(), leased.notifications(), leased.sequencerBase(), leased.failures(), events);
+        return new EventDelivery(
+                lease, leased.bucket(), leased.notifications(), leased.sequencerBase(), leased.failures(), events);
     }
 
     public void report(EventDelivery.Report report) {
-        database.call("select report_delivery(?, ?, ?, ?, ?, ?)",
-                report.lease().bucket().value(), report.lease().target(), report.lease().token(),
-                report.settled().stream().mapToLong(EventDelivery.Settled::position).toArray(),
-                report.settled().stream().map(event -> storable(event.refusal())).toArray(String[]::new),
+        database.call(
+                "select report_delivery(?, ?, ?, ?, ?, ?)",
+                report.lease().bucket().value(),
+                report.lease().target(),
+                report.lease().token(),
+                report.settled().stream()
+                        .mapToLong(EventDelivery.Settled::position)
+                        .toArray(),
+                report.settled().stream()
+                        .map(event -> storable(event.refusal()))
+                        .toArray(String[]::new),
                 storable(report.problem()));
     }
 
@@ -82,8 +109,16 @@ public final class SubscriptionStore {
     }
 
     public List<Status> targets() {
-        return database.list((row, _) -> new Status(row.getString("target"), row.getLong("buckets"), row.getLong("waiting"),
-                row.getLong("lag"), row.getLong("refused"), row.getLong("expired"), row.getString("problem")), """
+        return database.list(
+                (row, _) -> new Status(
+                        row.getString("target"),
+                        row.getLong("buckets"),
+                        row.getLong("waiting"),
+                        row.getLong("lag"),
+                        row.getLong("refused"),
+                        row.getLong("expired"),
+                        row.getString("problem")),
+                """
                 select target, count(*) as buckets, max(problem) as problem, sum(refused) as refused,
                     sum(greatest(feed_end(bucket_id) - reached, 0) + resent) as waiting,
                     greatest(extract(epoch from now() - min(waiting_since(bucket_id, reached))), 0)::bigint as lag,
@@ -93,18 +128,25 @@ public final class SubscriptionStore {
                     from (select resend from refused_event r
                         where r.bucket_id = s.bucket_id and r.target = s.target and r.position > f.tail
                         order by r.position limit ?) as counted) as refusals
-                group by target order by target limit ?""", MAX_COUNTED, MAX_TARGETS);
+                group by target order by target limit ?""",
+                MAX_COUNTED,
+                MAX_TARGETS);
     }
 
     /** Returns the newest refusals of the first buckets. An empty name of a bucket means all of them. */
     public List<Refusal> refusals(String target, String bucket, int limit) {
         List<Refusal> refusals = new ArrayList<>();
-        for (Iterator<UUID> buckets = bucketsWithRefusals(target, bucket).iterator(); buckets.hasNext() && refusals.size() < limit; ) {
-            refusals.addAll(database.list((row, _) -> new Refusal(row.getString("name"), FeedStore.event(row), row.getString("reason")), """
+        for (Iterator<UUID> buckets = bucketsWithRefusals(target, bucket).iterator();
+                buckets.hasNext() && refusals.size() < limit; ) {
+            refusals.addAll(database.list(
+                    (row, _) -> new Refusal(row.getString("name"), FeedStore.event(row), row.getString("reason")),
+                    """
                     select name, reason, position as feed_position, stamp_at(bucket_id, position) as stamp, (event).*
                     from refused_event join feed_event using (bucket_id, position) join bucket using (bucket_id)
                     where bucket_id = ? and target = ? and not resend order by position desc limit ?""",
-                    buckets.next(), target, limit - refusals.size()));
+                    buckets.next(),
+                    target,
+                    limit - refusals.size()));
         }
         return refusals;
     }
@@ -112,7 +154,8 @@ public final class SubscriptionStore {
     /** Lets up to {@link #MAX_RESENT} of the oldest refused events be sent again, and returns their number. */
     public int resend(String target, String bucket) {
         UUID[] buckets = bucketsWithRefusals(target, bucket).toArray(UUID[]::new);
-        return database.statement(jdbc -> jdbc.sql("""
+        return database.statement(
+                jdbc -> jdbc.sql("""
                         update refused_event set resend = true where ctid = any (array(
                             select r.ctid from refused_event r join feed using (bucket_id)
                             where bucket_id = any (?) and target = ? and position > tail and not resend
@@ -121,12 +164,19 @@ public final class SubscriptionStore {
 
     /** Refuses names that match no subscription, so that a mistake does not look like an empty result. */
     private List<UUID> bucketsWithRefusals(String target, String bucket) {
-        String subscriptions = " from subscription s join bucket using (bucket_id) where target = ? and ? in ('', name)";
-        if (!database.value(Boolean.class, "select exists (select" + subscriptions + ")", storable(target), storable(bucket))) {
+        String subscriptions =
+                " from subscription s join bucket using (bucket_id) where target = ? and ? in ('', name)";
+        if (!database.value(
+                Boolean.class, "select exists (select" + subscriptions + ")", storable(target), storable(bucket))) {
             throw RefusalReason.NOT_FOUND.failure("no bucket " + (bucket.isEmpty() ? "" : "'" + bucket + "' ")
                     + "in this region sends events to '" + target + "': see `anvil admin events status`");
         }
-        return database.list((row, _) -> row.getObject(1, UUID.class), "select bucket_id" + subscriptions
-                + " and exists (select from refused_event r where r.bucket_id = s.bucket_id and r.target = s.target)" + " order by name", target, bucket);
+        return database.list(
+                (row, _) -> row.getObject(1, UUID.class),
+                "select bucket_id" + subscriptions
+                        + " and exists (select from refused_event r where r.bucket_id = s.bucket_id and r.target = s.target)"
+                        + " order by name",
+                target,
+                bucket);
     }
 }

@@ -52,7 +52,11 @@ public final class BucketHistoryStore {
             @Nullable MassDeletion massDeletion) {}
 
     /** Clients have deleted or overwritten unusually many objects since this time, which is still in the history. */
-    public record MassDeletion(BucketId bucket, Instant started, long objects, @Nullable Author author) {}
+    public record MassDeletion(
+            BucketId bucket,
+            Instant started,
+            long objects,
+            @Nullable Author author) {}
 
     /** The edits of one author without a pause of more than a minute. */
     public record Burst(@Nullable Author author, Instant started, Instant ended, long written, long deleted) {}
@@ -60,7 +64,12 @@ public final class BucketHistoryStore {
     /** What one request did to one key. */
     public record Edit(Kind kind, Instant time, @Nullable Author author, VersionId version, long size) {
         /** Named as in the SQL and in the contract. */
-        public enum Kind { WRITTEN, UPDATED, DELETED, UNDELETED }
+        public enum Kind {
+            WRITTEN,
+            UPDATED,
+            DELETED,
+            UNDELETED
+        }
     }
 
     /** The times in this period are refused, because the clock of the catalogue was wrong. */
@@ -115,18 +124,30 @@ public final class BucketHistoryStore {
     /** Returns the last bursts within the history, the newest first. */
     public List<Burst> bursts(BucketId bucket) {
         return database.list(
-                (row, _) -> new Burst(Author.parse(row.getString("author")), SqlValues.instant(row, "started"),
-                        SqlValues.instant(row, "ended"), row.getLong("written"), row.getLong("deleted")),
-                "select * from list_bursts(?, ?)", bucket.value(), MAX_BURSTS);
+                (row, _) -> new Burst(
+                        Author.parse(row.getString("author")),
+                        SqlValues.instant(row, "started"),
+                        SqlValues.instant(row, "ended"),
+                        row.getLong("written"),
+                        row.getLong("deleted")),
+                "select * from list_bursts(?, ?)",
+                bucket.value(),
+                MAX_BURSTS);
     }
 
     /** Returns the last edits of a key, the newest first. */
     public List<Edit> edits(BucketId bucket, ObjectKey key) {
         return database.list(
-                (row, _) -> new Edit(Edit.Kind.valueOf(row.getString("kind")), SqlValues.instant(row, "at"),
+                (row, _) -> new Edit(
+                        Edit.Kind.valueOf(row.getString("kind")),
+                        SqlValues.instant(row, "at"),
                         Author.parse(row.getString("author")),
-                        VersionUuidConverter.ofUuid(row.getObject("version_id", UUID.class)), row.getLong("size")),
-                "select * from list_edits(?, ?, ?)", bucket.value(), key.value(), MAX_EDITS);
+                        VersionUuidConverter.ofUuid(row.getObject("version_id", UUID.class)),
+                        row.getLong("size")),
+                "select * from list_edits(?, ?, ?)",
+                bucket.value(),
+                key.value(),
+                MAX_EDITS);
     }
 
     /** Records the unreliable periods of all buckets, which can be recognized only until the clock has caught up. */
@@ -149,7 +170,8 @@ public final class BucketHistoryStore {
         return new MassDeletion(
                 new BucketId(row.getObject("bucket_id", UUID.class)),
                 SqlValues.instant(row, "mass_deletion"),
-                row.getLong("removed"), Author.parse(row.getString("author")));
+                row.getLong("removed"),
+                Author.parse(row.getString("author")));
     }
 
     public static void requireValidRetention(@Nullable Duration retention) {

@@ -70,9 +70,10 @@ public record Change(
                 row.getLong("replaced"),
                 row.getLong("deleted"),
                 row.getLong("bytes"),
-                List.of((String[]) row.getArray(kind == Kind.UNDO ? "skipped_keys" : "conflicts").getArray()),
-row.getLong("skipped"),
-Author.parse(row.getString("author")),
+                List.of((String[]) row.getArray(kind == Kind.UNDO ? "skipped_keys" : "conflicts")
+                        .getArray()),
+                row.getLong("skipped"),
+                Author.parse(row.getString("author")),
                 SqlValues.instantOrNull(row, "published"),
                 row.getString("refusal"),
                 RefusalReason.named(row.getString("refusal_reason")));

@@ -242,7 +242,9 @@ public final class ChangeExecutor {
                                         rows.getLong("size"),
                                         rows.getBoolean("conflict"),
                                         rows.getBoolean("encryption_refused"),
-                                        rows.getBoolean("grants_removed"), Author.parse(rows.getString("author")), SqlValues.instantOrNull(rows, "edited")));
+                                        rows.getBoolean("grants_removed"),
+                                        Author.parse(rows.getString("author")),
+                                        SqlValues.instantOrNull(rows, "edited")));
                             }
                             return new DifferencePage(found, rows.getString("key"));
                         }));

@@ -50,10 +50,14 @@ public record ChangeRequest(
      * @param since exclusive; null is the beginning of the history
      * @param until inclusive; null is the present
      */
-    public record UndoFilter(@Nullable String by, @Nullable PointInTime since, @Nullable PointInTime until) {
+    public record UndoFilter(
+            @Nullable String by,
+            @Nullable PointInTime since,
+            @Nullable PointInTime until) {
         @Override
         public String toString() {
-            return "by " + (by == null ? "all authors" : by) + (since == null ? "" : " since " + since) + (until == null ? "" : " until " + until);
+            return "by " + (by == null ? "all authors" : by) + (since == null ? "" : " since " + since)
+                    + (until == null ? "" : " until " + until);
         }
     }
 

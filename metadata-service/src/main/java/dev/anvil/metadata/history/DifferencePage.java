@@ -24,5 +24,12 @@ public record DifferencePage(
      * have the author and the time of the last edit.
      */
     public record Difference(
-            String key, Kind kind, long size, boolean conflict, boolean encryptionRefused, boolean grantsRemoved, @Nullable Author author, @Nullable Instant edited) {}
+            String key,
+            Kind kind,
+            long size,
+            boolean conflict,
+            boolean encryptionRefused,
+            boolean grantsRemoved,
+            @Nullable Author author,
+            @Nullable Instant edited) {}
 }

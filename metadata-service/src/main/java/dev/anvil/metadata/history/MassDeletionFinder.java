@@ -38,8 +38,8 @@ public final class MassDeletionFinder {
                     BucketHistoryStore.MassDeletion deletion = Objects.requireNonNull(deletions.get(bucket.id()));
                     String undoAt =
                             PointInTime.Time.justBefore(deletion.started()).toString();
-String author = Objects.requireNonNullElse(Author.idOf(deletion.author()), "");
-return new Deletion(bucket.tenantName(), bucket.name().value(), undoAt, deletion.objects(), author);
+                    String author = Objects.requireNonNullElse(Author.idOf(deletion.author()), "");
+                    return new Deletion(bucket.tenantName(), bucket.name().value(), undoAt, deletion.objects(), author);
                 })
                 .toList();
     }

@@ -28,7 +28,15 @@ final class MassDeletionMeters {
 
     private static MultiGauge.Row<Number> row(MassDeletionFinder.Deletion deletion) {
         return MultiGauge.Row.of(
-                Tags.of("tenant", deletion.tenant(), "bucket", deletion.bucket(), "undo_at", deletion.undoAt(), "author", deletion.author()),
+                Tags.of(
+                        "tenant",
+                        deletion.tenant(),
+                        "bucket",
+                        deletion.bucket(),
+                        "undo_at",
+                        deletion.undoAt(),
+                        "author",
+                        deletion.author()),
                 deletion.objects());
     }
 }

@@ -69,8 +69,7 @@ public final class ObjectVersionCommitter {
 
     private static SqlRecord put(ObjectCommit commit) {
         CommitId id = CommitId.of(commit.version());
-        SqlRecord put =
-                PutRecords.ofVersion(commit.bucket(), commit.key(), id, commit.preconditions());
+        SqlRecord put = PutRecords.ofVersion(commit.bucket(), commit.key(), id, commit.preconditions());
         return PutRecords.withContent(put, commit.content())
                 .with("attributes", ObjectMetadataJsonCodec.of(commit.attributes()))
                 .with("tags", ObjectMetadataJsonCodec.ofTags(commit.attributes().tags()))

@@ -41,7 +41,8 @@ import org.springframework.dao.ConcurrencyFailureException;
  */
 @RegionalComponent
 public final class ObjectVersionDeleter {
-    private static final String DELETE = "select * from delete_objects(:writes::deletion[], :authors::text[], :reclaimDelay::interval)";
+    private static final String DELETE =
+            "select * from delete_objects(:writes::deletion[], :authors::text[], :reclaimDelay::interval)";
 
     /** The number of concurrent transactions of one request, so that a large one does not occupy all connections. */
     private static final int MAX_CONCURRENT = 4;

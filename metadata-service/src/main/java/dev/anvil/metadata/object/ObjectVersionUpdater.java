@@ -39,10 +39,15 @@ public final class ObjectVersionUpdater {
             ObjectKey key,
             @Nullable VersionId version,
             @Nullable VersionFingerprint content,
-            List<Tag> tags, @Nullable Author author) {
+            List<Tag> tags,
+            @Nullable Author author) {
         Map<String, @Nullable Object> parameters = parameters(bucket, key, version, content, author);
         parameters.put("tags", ObjectMetadataJsonCodec.ofTags(tags));
-        return update(bucket, key, "tag_object(:bucket, :key, :version, :tags::jsonb, :etag, :modified, :author)", parameters);
+        return update(
+                bucket,
+                key,
+                "tag_object(:bucket, :key, :version, :tags::jsonb, :etag, :modified, :author)",
+                parameters);
     }
 
     /** Only gateways interpret access control lists. An empty text removes the list. */
@@ -51,14 +56,21 @@ public final class ObjectVersionUpdater {
             ObjectKey key,
             @Nullable VersionId version,
             @Nullable VersionFingerprint content,
-            String acl, @Nullable Author author) {
+            String acl,
+            @Nullable Author author) {
         Map<String, @Nullable Object> parameters = parameters(bucket, key, version, content, author);
         parameters.put("acl", acl);
-        return update(bucket, key, "put_object_acl(:bucket, :key, :version, :acl, :etag, :modified, :author)", parameters);
+        return update(
+                bucket, key, "put_object_acl(:bucket, :key, :version, :acl, :etag, :modified, :author)", parameters);
     }
 
     /** A retention that has not expired can be shortened or removed only if its mode allows it. */
-    public VersionId putLock(BucketId bucket, ObjectKey key, @Nullable VersionId version, ObjectLockChange change, @Nullable Author author) {
+    public VersionId putLock(
+            BucketId bucket,
+            ObjectKey key,
+            @Nullable VersionId version,
+            ObjectLockChange change,
+            @Nullable Author author) {
         Map<String, @Nullable Object> parameters = parameters(bucket, key, version, null, author);
         switch (change) {
             case ObjectLockChange.LegalHoldChange legal -> putLock(parameters, null, legal.on(), false);
@@ -85,7 +97,8 @@ public final class ObjectVersionUpdater {
             @Nullable VersionId version,
             @Nullable VersionFingerprint content,
             ObjectAttributes replica,
-            boolean bypassGovernance, @Nullable Author author) {
+            boolean bypassGovernance,
+            @Nullable Author author) {
         Map<String, @Nullable Object> parameters = parameters(bucket, key, version, content, author);
         parameters.put("tags", ObjectMetadataJsonCodec.ofTags(replica.tags()));
         parameters.put("extras", ProtectionJsonCodec.toJson(replica, null, null));
@@ -112,7 +125,11 @@ public final class ObjectVersionUpdater {
     }
 
     private static Map<String, @Nullable Object> parameters(
-            BucketId bucket, ObjectKey key, @Nullable VersionId version, @Nullable VersionFingerprint content, @Nullable Author author) {
+            BucketId bucket,
+            ObjectKey key,
+            @Nullable VersionId version,
+            @Nullable VersionFingerprint content,
+            @Nullable Author author) {
         Map<String, @Nullable Object> parameters = new HashMap<>();
         parameters.put("bucket", bucket.value());
         parameters.put("key", key.value());

@@ -58,7 +58,8 @@ public final class ProtectionJsonCodec {
      * Also contains the times of changes, and the id and time of the original, if the version is a replica. The latter
      * are not parsed.
      */
-    public static @Nullable String toJson(ObjectAttributes attributes, @Nullable Original original, @Nullable Author author) {
+    public static @Nullable String toJson(
+            ObjectAttributes attributes, @Nullable Original original, @Nullable Author author) {
         ObjectNode node = JSON.createObjectNode();
         if (original != null) {
             node.put(VERSION_ID, VersionUuidConverter.toUuid(original.id()).toString());

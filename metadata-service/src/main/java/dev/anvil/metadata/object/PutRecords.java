@@ -19,8 +19,7 @@ public final class PutRecords {
                 .with("key", key.value());
     }
 
-    public static SqlRecord ofVersion(
-            BucketId bucket, ObjectKey key, CommitId id, WritePreconditions conditions) {
+    public static SqlRecord ofVersion(BucketId bucket, ObjectKey key, CommitId id, WritePreconditions conditions) {
         return ofKey(bucket, key)
                 .with("commit_id", id.value())
                 .with("created", id.createdAt())

@@ -64,7 +64,8 @@ final class AlertCatalogueService extends AlertCatalogueImplBase {
                         .setTenant(deletion.tenant())
                         .setBucket(deletion.bucket())
                         .setUndoAt(deletion.undoAt())
-                        .setAuthor(deletion.author()).setObjects(deletion.objects());
+                        .setAuthor(deletion.author())
+                        .setObjects(deletion.objects());
             }
             return response.build();
         });

@@ -220,7 +220,8 @@ final class BucketHistoryService extends HistoryServiceImplBase {
             Bucket bucket = bucket(request.getBucket(), request.getTenantId());
             ChangeRequest.UndoFilter filter = new ChangeRequest.UndoFilter(
                     request.getBy().isEmpty() ? null : read(request.getBy(), Author::requireFilter),
-                    pointInTime(request.getSince()), pointInTime(request.getUntil()));
+                    pointInTime(request.getSince()),
+                    pointInTime(request.getUntil()));
             if (filter.by() == null && filter.since() == null) {
                 throw ServiceFailure.invalid("an undo needs an author or a time: set by, since or both");
             }
@@ -228,7 +229,8 @@ final class BucketHistoryService extends HistoryServiceImplBase {
                 throw RefusalReason.INVALID_BUCKET_STATE.failure(
                         "the bucket '" + bucket.name() + "' keeps no history, so nothing can be undone");
             }
-            ChangeRequest change = ChangeRequest.undo(bucket.id(), filter, prefix(request.getPrefix()), request.getSingleKey());
+            ChangeRequest change =
+                    ChangeRequest.undo(bucket.id(), filter, prefix(request.getPrefix()), request.getSingleKey());
             String detail = bucket.name() + "/" + change.prefix() + " " + filter;
             if (request.getKeepNew()) {
                 change = change.with(List.of(ChangeRequest.Restriction.NO_DELETIONS));
@@ -243,7 +245,8 @@ final class BucketHistoryService extends HistoryServiceImplBase {
         respond(observer, () -> {
             Bucket bucket = bucket(request.getBucket(), request.getTenantId());
             ListBurstsResponse.Builder response = ListBurstsResponse.newBuilder();
-            changes.inTurn(() -> histories.bursts(bucket.id())).forEach(burst -> response.addBursts(HistoryProtoConverter.message(burst)));
+            changes.inTurn(() -> histories.bursts(bucket.id()))
+                    .forEach(burst -> response.addBursts(HistoryProtoConverter.message(burst)));
             return response.build();
         });
     }
@@ -253,7 +256,8 @@ final class BucketHistoryService extends HistoryServiceImplBase {
         respond(observer, () -> {
             Bucket bucket = bucket(request.getBucket(), request.getTenantId());
             ListEditsResponse.Builder response = ListEditsResponse.newBuilder();
-            histories.edits(bucket.id(), read(request.getKey(), ObjectKey::new))
+            histories
+                    .edits(bucket.id(), read(request.getKey(), ObjectKey::new))
                     .forEach(edit -> response.addEdits(HistoryProtoConverter.message(edit)));
             return response.build();
         });
@@ -338,7 +342,10 @@ final class BucketHistoryService extends HistoryServiceImplBase {
             ObjectKey key = read(request.getKey(), ObjectKey::new);
             Author author = HistoryProtoConverter.author(request.getAuthor());
             long versions = audit.attempt(
-                    "object.purge", bucket.name().value(), key.value(), () -> histories.purge(bucket.id(), key, author));
+                    "object.purge",
+                    bucket.name().value(),
+                    key.value(),
+                    () -> histories.purge(bucket.id(), key, author));
             List<BucketId> remaining = histories.branchesWithKey(bucket.id(), key);
             PurgeObjectResponse.Builder response = PurgeObjectResponse.newBuilder();
             histories.wipeDeadline().ifPresent(time -> response.setWipedBy(HistoryProtoConverter.message(time)));

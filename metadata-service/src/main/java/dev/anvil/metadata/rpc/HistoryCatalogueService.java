@@ -70,7 +70,8 @@ final class HistoryCatalogueService extends HistoryCatalogueImplBase {
             BucketId target = read(request.getTargetBucketId(), IdBytesConverter::bucket);
             UUID id = changes.start(
                     ChangeRequest.extract(target, read(request.getStagingBucketId(), IdBytesConverter::bucket))
-                            .by(HistoryProtoConverter.author(request.getOptions().getAuthor())),
+                            .by(HistoryProtoConverter.author(
+                                    request.getOptions().getAuthor())),
                     HistoryProtoConverter.retention(request.getOptions()));
             return HistoryProtoConverter.message(changes.await(target, id, BucketHistoryService.CHANGE_WAIT));
         });

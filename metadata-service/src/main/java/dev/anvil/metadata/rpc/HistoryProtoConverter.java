@@ -84,8 +84,11 @@ final class HistoryProtoConverter {
     }
 
     static Burst message(BucketHistoryStore.Burst burst) {
-        Burst.Builder message = Burst.newBuilder().setStarted(message(burst.started())).setEnded(message(burst.ended()))
-                .setWritten(burst.written()).setDeleted(burst.deleted())
+        Burst.Builder message = Burst.newBuilder()
+                .setStarted(message(burst.started()))
+                .setEnded(message(burst.ended()))
+                .setWritten(burst.written())
+                .setDeleted(burst.deleted())
                 .setSince(PointInTime.Time.justBefore(burst.started()).toString())
                 .setUntil(new PointInTime.Time(burst.ended()).toString());
         setAuthor(burst.author(), message::setAuthor);
@@ -93,8 +96,11 @@ final class HistoryProtoConverter {
     }
 
     static Edit message(BucketHistoryStore.Edit edit) {
-        Edit.Builder message = Edit.newBuilder().setKind(Edit.Kind.valueOf(edit.kind().name()))
-                .setTime(message(edit.time())).setVersionId(edit.version().value()).setSize(edit.size())
+        Edit.Builder message = Edit.newBuilder()
+                .setKind(Edit.Kind.valueOf(edit.kind().name()))
+                .setTime(message(edit.time()))
+                .setVersionId(edit.version().value())
+                .setSize(edit.size())
                 .setUndoAt(PointInTime.Time.justBefore(edit.time()).toString());
         setAuthor(edit.author(), message::setAuthor);
         return message.build();
@@ -103,16 +109,16 @@ final class HistoryProtoConverter {
     static Differences message(DifferencePage page) {
         Differences.Builder message = Differences.newBuilder();
         for (DifferencePage.Difference difference : page.differences()) {
-Difference.Builder added = message.addDifferencesBuilder()
-                        .setKey(difference.key())
-                        .setKind(Difference.Kind.valueOf(difference.kind().name()))
-                        .setSize(difference.size())
-                        .setConflict(difference.conflict())
-                        .setEncryptionRefused(difference.encryptionRefused())
-                        .setGrantsRemoved(difference.grantsRemoved());
-setAuthor(difference.author(), added::setAuthor);
-setIfPresent(difference.edited(), added::setEdited);
-}
+            Difference.Builder added = message.addDifferencesBuilder()
+                    .setKey(difference.key())
+                    .setKind(Difference.Kind.valueOf(difference.kind().name()))
+                    .setSize(difference.size())
+                    .setConflict(difference.conflict())
+                    .setEncryptionRefused(difference.encryptionRefused())
+                    .setGrantsRemoved(difference.grantsRemoved());
+            setAuthor(difference.author(), added::setAuthor);
+            setIfPresent(difference.edited(), added::setEdited);
+        }
         String next = page.next();
         if (next != null) {
             message.setNextPageToken(Base64.getUrlEncoder().encodeToString(next.getBytes(StandardCharsets.UTF_8)));

@@ -158,7 +158,8 @@ final class ObjectCatalogueService extends ObjectCatalogueImplBase {
                         version,
                         content,
                         read(request.getReplica(), AttributeProtoConverter::attributes),
-                        request.getBypassGovernance(), author);
+                        request.getBypassGovernance(),
+                        author);
             } else if (changesLock) {
                 changed = updates.putLock(
                         bucket, key, version, read(request, ProtectionProtoConverter::objectLockChange), author);

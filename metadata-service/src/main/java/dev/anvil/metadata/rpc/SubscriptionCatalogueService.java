@@ -49,8 +49,10 @@ final class SubscriptionCatalogueService extends SubscriptionCatalogueImplBase {
         respond(observer, () -> {
             Context call = Context.current();
             Duration wait = RequestedDuration.ofMillis(request.getWaitMillis(), MAX_WAIT);
-            return subscriptions.lease(new LongPoll(wait, () -> !call.isCancelled() && !shutdown.isShuttingDown()))
-                    .map(DeliveryProtoConverter::message).orElseGet(LeaseDeliveryResponse::getDefaultInstance);
+            return subscriptions
+                    .lease(new LongPoll(wait, () -> !call.isCancelled() && !shutdown.isShuttingDown()))
+                    .map(DeliveryProtoConverter::message)
+                    .orElseGet(LeaseDeliveryResponse::getDefaultInstance);
         });
     }
 
@@ -67,21 +69,33 @@ final class SubscriptionCatalogueService extends SubscriptionCatalogueImplBase {
         respond(observer, () -> {
             ListEventTargetsResponse.Builder response = ListEventTargetsResponse.newBuilder();
             for (SubscriptionStore.Status status : subscriptions.targets()) {
-                response.addTargetsBuilder().setTarget(status.target()).setBuckets(status.buckets()).setWaiting(status.waiting())
-                        .setLagSeconds(status.lagSeconds()).setRefused(status.refused()).setExpired(status.expired()).setProblem(status.problem());
+                response.addTargetsBuilder()
+                        .setTarget(status.target())
+                        .setBuckets(status.buckets())
+                        .setWaiting(status.waiting())
+                        .setLagSeconds(status.lagSeconds())
+                        .setRefused(status.refused())
+                        .setExpired(status.expired())
+                        .setProblem(status.problem());
             }
             return response.build();
         });
     }
 
     @Override
-    public void listRefusedEvents(ListRefusedEventsRequest request, StreamObserver<ListRefusedEventsResponse> observer) {
+    public void listRefusedEvents(
+            ListRefusedEventsRequest request, StreamObserver<ListRefusedEventsResponse> observer) {
         respond(observer, () -> {
             int limit = ClampedPageSize.of(request.getLimit(), MAX_LISTED);
-            List<SubscriptionStore.Refusal> refusals = subscriptions.refusals(request.getTarget(), request.getBucket(), limit + 1);
+            List<SubscriptionStore.Refusal> refusals =
+                    subscriptions.refusals(request.getTarget(), request.getBucket(), limit + 1);
             return ListRefusedEventsResponse.newBuilder()
-                    .addAllEvents(refusals.stream().limit(limit).map(SubscriptionCatalogueService::message).toList())
-                    .setMore(refusals.size() > limit).build();
+                    .addAllEvents(refusals.stream()
+                            .limit(limit)
+                            .map(SubscriptionCatalogueService::message)
+                            .toList())
+                    .setMore(refusals.size() > limit)
+                    .build();
         });
     }
 
@@ -90,13 +104,22 @@ final class SubscriptionCatalogueService extends SubscriptionCatalogueImplBase {
         respond(observer, () -> {
             int events = subscriptions.resend(request.getTarget(), request.getBucket());
             audit.ifPresent(log -> log.addEntry("events.resend", request.getTarget(), request.getBucket()));
-            return ResendEventsResponse.newBuilder().setEvents(events).setMore(events == SubscriptionStore.MAX_RESENT).build();
+            return ResendEventsResponse.newBuilder()
+                    .setEvents(events)
+                    .setMore(events == SubscriptionStore.MAX_RESENT)
+                    .build();
         });
     }
 
     private static RefusedEvent message(SubscriptionStore.Refusal refusal) {
         FeedEvent event = refusal.event();
-        return RefusedEvent.newBuilder().setBucket(refusal.bucket()).setKey(event.key().value()).setVersionId(event.version().id().value())
-                .setType(event.s3Name()).setOccurredMillis(event.time().toEpochMilli()).setReason(refusal.reason()).build();
+        return RefusedEvent.newBuilder()
+                .setBucket(refusal.bucket())
+                .setKey(event.key().value())
+                .setVersionId(event.version().id().value())
+                .setType(event.s3Name())
+                .setOccurredMillis(event.time().toEpochMilli())
+                .setReason(refusal.reason())
+                .build();
     }
 }

@@ -321,7 +321,8 @@ class SchemaIT {
                 select bucket_id, ?, 'key', bucket_id, 1, 'etag', now() from bucket""";
         jdbc.sql(add).param("ObjectCreated:CompleteMultipartUpload").update();
         jdbc.sql(add).param("ObjectRemoved:Delete").update();
-        jdbc.sql("update event set attempts = 1, due = now() where type like 'ObjectCreated:%'").update();
+        jdbc.sql("update event set attempts = 1, due = now() where type like 'ObjectCreated:%'")
+                .update();
 
         Schema.REGIONAL.migrate(database.dataSource());
         jdbc.sql(add).param("ObjectCreated:Put").update();

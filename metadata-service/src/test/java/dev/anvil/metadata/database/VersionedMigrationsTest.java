@@ -37,7 +37,9 @@ class VersionedMigrationsTest {
             entry("regional/V21__census.sql", "ae113b8144c39848b6d36ea9f8feb4516a0b039361419d0826f8bd4dce45ed65"),
             entry("regional/V27__records.sql", "a0a920663b46e34cde2c1386151d1a5e607210bf2cf679d21ee8a63f2ef47be4"),
             entry("regional/V28__authors.sql", "1d7f03a222580abb7be5b6ecc46f5931dd326ad908c33ea672ab4bc7c083e0b1"),
-            entry("regional/V30__subscriptions.sql", "04d558435885d6062da8bb812c04cf6bf1346babb051d91d91f7833f33776d19"),
+            entry(
+                    "regional/V30__subscriptions.sql",
+                    "04d558435885d6062da8bb812c04cf6bf1346babb051d91d91f7833f33776d19"),
             entry("regional/V1__tables.sql", "b58eaef4669d7bb6c0a1c8895d75be66d094cc9b6650979442fb1ee48d77bda6"),
             entry("regional/V2__replication.sql", "abea57b39ec2c67a1d1fa3572dee47d1ce914737c079a808a7f9c4bd02900ed8"),
             entry("regional/V29__feeds.sql", "e4a12ebdc6a37078d98384d64569ac66a6ec38831ef57806d74d7c571fd78e5a"),

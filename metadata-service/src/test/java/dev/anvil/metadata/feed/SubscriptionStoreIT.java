@@ -33,7 +33,8 @@ final class SubscriptionStoreIT {
     @AutoClose
     private final RegionalCatalogue catalogue = new RegionalCatalogue();
 
-    private final SubscriptionStore store = new SubscriptionStore(catalogue.database, new FeedStore(catalogue.database));
+    private final SubscriptionStore store =
+            new SubscriptionStore(catalogue.database, new FeedStore(catalogue.database));
     private final BucketId bucket = catalogue.bucket(Versioning.OFF);
 
     @Test
@@ -52,7 +53,8 @@ final class SubscriptionStoreIT {
 
         report(shop, "down", "");
         report(orders, "", "");
-        assertThat(store.targets()).map(status -> status.target() + " " + status.waiting() + " " + status.problem())
+        assertThat(store.targets())
+                .map(status -> status.target() + " " + status.waiting() + " " + status.problem())
                 .containsExactly("kafka/orders 0 ", "webhook/shop 1 down");
         EventDelivery again = lease().orElseThrow();
         assertThat(keys(again)).containsExactly("b");
@@ -95,7 +97,9 @@ final class SubscriptionStoreIT {
         report(lease().orElseThrow(), "", "too\0large", "", "invalid", "");
         assertThat(lease()).isEmpty();
         assertThat(forgetRefusals()).isZero();
-        assertThat(store.refusals("webhook/shop", "", 10)).map(refusal -> refusal.event().key() + " " + refusal.reason()).containsExactly("c invalid", "a too large");
+        assertThat(store.refusals("webhook/shop", "", 10))
+                .map(refusal -> refusal.event().key() + " " + refusal.reason())
+                .containsExactly("c invalid", "a too large");
         assertThatThrownBy(() -> store.resend("webhook/shop", "other")).hasMessageContaining("no bucket 'other'");
 
         assertThat(store.resend("webhook/shop", "photos")).isEqualTo(2);
@@ -128,12 +132,16 @@ final class SubscriptionStoreIT {
     @Test
     void eventsInTheQueueOfTheEarlierReleaseAreSent() throws InterruptedException {
         DataSource source = TestPostgres.empty().dataSource();
-        RegionalDatabase database = new RegionalDatabase(JdbcClient.create(source), new TransactionTemplate(new DataSourceTransactionManager(source)));
+        RegionalDatabase database = new RegionalDatabase(
+                JdbcClient.create(source), new TransactionTemplate(new DataSourceTransactionManager(source)));
         String add = """
                 insert into event (bucket_id, type, key, version_id, size, etag, occurred)
                 select bucket_id, ?, 'a', gen_random_uuid(), 1, 'tag', now() from bucket""";
         assertThat(Schema.REGIONAL.createTables(source, "27")).isTrue();
-        database.update("insert into bucket (bucket_id, versioning, name, notifications) values (?, 0, 'photos', ?)", bucket.value(), rules(SHOP));
+        database.update(
+                "insert into bucket (bucket_id, versioning, name, notifications) values (?, 0, 'photos', ?)",
+                bucket.value(),
+                rules(SHOP));
         database.update(add, "ObjectCreated:Put");
         assertThat(Schema.REGIONAL.createTables(source, "30")).isTrue();
         // The earlier release goes on writing until its functions are replaced.
@@ -141,8 +149,12 @@ final class SubscriptionStoreIT {
 
         Schema.REGIONAL.migrate(source);
 
-        EventDelivery delivery = new SubscriptionStore(database, new FeedStore(database)).lease(new LongPoll(Duration.ZERO, () -> true)).orElseThrow();
-        assertThat(delivery.events()).map(FeedEvent::s3Name).containsExactly("ObjectCreated:Put", "ObjectRemoved:Delete");
+        EventDelivery delivery = new SubscriptionStore(database, new FeedStore(database))
+                .lease(new LongPoll(Duration.ZERO, () -> true))
+                .orElseThrow();
+        assertThat(delivery.events())
+                .map(FeedEvent::s3Name)
+                .containsExactly("ObjectCreated:Put", "ObjectRemoved:Delete");
     }
 
     private int forgetRefusals() {
@@ -158,7 +170,9 @@ final class SubscriptionStoreIT {
     }
 
     private static String rules(String... arns) {
-        return Stream.of(arns).map(arn -> "<QueueConfiguration><Queue>" + arn + "</Queue></QueueConfiguration>").collect(Collectors.joining());
+        return Stream.of(arns)
+                .map(arn -> "<QueueConfiguration><Queue>" + arn + "</Queue></QueueConfiguration>")
+                .collect(Collectors.joining());
     }
 
     /** Skips the pauses between deliveries. */
@@ -169,7 +183,9 @@ final class SubscriptionStoreIT {
 
     private void report(EventDelivery delivery, String problem, String... refusals) {
         List<EventDelivery.Settled> settled = IntStream.range(0, refusals.length)
-                .mapToObj(index -> new EventDelivery.Settled(delivery.events().get(index).cursor().position(), refusals[index])).toList();
+                .mapToObj(index -> new EventDelivery.Settled(
+                        delivery.events().get(index).cursor().position(), refusals[index]))
+                .toList();
         store.report(new EventDelivery.Report(delivery.lease(), settled, problem));
     }
 

@@ -103,7 +103,8 @@ final class HistoryFixture implements AutoCloseable {
     }
 
     void delete(BucketId bucket, String key, @Nullable VersionId version, @Nullable Author author) {
-        catalogue.deletions.delete(bucket, new DeletionRequest(new ObjectKey(key), version, WritePreconditions.NONE).by(author));
+        catalogue.deletions.delete(
+                bucket, new DeletionRequest(new ObjectKey(key), version, WritePreconditions.NONE).by(author));
     }
 
     void putMultipart(BucketId bucket, String key, long size) {

@@ -62,7 +62,12 @@ class HistoryModelIT {
     private record Version(boolean isNull, @Nullable Content content, boolean locked) {}
 
     /** @param began a time before this edit, and not before any earlier one */
-    private record ModelEdit(Instant began, String key, @Nullable Author author, @Nullable Content before, @Nullable Content after) {}
+    private record ModelEdit(
+            Instant began,
+            String key,
+            @Nullable Author author,
+            @Nullable Content before,
+            @Nullable Content after) {}
 
     /**
      * @param wanted the keys that change; empty for those that are deleted
@@ -101,7 +106,8 @@ class HistoryModelIT {
         final List<ModelEdit> edits = new ArrayList<>();
 
         /** Selects exactly the last change that was published. */
-        @Nullable UndoFilter lastChange;
+        @Nullable
+        UndoFilter lastChange;
 
         final List<Follower> followers = new ArrayList<>();
 
@@ -130,7 +136,8 @@ class HistoryModelIT {
 
         void noteEdits(Instant began, @Nullable Author author, Map<String, Content> before) {
             Map<String, Content> after = state();
-            KEYS.stream().filter(key -> differ(before, after, key))
+            KEYS.stream()
+                    .filter(key -> differ(before, after, key))
                     .forEach(key -> edits.add(new ModelEdit(began, key, author, before.get(key), after.get(key))));
         }
 
@@ -198,9 +205,10 @@ class HistoryModelIT {
             }
             case 5, 6 -> startRestore(bucket);
             case 7, 8 -> startMerge(bucket);
-case 9, 10, 11 -> startUndo(bucket);
-case 12, 13, 14, 15, 16, 17 -> buckets.forEach(each -> IntStream.range(0, random.nextInt(5)).forEach(_ -> advance(each)));
-default -> edit(bucket);
+            case 9, 10, 11 -> startUndo(bucket);
+            case 12, 13, 14, 15, 16, 17 ->
+                buckets.forEach(each -> IntStream.range(0, random.nextInt(5)).forEach(_ -> advance(each)));
+            default -> edit(bucket);
         }
     }
 
@@ -226,7 +234,8 @@ default -> edit(bucket);
             case 8 -> {
                 if (bucket.versionsOf(key).peek() instanceof Version current && !current.locked()) {
                     bucket.versionsOf(key).pop();
-                    history.delete(bucket.id, key, catalogue.find(bucket.id, key).version(), author);
+                    history.delete(
+                            bucket.id, key, catalogue.find(bucket.id, key).version(), author);
                 }
             }
             case 9 -> {
@@ -235,7 +244,10 @@ default -> edit(bucket);
                     history.tag(bucket.id, key, "v" + ++counter, author);
                     Version former = bucket.versionsOf(key).pop();
                     bucket.versionsOf(key)
-                            .push(new Version(former.isNull(), new Content(content.id(), content.size(), "v" + counter), former.locked()));
+                            .push(new Version(
+                                    former.isNull(),
+                                    new Content(content.id(), content.size(), "v" + counter),
+                                    former.locked()));
                 }
             }
             case 10 -> lock(bucket, key, author);
@@ -245,15 +257,20 @@ default -> edit(bucket);
     }
 
     private void lock(ModelBucket bucket, String key, @Nullable Author author) {
-        if (bucket.versionsOf(key).peek() instanceof Version current && !current.isNull() && current.content() != null) {
-            catalogue.updates.putLock(bucket.id, new ObjectKey(key), null, new ObjectLockChange.LegalHoldChange(true), author);
+        if (bucket.versionsOf(key).peek() instanceof Version current
+                && !current.isNull()
+                && current.content() != null) {
+            catalogue.updates.putLock(
+                    bucket.id, new ObjectKey(key), null, new ObjectLockChange.LegalHoldChange(true), author);
             bucket.versionsOf(key).pop();
             bucket.versionsOf(key).push(new Version(false, current.content(), true));
         }
     }
 
     private void deleteOldestVersion(ModelBucket bucket, String key, @Nullable Author author) {
-        if (bucket.change == null && bucket.versionsOf(key).size() > 1 && !bucket.versionsOf(key).getLast().locked()) {
+        if (bucket.change == null
+                && bucket.versionsOf(key).size() > 1
+                && !bucket.versionsOf(key).getLast().locked()) {
             catalogue.database.call("""
                     select delete_objects(
                         array[jsonb_populate_record(null::deletion, to_jsonb(o))], array[?::text], '30s')
@@ -303,7 +320,8 @@ default -> edit(bucket);
     private void startUndo(ModelBucket bucket) {
         Instant earliest = history.histories.describe(bucket.id).earliest();
         UndoFilter filter = anyFilter(bucket, earliest);
-        Instant since = filter.since() instanceof PointInTime.Time(Instant time) && time.isAfter(earliest) ? time : earliest;
+        Instant since =
+                filter.since() instanceof PointInTime.Time(Instant time) && time.isAfter(earliest) ? time : earliest;
         Map<String, Content> beforeRuns = new HashMap<>();
         Map<String, Content> afterRuns = new HashMap<>();
         for (String key : KEYS) {
@@ -324,20 +342,29 @@ default -> edit(bucket);
 
     private UndoFilter anyFilter(ModelBucket bucket, Instant earliest) {
         UndoFilter last = bucket.lastChange;
-        if (random.nextInt(3) == 0 && last != null && last.until() instanceof PointInTime.Time(Instant end) && !end.isBefore(earliest)) {
+        if (random.nextInt(3) == 0
+                && last != null
+                && last.until() instanceof PointInTime.Time(Instant end)
+                && !end.isBefore(earliest)) {
             return last;
         }
         return new UndoFilter(
                 random.nextInt(8) == 0 ? null : any(any(AUTHORS).getValue()),
-                bucket.edits.isEmpty() || random.nextBoolean() ? null : new PointInTime.Time(any(bucket.edits).began()),
+                bucket.edits.isEmpty() || random.nextBoolean()
+                        ? null
+                        : new PointInTime.Time(any(bucket.edits).began()),
                 null);
     }
 
     private static boolean selects(UndoFilter filter, ModelEdit edit) {
-        if (filter.until() instanceof PointInTime.Time(Instant end) && !edit.began().isBefore(end)) {
+        if (filter.until() instanceof PointInTime.Time(Instant end)
+                && !edit.began().isBefore(end)) {
             return false;
         }
-        return filter.by() == null || AUTHORS.stream().anyMatch(known -> known.getKey().equals(edit.author()) && known.getValue().contains(filter.by()));
+        return filter.by() == null
+                || AUTHORS.stream()
+                        .anyMatch(known -> known.getKey().equals(edit.author())
+                                && known.getValue().contains(filter.by()));
     }
 
     private void startMerge(ModelBucket branch) {
@@ -391,20 +418,24 @@ default -> edit(bucket);
             change.differed().addAll(written);
         }
         if (actual.state() == Change.State.CONFLICT) {
-assertThat(actual.kind()).isEqualTo(Change.Kind.MERGE);
-assertThat(!change.conflicts().isEmpty() || !change.differed().isEmpty())
+            assertThat(actual.kind()).isEqualTo(Change.Kind.MERGE);
+            assertThat(!change.conflicts().isEmpty() || !change.differed().isEmpty())
                     .as("a reason for the conflict")
                     .isTrue();
         } else if (actual.published() != null && !bucket.published) {
             if (actual.kind() == Change.Kind.UNDO) {
-                assertThat(actual.conflicts()).containsAll(change.conflicts()).containsAll(written).hasSize((int) actual.skipped())
-                        .allMatch(key -> change.conflicts().contains(key) || change.differed().contains(key));
+                assertThat(actual.conflicts())
+                        .containsAll(change.conflicts())
+                        .containsAll(written)
+                        .hasSize((int) actual.skipped())
+                        .allMatch(key -> change.conflicts().contains(key)
+                                || change.differed().contains(key));
             } else {
-            assertThat(change.conflicts()).as("the conflicts at the start").isEmpty();
-            assertThat(change.overwrite() || written.isEmpty())
-                    .as("no conflict with %s", written)
-                    .isTrue();
-}
+                assertThat(change.conflicts()).as("the conflicts at the start").isEmpty();
+                assertThat(change.overwrite() || written.isEmpty())
+                        .as("no conflict with %s", written)
+                        .isTrue();
+            }
             change.wanted().forEach((key, content) -> {
                 // A key that was changed and changed back may count as written or not.
                 boolean kept = written.contains(key)
@@ -418,7 +449,8 @@ assertThat(!change.conflicts().isEmpty() || !change.differed().isEmpty())
             PointInTime.Time undoAt = PointInTime.Time.justBefore(actual.published());
             bucket.past.put(bucket.id.at(undoAt), before);
             bucket.noteEdits(undoAt.value(), actual.author(), before);
-            bucket.lastChange = new UndoFilter(Author.idOf(actual.author()), undoAt, new PointInTime.Time(actual.published()));
+            bucket.lastChange =
+                    new UndoFilter(Author.idOf(actual.author()), undoAt, new PointInTime.Time(actual.published()));
             ModelBucket branch = change.mergedBranch();
             if (branch != null) {
                 branch.mergeBase = change.source();
@@ -543,9 +575,13 @@ assertThat(!change.conflicts().isEmpty() || !change.differed().isEmpty())
             if (bucket.base != null) {
                 history.discard(bucket.id);
             } else {
-assertThat(history.count("select count(*) from object_version where legal_hold")).as("locked versions")
-.isEqualTo(bucket.versions.values().stream().flatMap(Deque::stream).filter(Version::locked).count());
-catalogue.database.update("update object_version set legal_hold = null where legal_hold");
+                assertThat(history.count("select count(*) from object_version where legal_hold"))
+                        .as("locked versions")
+                        .isEqualTo(bucket.versions.values().stream()
+                                .flatMap(Deque::stream)
+                                .filter(Version::locked)
+                                .count());
+                catalogue.database.update("update object_version set legal_hold = null where legal_hold");
                 KEYS.forEach(key -> history.histories.purge(bucket.id, new ObjectKey(key), null));
             }
             catalogue.expireHistory();

@@ -46,18 +46,23 @@ class UndoIT {
         BucketId bucket = HISTORY.bucket(versioning);
         List.of("deleted", "replaced", "conflict", "between").forEach(key -> HISTORY.put(bucket, key, 1, ALICE));
         HISTORY.delete(bucket, "deleted", null, JOB);
-        List.of("added", "replaced", "replaced", "conflict", "between").forEach(key -> HISTORY.put(bucket, key, 2, JOB));
+        List.of("added", "replaced", "replaced", "conflict", "between")
+                .forEach(key -> HISTORY.put(bucket, key, 2, JOB));
         List.of("conflict", "between", "other").forEach(key -> HISTORY.put(bucket, key, 3, ALICE));
         HISTORY.put(bucket, "between", 4, JOB);
         Map<String, Long> damaged = HISTORY.sizes(bucket);
 
         assertThat(HISTORY.changes.preview(undo(bucket, "job", null), "").differences())
-                .filteredOn(Difference::conflict).extracting(Difference::key, Difference::author).containsExactly(tuple("conflict", ALICE));
+                .filteredOn(Difference::conflict)
+                .extracting(Difference::key, Difference::author)
+                .containsExactly(tuple("conflict", ALICE));
         Change change = HISTORY.run(undo(bucket, "job", null));
 
-        assertThat(HISTORY.sizes(bucket)).isEqualTo(Map.of("deleted", 1L, "replaced", 1L, "conflict", 3L, "between", 3L, "other", 3L));
+        assertThat(HISTORY.sizes(bucket))
+                .isEqualTo(Map.of("deleted", 1L, "replaced", 1L, "conflict", 3L, "between", 3L, "other", 3L));
         assertThat(change.conflicts()).containsExactly("conflict");
-        assertThat(HISTORY.changes.preview(undo(bucket, "job", null), "").differences()).hasSize(1);
+        assertThat(HISTORY.changes.preview(undo(bucket, "job", null), "").differences())
+                .hasSize(1);
 
         HISTORY.run(undo(bucket, "alice", PointInTime.Time.justBefore(Objects.requireNonNull(change.published()))));
         assertThat(HISTORY.sizes(bucket)).isEqualTo(damaged);
@@ -73,11 +78,20 @@ class UndoIT {
         HISTORY.tag(bucket, "k", "v", JOB);
         HISTORY.delete(bucket, "k", null, JOB);
 
-        assertThat(HISTORY.histories.edits(bucket, new ObjectKey("k"))).extracting(Edit::kind, Edit::author)
-                .containsExactly(tuple(Edit.Kind.DELETED, JOB), tuple(Edit.Kind.UPDATED, JOB), tuple(Edit.Kind.WRITTEN, ALICE), tuple(Edit.Kind.WRITTEN, JOB));
-        assertThat(HISTORY.changes.preview(ChangeRequest.undelete(bucket, null, "", false), "").differences())
-                .extracting(Difference::author).containsExactly(JOB);
-        assertThat(HISTORY.histories.bursts(bucket)).extracting(Burst::author, Burst::written, Burst::deleted)
+        assertThat(HISTORY.histories.edits(bucket, new ObjectKey("k")))
+                .extracting(Edit::kind, Edit::author)
+                .containsExactly(
+                        tuple(Edit.Kind.DELETED, JOB),
+                        tuple(Edit.Kind.UPDATED, JOB),
+                        tuple(Edit.Kind.WRITTEN, ALICE),
+                        tuple(Edit.Kind.WRITTEN, JOB));
+        assertThat(HISTORY.changes
+                        .preview(ChangeRequest.undelete(bucket, null, "", false), "")
+                        .differences())
+                .extracting(Difference::author)
+                .containsExactly(JOB);
+        assertThat(HISTORY.histories.bursts(bucket))
+                .extracting(Burst::author, Burst::written, Burst::deleted)
                 .containsExactly(tuple(JOB, 2L, 1L), tuple(ALICE, 1L, 0L));
     }
 
@@ -89,17 +103,26 @@ class UndoIT {
                 from unnest('{100, 150, 200, 300}'::integer[]) as seconds""", bucket.value());
         assertThat(HISTORY.histories.bursts(bucket)).extracting(Burst::written).containsExactly(1L, 3L);
 
-        CATALOGUE.database.call("select note_edits(?, '1:role/' || n || ':', now(), p_written => 1) from generate_series(1, 150) n", bucket.value());
+        CATALOGUE.database.call(
+                "select note_edits(?, '1:role/' || n || ':', now(), p_written => 1) from generate_series(1, 150) n",
+                bucket.value());
         CATALOGUE.usage.aggregate();
-        assertThat(HISTORY.histories.bursts(bucket)).filteredOn(burst -> burst.author() == null).extracting(Burst::written).containsExactly(50L);
+        assertThat(HISTORY.histories.bursts(bucket))
+                .filteredOn(burst -> burst.author() == null)
+                .extracting(Burst::written)
+                .containsExactly(50L);
     }
 
     @Test
     void aMassDeletionInBatchesWithOtherAuthorsIsUndoneAlone() {
         BucketId bucket = HISTORY.bucket(Versioning.OFF);
         IntStream.range(0, 150).forEach(i -> HISTORY.put(bucket, "k" + i, 1, JOB));
-        CATALOGUE.deletions.deleteAll(bucket, IntStream.range(0, 150)
-                .mapToObj(i -> new DeletionRequest(new ObjectKey("k" + i), null, WritePreconditions.NONE).by(i % 15 == 0 ? ALICE : JOB)).toList());
+        CATALOGUE.deletions.deleteAll(
+                bucket,
+                IntStream.range(0, 150)
+                        .mapToObj(i -> new DeletionRequest(new ObjectKey("k" + i), null, WritePreconditions.NONE)
+                                .by(i % 15 == 0 ? ALICE : JOB))
+                        .toList());
         CATALOGUE.usage.aggregate();
         CATALOGUE.database.call("select note_mass_deletions()");
 
@@ -126,10 +149,12 @@ class UndoIT {
         assertThat(HISTORY.sizes(bucket)).isEqualTo(Map.of("k", 1L));
 
         CATALOGUE.expiry.dropWhile(bucket, () -> true);
-        assertThatThrownBy(() -> HISTORY.run(undo(bucket, "job", snapshot.at()))).hasMessageContaining("older than the history");
+        assertThatThrownBy(() -> HISTORY.run(undo(bucket, "job", snapshot.at())))
+                .hasMessageContaining("older than the history");
     }
 
     private static ChangeRequest undo(BucketId bucket, String by, @Nullable PointInTime since) {
-        return ChangeRequest.undo(bucket, new ChangeRequest.UndoFilter(by, since, null), "", false).by(ALICE);
+        return ChangeRequest.undo(bucket, new ChangeRequest.UndoFilter(by, since, null), "", false)
+                .by(ALICE);
     }
 }

@@ -229,7 +229,8 @@ abstract class CatalogueContract {
         List<Tag> tags = List.of(new Tag("a", "b"));
         objects.putTags(bucket, read, tags, null);
         objects.putAcl(bucket, read, "acl", null);
-        objects.mergeReplica(bucket, read, attributes("older").with(new AttributeChangeTimes(PAST, null, null)), false, null);
+        objects.mergeReplica(
+                bucket, read, attributes("older").with(new AttributeChangeTimes(PAST, null, null)), false, null);
         assertThat(current().attributes())
                 .isEqualTo(read.attributes().withTags(tags).withAcl("acl"));
 

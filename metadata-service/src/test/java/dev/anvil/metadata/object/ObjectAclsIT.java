@@ -34,7 +34,8 @@ class ObjectAclsIT {
         VersionId older = CATALOGUE.commits.commit(commit(bucket, "key", 10)).version();
         VersionId newer = CATALOGUE.commits.commit(commit(bucket, "key", 20)).version();
         ResolvedVersion before = CATALOGUE.lookups.lookUp(bucket, KEY, newer, ByteSelection.ALL);
-        assertThat(UPDATES.putAcl(bucket, KEY, older, null, "{\"old\":1}", null)).isEqualTo(older);
+        assertThat(UPDATES.putAcl(bucket, KEY, older, null, "{\"old\":1}", null))
+                .isEqualTo(older);
         assertThat(UPDATES.putAcl(bucket, KEY, null, null, "{\"new\":1}", null)).isEqualTo(newer);
         assertThat(acl(bucket, older)).isEqualTo("{\"old\":1}");
         assertThat(acl(bucket, newer)).isEqualTo("{\"new\":1}");

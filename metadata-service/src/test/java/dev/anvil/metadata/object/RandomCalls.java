@@ -216,7 +216,8 @@ final class RandomCalls {
                 version(key),
                 random.nextBoolean()
                         ? new ObjectLockChange.LegalHoldChange(random.nextBoolean())
-                        : new ObjectLockChange.RetentionChange(retention(), random.nextBoolean()), null);
+                        : new ObjectLockChange.RetentionChange(retention(), random.nextBoolean()),
+                null);
     }
 
     private Object continueUpload(ObjectKey key) {

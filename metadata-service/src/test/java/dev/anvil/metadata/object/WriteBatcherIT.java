@@ -128,7 +128,8 @@ class WriteBatcherIT {
     void failingCommitDoesNotAffectOthers() {
         BucketId bucket = catalogue.bucket(Versioning.OFF);
         catalogue.put(bucket, "held", 10);
-        catalogue.updates.putLock(bucket, new ObjectKey("held"), null, new ObjectLockChange.LegalHoldChange(true), null);
+        catalogue.updates.putLock(
+                bucket, new ObjectKey("held"), null, new ObjectLockChange.LegalHoldChange(true), null);
         ObjectCommit refused = commit(bucket, "held", 20);
         ObjectCommit free = commit(bucket, "free", 20);
         assertThat(shared.executeBatch(List.of(refused, free)))

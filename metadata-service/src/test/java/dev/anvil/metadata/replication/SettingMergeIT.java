@@ -244,6 +244,7 @@ final class SettingMergeIT {
     }
 
     private static void deliver(Replica replica, VersionId version, boolean bypassGovernance) {
-        CATALOGUE.updates.mergeReplica(replica.target(), KEY, version, null, replica.attributes(), bypassGovernance, null);
+        CATALOGUE.updates.mergeReplica(
+                replica.target(), KEY, version, null, replica.attributes(), bypassGovernance, null);
     }
 }

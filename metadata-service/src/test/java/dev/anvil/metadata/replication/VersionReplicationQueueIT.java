@@ -494,7 +494,8 @@ final class VersionReplicationQueueIT {
                 .singleElement()
                 .returns(version, UnreplicatedVersion::version)
                 .matches(UnreplicatedVersion::settingsOnly);
-        CATALOGUE.updates.putLock(bucket, new ObjectKey("a"), version, new ObjectLockChange.LegalHoldChange(true), null);
+        CATALOGUE.updates.putLock(
+                bucket, new ObjectKey("a"), version, new ObjectLockChange.LegalHoldChange(true), null);
         assertThat(versions.progress(bucket, 0).orElseThrow().pending())
                 .as("the tags and the legal hold")
                 .isEqualTo(2);
@@ -639,7 +640,8 @@ final class VersionReplicationQueueIT {
         for (VersionId id : List.of(RegionalCatalogue.versionId(), VersionId.NULL)) {
             Original original = new Original(id, Instant.now().truncatedTo(ChronoUnit.MILLIS), false);
             CATALOGUE.commits.commit(replica("a", original));
-            CATALOGUE.updates.putLock(bucket, new ObjectKey("a"), id, new ObjectLockChange.LegalHoldChange(false), null);
+            CATALOGUE.updates.putLock(
+                    bucket, new ObjectKey("a"), id, new ObjectLockChange.LegalHoldChange(false), null);
             ObjectVersion lost = CATALOGUE.get(bucket, "a", id);
             put("a");
             ObjectCommit other = replica("a", new Original(id, original.modified(), false, blobOf(lost)));

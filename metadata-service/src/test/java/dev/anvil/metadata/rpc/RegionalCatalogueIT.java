@@ -53,7 +53,6 @@ import dev.anvil.model.VersionId;
 import dev.anvil.runtime.message.UuidBytes;
 import io.grpc.ManagedChannel;
 import java.time.Instant;
-import java.util.UUID;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

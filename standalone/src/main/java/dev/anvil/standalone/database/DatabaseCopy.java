@@ -133,7 +133,9 @@ final class DatabaseCopy implements AutoCloseable {
     }
 
     private void alterTables(String action) throws SQLException {
-        target.execute(tables.stream().map(table -> "alter table " + table.name() + " " + action).collect(Collectors.joining(";")));
+        target.execute(tables.stream()
+                .map(table -> "alter table " + table.name() + " " + action)
+                .collect(Collectors.joining(";")));
     }
 
     /** Copies a snapshot and starts to record the later changes. Returns the number of rows. */

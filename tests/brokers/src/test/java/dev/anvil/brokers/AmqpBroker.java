@@ -31,7 +31,8 @@ record AmqpBroker(Path folder, int port) implements TestBroker {
                   {ssl_listeners, [{"127.0.0.1", %1$d}]}, {tcp_listeners, [{"127.0.0.1", %2$d}]},
                   {ssl_options, [{certfile, "%3$s/cert.pem"}, {keyfile, "%3$s/key.pem"}]},
                   {default_user, <<"%4$s">>}, {default_pass, <<%5$s>>}]}].
-                """.formatted(port, port + 1, folder, USER, JsonMapper.shared().writeValueAsString(PASSWORD)));
+                """.formatted(
+                        port, port + 1, folder, USER, JsonMapper.shared().writeValueAsString(PASSWORD)));
         ChildProcess broker = tool().start(List.of("rabbitmq-server"));
         broker.awaitOutput("Server startup complete");
         return broker;
@@ -45,18 +46,20 @@ record AmqpBroker(Path folder, int port) implements TestBroker {
     }
 
     private Tool tool() {
-        return new Tool(folder, Map.ofEntries(
-                Map.entry("HOME", folder.toString()),
-                Map.entry("ERL_EPMD_ADDRESS", "127.0.0.1"),
-                Map.entry("ERL_EPMD_PORT", String.valueOf(port + 2)),
-                Map.entry("ERL_FLAGS", "+sbwt none -kernel inet_dist_use_interface {127,0,0,1}"),
-                Map.entry("RABBITMQ_DIST_PORT", String.valueOf(port + 3)),
-                Map.entry("RABBITMQ_NODENAME", "rabbit@localhost"),
-                Map.entry("RABBITMQ_CONFIG_FILE", folder + "/rabbitmq.config"),
-                Map.entry("RABBITMQ_ENABLED_PLUGINS_FILE", folder + "/plugins"),
-                Map.entry("RABBITMQ_MNESIA_BASE", folder + "/rabbitmq"),
-                Map.entry("RABBITMQ_LOG_BASE", folder.toString()),
-                Map.entry("RABBITMQ_LOGS", "-")));
+        return new Tool(
+                folder,
+                Map.ofEntries(
+                        Map.entry("HOME", folder.toString()),
+                        Map.entry("ERL_EPMD_ADDRESS", "127.0.0.1"),
+                        Map.entry("ERL_EPMD_PORT", String.valueOf(port + 2)),
+                        Map.entry("ERL_FLAGS", "+sbwt none -kernel inet_dist_use_interface {127,0,0,1}"),
+                        Map.entry("RABBITMQ_DIST_PORT", String.valueOf(port + 3)),
+                        Map.entry("RABBITMQ_NODENAME", "rabbit@localhost"),
+                        Map.entry("RABBITMQ_CONFIG_FILE", folder + "/rabbitmq.config"),
+                        Map.entry("RABBITMQ_ENABLED_PLUGINS_FILE", folder + "/plugins"),
+                        Map.entry("RABBITMQ_MNESIA_BASE", folder + "/rabbitmq"),
+                        Map.entry("RABBITMQ_LOG_BASE", folder.toString()),
+                        Map.entry("RABBITMQ_LOGS", "-")));
     }
 
     @Override
@@ -69,7 +72,8 @@ record AmqpBroker(Path folder, int port) implements TestBroker {
     /** The messages are not acknowledged, so they return to their places in the queue. */
     @Override
     public List<String> messages() throws Exception {
-        try (Connection connection = connect(); Channel channel = connection.createChannel()) {
+        try (Connection connection = connect();
+                Channel channel = connection.createChannel()) {
             List<String> messages = new ArrayList<>();
             GetResponse message;
             while ((message = channel.basicGet(QUEUE, false)) != null) {

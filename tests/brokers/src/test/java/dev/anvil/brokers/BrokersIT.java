@@ -49,10 +49,17 @@ class BrokersIT {
     @BeforeAll
     void start(@TempDir Path temporary) throws IOException {
         folder = temporary;
-        new Tool(folder, Map.of()).run("bash", "-c", "openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=broker"
-                + " -addext subjectAltName=IP:127.0.0.1 -keyout key.pem -out cert.pem").succeeded();
+        new Tool(folder, Map.of())
+                .run(
+                        "bash",
+                        "-c",
+                        "openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=broker"
+                                + " -addext subjectAltName=IP:127.0.0.1 -keyout key.pem -out cert.pem")
+                .succeeded();
         Files.writeString(folder.resolve("broker.password"), TestBroker.PASSWORD);
-        instance = Instance.up(folder.resolve("data"), Map.of("ANVIL_EVENTS_CA", folder + "/cert.pem", "ANVIL_ALLOWED_LOCAL_HOSTS", "127.0.0.1,localhost"));
+        instance = Instance.up(
+                folder.resolve("data"),
+                Map.of("ANVIL_EVENTS_CA", folder + "/cert.pem", "ANVIL_ALLOWED_LOCAL_HOSTS", "127.0.0.1,localhost"));
         s3 = instance.client();
     }
 
@@ -88,7 +95,10 @@ class BrokersIT {
     /** The bucket has the name of the type. Its further targets never work, and must not delay the one that does. */
     private void check(String type, TestBroker broker, String problemAtFirst, String... broken) throws Exception {
         define(type, broker, command -> command);
-        define(type, broker, command -> command.replace("/uploads", "/misnamed").replace("127.0.0.1:1,127.0.0.1", "localhost"));
+        define(
+                type,
+                broker,
+                command -> command.replace("/uploads", "/misnamed").replace("127.0.0.1:1,127.0.0.1", "localhost"));
         subscribe(type, Stream.concat(Stream.of("uploads", "misnamed"), Stream.of(broken)));
         try (ChildProcess _ = broker.start()) {
             write(type, 0);
@@ -98,8 +108,10 @@ class BrokersIT {
             awaitMessages(broker, VERSIONS);
         }
         write(type, VERSIONS);
-        await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(2)).untilAsserted(() -> assertThat(metrics())
-                .containsPattern("anvil_events_lag_seconds\\{[^}]*\"" + type + "/uploads\"[^}]*} [1-9]"));
+        await().atMost(PATIENCE)
+                .pollInterval(Duration.ofSeconds(2))
+                .untilAsserted(() -> assertThat(metrics())
+                        .containsPattern("anvil_events_lag_seconds\\{[^}]*\"" + type + "/uploads\"[^}]*} [1-9]"));
         try (ChildProcess _ = broker.start()) {
             awaitMessages(broker, 2 * VERSIONS);
             awaitStatus(type + "/uploads +1 +0 +0 s +0 +0\n");
@@ -108,16 +120,26 @@ class BrokersIT {
     }
 
     private void define(String type, TestBroker broker, UnaryOperator<String> change) {
-        String command = Document.read("docs/operations/notifications.md").script("anvil admin settings set " + type)
+        String command = Document.read("docs/operations/notifications.md")
+                .script("anvil admin settings set " + type)
                 .replaceFirst("servers=\\S+", "servers=127.0.0.1:1,127.0.0.1:" + broker.port())
                 .replace("broker.password", folder + "/broker.password");
-        instance.anvil(change.apply(command).substring("anvil ".length()).strip().split("[\\s\\\\]+", -1)).succeeded();
+        instance.anvil(change.apply(command)
+                        .substring("anvil ".length())
+                        .strip()
+                        .split("[\\s\\\\]+", -1))
+                .succeeded();
     }
 
     private void subscribe(String type, Stream<String> names) {
-        List<QueueConfiguration> rules = names.map(name -> QueueConfiguration.builder().queueArn("arn:minio:sqs::" + name + ":" + type).events(Event.S3_OBJECT_CREATED).build()).toList();
+        List<QueueConfiguration> rules = names.map(name -> QueueConfiguration.builder()
+                        .queueArn("arn:minio:sqs::" + name + ":" + type)
+                        .events(Event.S3_OBJECT_CREATED)
+                        .build())
+                .toList();
         s3.createBucket(b -> b.bucket(type));
-        s3.putBucketNotificationConfiguration(b -> b.bucket(type).notificationConfiguration(all -> all.queueConfigurations(rules)));
+        s3.putBucketNotificationConfiguration(
+                b -> b.bucket(type).notificationConfiguration(all -> all.queueConfigurations(rules)));
     }
 
     /** The size of a version is its number. */
@@ -129,20 +151,37 @@ class BrokersIT {
     }
 
     private static void awaitMessages(TestBroker broker, int versions) {
-        await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(2)).ignoreException(IOException.class).untilAsserted(() -> {
-            Map<String, List<Integer>> sizes = broker.messages().stream().distinct()
-                    .map(message -> JsonMapper.shared().readTree(message).at("/Records/0/s3/object"))
-                    .collect(Collectors.groupingBy(object -> object.path("key").asString(), Collectors.mapping(object -> object.path("size").asInt(), Collectors.toList())));
-            assertThat(sizes.values()).hasSize(KEYS).allMatch(IntStream.range(0, versions).boxed().toList()::equals);
-        });
+        await().atMost(PATIENCE)
+                .pollInterval(Duration.ofSeconds(2))
+                .ignoreException(IOException.class)
+                .untilAsserted(() -> {
+                    Map<String, List<Integer>> sizes = broker.messages().stream()
+                            .distinct()
+                            .map(message ->
+                                    JsonMapper.shared().readTree(message).at("/Records/0/s3/object"))
+                            .collect(Collectors.groupingBy(
+                                    object -> object.path("key").asString(),
+                                    Collectors.mapping(
+                                            object -> object.path("size").asInt(), Collectors.toList())));
+                    assertThat(sizes.values())
+                            .hasSize(KEYS)
+                            .allMatch(IntStream.range(0, versions).boxed().toList()::equals);
+                });
     }
 
     private void awaitStatus(String pattern) {
-        await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(3)).untilAsserted(() -> assertThat(instance.anvil("admin", "events", "status").succeeded().output()).containsPattern(pattern));
+        await().atMost(PATIENCE)
+                .pollInterval(Duration.ofSeconds(3))
+                .untilAsserted(() -> assertThat(instance.anvil("admin", "events", "status")
+                                .succeeded()
+                                .output())
+                        .containsPattern(pattern));
     }
 
     private String metrics() throws IOException {
-        try (InputStream in = URI.create(instance.value("ANVIL_MANAGEMENT") + "/actuator/prometheus").toURL().openStream()) {
+        try (InputStream in = URI.create(instance.value("ANVIL_MANAGEMENT") + "/actuator/prometheus")
+                .toURL()
+                .openStream()) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }
     }

@@ -33,7 +33,9 @@ record KafkaBroker(Path folder, int port) implements TestBroker {
 
     @Override
     public ChildProcess start() throws IOException {
-        Files.writeString(folder.resolve("kafka.pem"), Files.readString(folder.resolve("key.pem")) + Files.readString(folder.resolve("cert.pem")));
+        Files.writeString(
+                folder.resolve("kafka.pem"),
+                Files.readString(folder.resolve("key.pem")) + Files.readString(folder.resolve("cert.pem")));
         Files.writeString(folder.resolve("logback.xml"), """
                 <configuration>
                   <appender name="out" class="ch.qos.logback.core.ConsoleAppender">
@@ -55,10 +57,18 @@ record KafkaBroker(Path folder, int port) implements TestBroker {
                 ssl.keystore.location=kafka.pem
                 sasl.enabled.mechanisms=SCRAM-SHA-512
                 listener.name.sasl_ssl.scram-sha-512.sasl.jaas.config=%4$s required;
-                """.formatted(port, port + 1, port + 2, ScramLoginModule.class.getName()));
+                """.formatted(
+                        port, port + 1, port + 2, ScramLoginModule.class.getName()));
         Tool tool = new Tool(folder, Map.of("CLASSPATH", System.getProperty("java.class.path")));
         if (!Files.exists(folder.resolve("kafka"))) {
-            tool.run(java("kafka.tools.StorageTool", "format", "-t", "YW52aWwtdGVzdC1rYWZrYQ", "-c", "kafka.properties")).succeeded();
+            tool.run(java(
+                            "kafka.tools.StorageTool",
+                            "format",
+                            "-t",
+                            "YW52aWwtdGVzdC1rYWZrYQ",
+                            "-c",
+                            "kafka.properties"))
+                    .succeeded();
         }
         ChildProcess broker = tool.start(java("kafka.Kafka", "kafka.properties"));
         broker.awaitOutput("Kafka Server started");
@@ -66,21 +76,34 @@ record KafkaBroker(Path folder, int port) implements TestBroker {
     }
 
     private static List<String> java(String... arguments) {
-        return Stream.concat(Stream.of(System.getProperty("java.home") + "/bin/java", "-Xmx512m", "-XX:TieredStopAtLevel=1", "-Dlogback.configurationFile=logback.xml"), Stream.of(arguments)).toList();
+        return Stream.concat(
+                        Stream.of(
+                                System.getProperty("java.home") + "/bin/java",
+                                "-Xmx512m",
+                                "-XX:TieredStopAtLevel=1",
+                                "-Dlogback.configurationFile=logback.xml"),
+                        Stream.of(arguments))
+                .toList();
     }
 
     @Override
     public void createDestination() throws Exception {
         try (Admin admin = Admin.create(options())) {
-            admin.createTopics(List.of(new NewTopic(TOPIC, PARTITIONS, (short) 1))).all().get();
+            admin.createTopics(List.of(new NewTopic(TOPIC, PARTITIONS, (short) 1)))
+                    .all()
+                    .get();
             ScramCredentialInfo mechanism = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4_096);
-            admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(USER, mechanism, PASSWORD))).all().get();
+            admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(USER, mechanism, PASSWORD)))
+                    .all()
+                    .get();
         }
     }
 
     @Override
     public List<String> messages() {
-        List<TopicPartition> partitions = IntStream.range(0, PARTITIONS).mapToObj(number -> new TopicPartition(TOPIC, number)).toList();
+        List<TopicPartition> partitions = IntStream.range(0, PARTITIONS)
+                .mapToObj(number -> new TopicPartition(TOPIC, number))
+                .toList();
         try (var consumer = new KafkaConsumer<>(options(), new StringDeserializer(), new StringDeserializer())) {
             consumer.assign(partitions);
             consumer.seekToBeginning(partitions);

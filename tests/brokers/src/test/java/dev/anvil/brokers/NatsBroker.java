@@ -26,8 +26,18 @@ record NatsBroker(Path folder, int port) implements TestBroker {
 
     @Override
     public ChildProcess start() {
-        ChildProcess broker = new Tool(folder, Map.of()).start(List.of("nats-server", "--addr=127.0.0.1", "--port=" + port, "--jetstream", "--store_dir=nats",
-                "--user=" + USER, "--pass=" + PASSWORD, "--tls", "--tlscert=cert.pem", "--tlskey=key.pem"));
+        ChildProcess broker = new Tool(folder, Map.of())
+                .start(List.of(
+                        "nats-server",
+                        "--addr=127.0.0.1",
+                        "--port=" + port,
+                        "--jetstream",
+                        "--store_dir=nats",
+                        "--user=" + USER,
+                        "--pass=" + PASSWORD,
+                        "--tls",
+                        "--tlscert=cert.pem",
+                        "--tlskey=key.pem"));
         broker.awaitOutput("Server is ready");
         return broker;
     }
@@ -35,7 +45,12 @@ record NatsBroker(Path folder, int port) implements TestBroker {
     @Override
     public void createDestination() throws Exception {
         try (Connection connection = connect()) {
-            connection.jetStreamManagement().addStream(StreamConfiguration.builder().name(STREAM).subjects("anvil.uploads").build());
+            connection
+                    .jetStreamManagement()
+                    .addStream(StreamConfiguration.builder()
+                            .name(STREAM)
+                            .subjects("anvil.uploads")
+                            .build());
         }
     }
 
@@ -46,13 +61,21 @@ record NatsBroker(Path folder, int port) implements TestBroker {
             long last = streams.getStreamInfo(STREAM).getStreamState().getLastSequence();
             List<String> messages = new ArrayList<>();
             for (long number = 1; number <= last; number++) {
-                messages.add(new String(Objects.requireNonNull(streams.getMessage(STREAM, number).getData()), StandardCharsets.UTF_8));
+                messages.add(new String(
+                        Objects.requireNonNull(
+                                streams.getMessage(STREAM, number).getData()),
+                        StandardCharsets.UTF_8));
             }
             return messages;
         }
     }
 
     private Connection connect() throws Exception {
-        return Nats.connect(Options.builder().server("nats://127.0.0.1:" + port).opentls().connectionTimeout(Duration.ofMinutes(1)).userInfo(USER, PASSWORD).build());
+        return Nats.connect(Options.builder()
+                .server("nats://127.0.0.1:" + port)
+                .opentls()
+                .connectionTimeout(Duration.ofMinutes(1))
+                .userInfo(USER, PASSWORD)
+                .build());
     }
 }

@@ -85,19 +85,31 @@ class NotificationsIT {
 
     private void sendRefusedEventAgain(Instance suite, S3Client s3) {
         s3.putObject(b -> b.bucket(BUCKET).key("in/tagged"), RequestBody.empty());
-        s3.putObjectTagging(b -> b.bucket(BUCKET).key("in/tagged").tagging(all -> all.tagSet(tag -> tag.key("a").value("b"))));
-        Waiting.until("the refusal is listed", Duration.ofSeconds(30), () -> run(suite, "anvil admin events refused webhook/shop").contains("ObjectTagging:Put  orders/in/tagged"));
+        s3.putObjectTagging(b -> b.bucket(BUCKET)
+                .key("in/tagged")
+                .tagging(all -> all.tagSet(tag -> tag.key("a").value("b"))));
+        Waiting.until(
+                "the refusal is listed",
+                Duration.ofSeconds(30),
+                () -> run(suite, "anvil admin events refused webhook/shop")
+                        .contains("ObjectTagging:Put  orders/in/tagged"));
         assertThat(run(suite, "anvil admin events status")).containsPattern("webhook/shop +1 +0 +0 s +1 +0");
         refusesTags = false;
         assertThat(run(suite, "anvil admin events resend webhook/shop")).contains("again: 1");
-        Waiting.until("the event has arrived", Duration.ofSeconds(30), () -> received.getLast().contains("ObjectTagging:Put"));
+        Waiting.until(
+                "the event has arrived",
+                Duration.ofSeconds(30),
+                () -> received.getLast().contains("ObjectTagging:Put"));
         assertThat(received).allSatisfy(event -> assertThat(event).containsPattern("\"principalId\":\"\\w"));
-        assertThat(suite.anvil("admin", "audit", "--limit", "1000").succeeded().output()).contains("events.resend");
+        assertThat(suite.anvil("admin", "audit", "--limit", "1000").succeeded().output())
+                .contains("events.resend");
     }
 
     private static String run(Instance suite, String command) {
         String documented = Document.read("docs/operations/notifications.md").command(command);
-        return suite.anvil(documented.substring("anvil ".length()).split(" ", -1)).succeeded().output();
+        return suite.anvil(documented.substring("anvil ".length()).split(" ", -1))
+                .succeeded()
+                .output();
     }
 
     private int requests;

@@ -95,8 +95,14 @@ record AttackedSuite(Instance process, Target target, SigV4 wellBehaved, SlowSer
     private static void defineBrokers(Target target) {
         try (GatewayConnection server = target.connect()) {
             Map.of("kafka", "topic", "nats", "subject", "amqp", "exchange").forEach((type, destination) -> {
-                Setting.Builder broker = Setting.newBuilder().setName(type + "/slow").putFields("servers", target.slowServer().getAuthority()).putFields(destination, "events");
-                var _ = server.administration().putSetting(PutSettingRequest.newBuilder().setSetting(broker).build());
+                Setting.Builder broker = Setting.newBuilder()
+                        .setName(type + "/slow")
+                        .putFields("servers", target.slowServer().getAuthority())
+                        .putFields(destination, "events");
+                var _ = server.administration()
+                        .putSetting(PutSettingRequest.newBuilder()
+                                .setSetting(broker)
+                                .build());
             });
         }
     }
@@ -148,7 +154,12 @@ record AttackedSuite(Instance process, Target target, SigV4 wellBehaved, SlowSer
             s3.putBucketVersioning(put -> put.bucket(bucket)
                     .versioningConfiguration(versioning -> versioning.status(BucketVersioningStatus.ENABLED)));
         }
-        List<QueueConfiguration> rules = Stream.of("webhook", "kafka", "nats", "amqp").map(type -> QueueConfiguration.builder().queueArn("arn:minio:sqs::slow:" + type).events(Event.S3_OBJECT_CREATED).build()).toList();
+        List<QueueConfiguration> rules = Stream.of("webhook", "kafka", "nats", "amqp")
+                .map(type -> QueueConfiguration.builder()
+                        .queueArn("arn:minio:sqs::slow:" + type)
+                        .events(Event.S3_OBJECT_CREATED)
+                        .build())
+                .toList();
         s3.putBucketNotificationConfiguration(put -> put.bucket(Target.REPLICATED_BUCKET)
                 .notificationConfiguration(events -> events.queueConfigurations(rules)));
         s3.putObject(put -> put.bucket(Target.PUBLIC_BUCKET).key(Target.SMALL_OBJECT), RequestBody.fromString("small"));

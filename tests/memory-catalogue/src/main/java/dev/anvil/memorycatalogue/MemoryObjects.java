@@ -377,26 +377,36 @@ public final class MemoryObjects implements ObjectCatalogue {
 
     @Override
     public synchronized VersionId changeObjectLock(
-            BucketId bucket, ObjectKey key, @Nullable VersionId version, ObjectLockChange change, @Nullable Author author) {
+            BucketId bucket,
+            ObjectKey key,
+            @Nullable VersionId version,
+            ObjectLockChange change,
+            @Nullable Author author) {
         StoredVersion found = findObject(bucket, key, version);
         return replace(bucket, found, found.with(settings(found).lock(change))).id();
     }
 
     @Override
-    public synchronized VersionId putTags(BucketId bucket, ObjectVersion version, List<Tag> tags, @Nullable Author author) {
+    public synchronized VersionId putTags(
+            BucketId bucket, ObjectVersion version, List<Tag> tags, @Nullable Author author) {
         StoredVersion found = findUnchanged(bucket, version);
         return replace(bucket, found, found.with(settings(found).tag(tags))).id();
     }
 
     @Override
     public synchronized void mergeReplica(
-            BucketId bucket, ObjectVersion stored, ObjectAttributes replica, boolean bypassGovernance, @Nullable Author author) {
+            BucketId bucket,
+            ObjectVersion stored,
+            ObjectAttributes replica,
+            boolean bypassGovernance,
+            @Nullable Author author) {
         StoredVersion found = findUnchanged(bucket, stored);
         replace(bucket, found, found.with(settings(found).merge(replica, bypassGovernance)));
     }
 
     @Override
-    public synchronized VersionId putAcl(BucketId bucket, ObjectVersion version, @Nullable String acl, @Nullable Author author) {
+    public synchronized VersionId putAcl(
+            BucketId bucket, ObjectVersion version, @Nullable String acl, @Nullable Author author) {
         StoredVersion found = findUnchanged(bucket, version);
         return replace(bucket, found, found.with(found.attributes().withAcl(acl)))
                 .id();

@@ -47,7 +47,10 @@ final class AmqpPublisher implements Publisher {
             factory.setPassword(broker.password());
         }
         List<Address> servers = broker.resolve(addresses).stream()
-                .<Address>map(endpoint -> new ResolvedInetAddress(endpoint.server().host(), endpoint.address(), endpoint.server().port()))
+                .<Address>map(endpoint -> new ResolvedInetAddress(
+                        endpoint.server().host(),
+                        endpoint.address(),
+                        endpoint.server().port()))
                 .toList();
         this.target = target;
         this.connection = factory.newConnection(null, new ListAddressResolver(servers), "anvil");
@@ -65,7 +68,10 @@ final class AmqpPublisher implements Publisher {
         channel.clearReturnListeners();
         channel.addReturnListener(_ -> returned.set(true));
         AMQP.BasicProperties properties = new AMQP.BasicProperties.Builder()
-                .contentType("application/json").deliveryMode(PERSISTENT).messageId(message.id()).build();
+                .contentType("application/json")
+                .deliveryMode(PERSISTENT)
+                .messageId(message.id())
+                .build();
         channel.basicPublish(target.exchange(), target.routingKey(), true, properties, message.body());
         try {
             if (!channel.waitForConfirms(TIMEOUT_MILLIS)) {
@@ -75,7 +81,8 @@ final class AmqpPublisher implements Publisher {
             throw new IOException("the broker did not confirm the message within " + TIMEOUT.toSeconds() + " s", e);
         }
         if (returned.get()) {
-            throw new IOException("no queue receives the routing key '" + target.routingKey() + "' from the exchange '" + target.exchange() + "'");
+            throw new IOException("no queue receives the routing key '" + target.routingKey() + "' from the exchange '"
+                    + target.exchange() + "'");
         }
         idle.add(channel);
     }

@@ -24,12 +24,16 @@ record Broker(List<HostPort> servers, boolean tls, String user, String password)
 
     /** Returns a type of settings that has the fields of this record besides its own. */
     static <T> StoredSettingSchema<T> schema(String name, List<String> ownFields, Function<StoredSetting, T> parser) {
-        List<String> fields = Stream.concat(Stream.of("servers", "tls", "user", "password"), ownFields.stream()).toList();
+        List<String> fields = Stream.concat(Stream.of("servers", "tls", "user", "password"), ownFields.stream())
+                .toList();
         return new StoredSettingSchema<>(name, true, "ANVIL_EVENTS_", fields, Set.of("password", "token"), parser);
     }
 
     static Broker of(StoredSetting setting) {
-        List<HostPort> servers = Stream.of(setting.field("servers").split(",", -1)).map(String::strip).map(Broker::server).toList();
+        List<HostPort> servers = Stream.of(setting.field("servers").split(",", -1))
+                .map(String::strip)
+                .map(Broker::server)
+                .toList();
         throwIf(servers.size() > MAX_SERVERS, "servers", setting.field("servers"), "give at most " + MAX_SERVERS);
         String tls = setting.fields().getOrDefault("tls", "false");
         throwIf(!tls.equals("true") && !tls.equals("false"), "tls", tls, "give true or false");
@@ -47,7 +51,10 @@ record Broker(List<HostPort> servers, boolean tls, String user, String password)
         Matcher parts = SERVER.matcher(text);
         // A URL may have a password before its host.
         String shown = text.contains("@") ? "..." + text.substring(text.lastIndexOf('@')) : text;
-        throwIf(!parts.matches() || Integer.parseInt(parts.group(1)) > MAX_PORT, "servers", shown,
+        throwIf(
+                !parts.matches() || Integer.parseInt(parts.group(1)) > MAX_PORT,
+                "servers",
+                shown,
                 "give HOST:PORT, or several with commas between them");
         return HostPort.parse("servers", text);
     }

@@ -61,11 +61,16 @@ final class DeliveryAttempt {
 
     /** A target gets one message, even if several of its rules match. */
     private static Map<FeedEvent, NotificationRule> wanted(EventDelivery delivery) {
-        List<NotificationRule> rules = NotificationRules.parse(delivery.notifications().getBytes(StandardCharsets.UTF_8)).rules().stream()
-                .filter(rule -> rule.target().equals(delivery.lease().target())).toList();
+        List<NotificationRule> rules =
+                NotificationRules.parse(delivery.notifications().getBytes(StandardCharsets.UTF_8)).rules().stream()
+                        .filter(rule -> rule.target().equals(delivery.lease().target()))
+                        .toList();
         Map<FeedEvent, NotificationRule> wanted = new LinkedHashMap<>();
         for (FeedEvent event : delivery.events()) {
-            rules.stream().filter(rule -> rule.matches(rule.nameOf(event), event.key().value())).findFirst().ifPresent(rule -> wanted.put(event, rule));
+            rules.stream()
+                    .filter(rule -> rule.matches(rule.nameOf(event), event.key().value()))
+                    .findFirst()
+                    .ifPresent(rule -> wanted.put(event, rule));
         }
         return wanted;
     }
@@ -78,10 +83,12 @@ final class DeliveryAttempt {
             probe(events);
         }
         List<EventDelivery.Settled> settled = delivery.events().stream()
-                .takeWhile(event -> !wanted.containsKey(event) || accepted.contains(event) || refusals.containsKey(event))
+                .takeWhile(
+                        event -> !wanted.containsKey(event) || accepted.contains(event) || refusals.containsKey(event))
                 .map(event -> new EventDelivery.Settled(event.cursor().position(), refusals.getOrDefault(event, "")))
                 .toList();
-        return new EventDelivery.Report(delivery.lease(), settled, settled.size() == delivery.events().size() ? "" : problem());
+        return new EventDelivery.Report(
+                delivery.lease(), settled, settled.size() == delivery.events().size() ? "" : problem());
     }
 
     /** After a failure only the first event is sent, because later ones would be repeated if it failed again. */
@@ -89,7 +96,9 @@ final class DeliveryAttempt {
         FeedEvent first = events.getFirst();
         send(List.of(first));
         if (unprocessed.contains(first) && isLastChance()) {
-            send(events.stream().filter(event -> !event.key().equals(first.key())).toList());
+            send(events.stream()
+                    .filter(event -> !event.key().equals(first.key()))
+                    .toList());
             if (!accepted.isEmpty()) {
                 refusals.put(first, problem());
             }
@@ -107,13 +116,21 @@ final class DeliveryAttempt {
     /** Each lane keeps the order of the feed, so that few events lie behind a gap when the attempt stops. */
     private void send(List<FeedEvent> events) throws InterruptedException {
         List<Callable<Object>> lanes = events.stream()
-                .collect(Collectors.groupingBy(event -> Math.floorMod(event.key().hashCode(), CONCURRENCY)))
-                .values().stream().map(lane -> Executors.callable(() -> sendInOrder(lane))).toList();
+                .collect(
+                        Collectors.groupingBy(event -> Math.floorMod(event.key().hashCode(), CONCURRENCY)))
+                .values()
+                .stream()
+                .map(lane -> Executors.callable(() -> sendInOrder(lane)))
+                .toList();
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
         try {
-            for (Future<Object> lane : threads.invokeAll(lanes, DEADLINE.minus(elapsed()).toNanos(), TimeUnit.NANOSECONDS)) {
+            for (Future<Object> lane :
+                    threads.invokeAll(lanes, DEADLINE.minus(elapsed()).toNanos(), TimeUnit.NANOSECONDS)) {
                 if (lane.state() != Future.State.SUCCESS) {
-                    stop(lane.isCancelled() ? "the target did not answer in time" : FailureMessage.of(lane.exceptionNow()));
+                    stop(
+                            lane.isCancelled()
+                                    ? "the target did not answer in time"
+                                    : FailureMessage.of(lane.exceptionNow()));
                 }
             }
         } finally {

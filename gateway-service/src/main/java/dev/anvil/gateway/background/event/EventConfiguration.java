@@ -44,7 +44,12 @@ class EventConfiguration {
     }
 
     @Bean
-    EventSender eventSender(Subscriptions subscriptions, Publishers publishers, EventTargets targets, RegionName region, MeterRegistry meters) {
+    EventSender eventSender(
+            Subscriptions subscriptions,
+            Publishers publishers,
+            EventTargets targets,
+            RegionName region,
+            MeterRegistry meters) {
         return new EventSender(subscriptions, new EventRecordWriter(region), targets, publishers, meters);
     }
 

@@ -40,16 +40,16 @@ public final class EventRecordWriter {
                 .put("eventName", name);
         Author author = event.author();
         entry.putObject("userIdentity")
-                .put(
-                        "principalId",
-                        author == null ? "" : author.name()).put("accountId", author == null ? "" : author.accountId());
+                .put("principalId", author == null ? "" : author.name())
+                .put("accountId", author == null ? "" : author.accountId());
         ObjectNode s3 = entry.putObject("s3");
         s3.put("s3SchemaVersion", "1.0").put("configurationId", configurationId);
         s3.putObject("bucket").put("name", bucket).put("arn", "arn:aws:s3:::" + bucket);
         ObjectNode object = s3.putObject("object");
         object.put("key", URLEncoder.encode(event.key().value(), StandardCharsets.UTF_8));
         if (event.type() != FeedEvent.Type.DELETE && event.type() != FeedEvent.Type.DELETE_MARKER) {
-            object.put("size", event.version().size()).put("eTag", event.version().etag());
+            object.put("size", event.version().size())
+                    .put("eTag", event.version().etag());
         }
         if (!event.version().id().isNull()) {
             object.put("versionId", event.version().id().value());

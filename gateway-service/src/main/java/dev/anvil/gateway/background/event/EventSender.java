@@ -39,13 +39,19 @@ final class EventSender implements BackgroundTask.Work, AutoCloseable {
 
     private volatile boolean closed;
 
-    EventSender(Subscriptions subscriptions, EventRecordWriter records, EventTargets targets, Publishers publishers, MeterRegistry meters) {
+    EventSender(
+            Subscriptions subscriptions,
+            EventRecordWriter records,
+            EventTargets targets,
+            Publishers publishers,
+            MeterRegistry meters) {
         this.subscriptions = subscriptions;
         this.records = records;
         this.targets = targets;
         this.publishers = publishers;
         this.meters = meters;
-        this.consumer = new LeasedQueueConsumer<>("events", CONCURRENCY, _ -> subscriptions.lease(WAIT).stream().toList(), this::drain);
+        this.consumer = new LeasedQueueConsumer<>(
+                "events", CONCURRENCY, _ -> subscriptions.lease(WAIT).stream().toList(), this::drain);
     }
 
     @Override
@@ -77,8 +83,12 @@ final class EventSender implements BackgroundTask.Work, AutoCloseable {
     private EventDelivery.Report deliver(EventDelivery delivery) throws InterruptedException {
         String id = delivery.lease().target();
         Optional<EventTarget> target = targets.find(id);
-        EventDelivery.Report report = new DeliveryAttempt(delivery, (event, rule) -> publish(
-                target.orElseThrow(() -> new IOException("the target is not defined")), message(delivery, event, rule))).run();
+        EventDelivery.Report report = new DeliveryAttempt(
+                        delivery,
+                        (event, rule) -> publish(
+                                target.orElseThrow(() -> new IOException("the target is not defined")),
+                                message(delivery, event, rule)))
+                .run();
         if (report.problem().isEmpty() && delivery.failures() > 0 && failing.remove(id)) {
             LOG.info("A target accepts events again: {}", id);
         } else if (!report.problem().isEmpty() && failing.add(id)) {
@@ -89,7 +99,9 @@ final class EventSender implements BackgroundTask.Work, AutoCloseable {
 
     /** The id includes the target, because several of them may lead to one stream, which would drop repetitions. */
     private Publisher.Message message(EventDelivery delivery, FeedEvent event, NotificationRule rule) {
-        return new Publisher.Message(delivery.lease().target() + "/" + event.cursor(), delivery.bucket() + "/" + event.key().value(),
+        return new Publisher.Message(
+                delivery.lease().target() + "/" + event.cursor(),
+                delivery.bucket() + "/" + event.key().value(),
                 records.write(delivery.bucket(), event, rule.id(), rule.nameOf(event), delivery.sequencerBase()));
     }
 
@@ -106,7 +118,8 @@ final class EventSender implements BackgroundTask.Work, AutoCloseable {
             outcome = "refused";
             throw e;
         } finally {
-            meters.counter("anvil.events.sent", "target", target.id(), "outcome", outcome).increment();
+            meters.counter("anvil.events.sent", "target", target.id(), "outcome", outcome)
+                    .increment();
         }
     }
 

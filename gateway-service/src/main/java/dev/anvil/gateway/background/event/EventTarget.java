@@ -15,26 +15,48 @@ sealed interface EventTarget permits EventSettings.Webhook, EventTarget.Kafka, E
     /** A topic of Kafka. The mechanism is that of SASL, and is used if there is a user. */
     record Kafka(String id, Broker broker, String topic, String mechanism) implements EventTarget {
         static final String PLAIN = "PLAIN";
-        static final StoredSettingSchema<Kafka> TYPE = Broker.schema("kafka", List.of("topic", "mechanism"), setting -> new Kafka(
-                setting.name(), Broker.of(setting), setting.field("topic"),
-                setting.fields().getOrDefault("mechanism", PLAIN).toUpperCase(Locale.ROOT)));
+        static final StoredSettingSchema<Kafka> TYPE = Broker.schema(
+                "kafka",
+                List.of("topic", "mechanism"),
+                setting -> new Kafka(
+                        setting.name(),
+                        Broker.of(setting),
+                        setting.field("topic"),
+                        setting.fields().getOrDefault("mechanism", PLAIN).toUpperCase(Locale.ROOT)));
 
         public Kafka {
-            throwIf(!topic.matches("[A-Za-z0-9._-]{1,249}"), "topic", topic, "give a name of letters, digits, '.', '-' and '_'");
-            throwIf(!Set.of(PLAIN, "SCRAM-SHA-256", "SCRAM-SHA-512").contains(mechanism), "mechanism", mechanism,
+            throwIf(
+                    !topic.matches("[A-Za-z0-9._-]{1,249}"),
+                    "topic",
+                    topic,
+                    "give a name of letters, digits, '.', '-' and '_'");
+            throwIf(
+                    !Set.of(PLAIN, "SCRAM-SHA-256", "SCRAM-SHA-512").contains(mechanism),
+                    "mechanism",
+                    mechanism,
                     "give plain, scram-sha-256 or scram-sha-512");
         }
     }
 
     /** A subject that a stream of NATS JetStream stores. */
     record Nats(String id, Broker broker, String subject, String token) implements EventTarget {
-        static final StoredSettingSchema<Nats> TYPE = Broker.schema("nats", List.of("subject", "token"),
-                setting -> new Nats(setting.name(), Broker.of(setting), setting.field("subject"), setting.field("token")));
+        static final StoredSettingSchema<Nats> TYPE = Broker.schema(
+                "nats",
+                List.of("subject", "token"),
+                setting ->
+                        new Nats(setting.name(), Broker.of(setting), setting.field("subject"), setting.field("token")));
 
         public Nats {
-            throwIf(!subject.matches("(?=.{1,255}$)[\\w-]+(\\.[\\w-]+)*"), "subject", subject,
+            throwIf(
+                    !subject.matches("(?=.{1,255}$)[\\w-]+(\\.[\\w-]+)*"),
+                    "subject",
+                    subject,
                     "give a subject without wildcards, such as anvil.events");
-            throwIf(!token.isEmpty() && !broker.user().isEmpty(), "user", broker.user(), "give either a user or a token");
+            throwIf(
+                    !token.isEmpty() && !broker.user().isEmpty(),
+                    "user",
+                    broker.user(),
+                    "give either a user or a token");
         }
 
         /** Does not contain the token. */
@@ -45,19 +67,30 @@ sealed interface EventTarget permits EventSettings.Webhook, EventTarget.Kafka, E
     }
 
     /** An exchange of AMQP 0-9-1. The one without a name routes to the queue that the routing key names. */
-    record Amqp(String id, Broker broker, String virtualHost, String exchange, String routingKey) implements EventTarget {
+    record Amqp(String id, Broker broker, String virtualHost, String exchange, String routingKey)
+            implements EventTarget {
         private static final String NAME = "[ -~]{0,255}";
         private static final String NAME_ADVICE = "give at most 255 printable ASCII characters";
 
-        static final StoredSettingSchema<Amqp> TYPE = Broker.schema("amqp", List.of("exchange", "routing-key", "vhost"), setting -> new Amqp(
-                setting.name(), Broker.of(setting), setting.fields().getOrDefault("vhost", "/"),
-                setting.field("exchange"), setting.field("routing-key")));
+        static final StoredSettingSchema<Amqp> TYPE = Broker.schema(
+                "amqp",
+                List.of("exchange", "routing-key", "vhost"),
+                setting -> new Amqp(
+                        setting.name(),
+                        Broker.of(setting),
+                        setting.fields().getOrDefault("vhost", "/"),
+                        setting.field("exchange"),
+                        setting.field("routing-key")));
 
         public Amqp {
             throwIf(!virtualHost.matches(NAME), "vhost", virtualHost, NAME_ADVICE);
             throwIf(!exchange.matches(NAME), "exchange", exchange, NAME_ADVICE);
             throwIf(!routingKey.matches(NAME), "routing-key", routingKey, NAME_ADVICE);
-            throwIf(exchange.isEmpty() && routingKey.isEmpty(), "routing-key", routingKey, "give the name of a queue, or an exchange");
+            throwIf(
+                    exchange.isEmpty() && routingKey.isEmpty(),
+                    "routing-key",
+                    routingKey,
+                    "give the name of a queue, or an exchange");
         }
     }
 }

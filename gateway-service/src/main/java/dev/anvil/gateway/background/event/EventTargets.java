@@ -23,8 +23,12 @@ public final class EventTargets {
     private final List<Supplier<? extends List<? extends EventTarget>>> sources;
 
     public EventTargets(List<Webhook> ofVariables, StoredSettingCache settings) {
-        this.sources = List.of(() -> ofVariables, settings.of(WEBHOOK_TYPE), settings.of(EventTarget.Kafka.TYPE),
-                settings.of(EventTarget.Nats.TYPE), settings.of(EventTarget.Amqp.TYPE));
+        this.sources = List.of(
+                () -> ofVariables,
+                settings.of(WEBHOOK_TYPE),
+                settings.of(EventTarget.Kafka.TYPE),
+                settings.of(EventTarget.Nats.TYPE),
+                settings.of(EventTarget.Amqp.TYPE));
     }
 
     List<EventTarget> all() {

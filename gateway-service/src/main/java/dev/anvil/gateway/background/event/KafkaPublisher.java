@@ -48,7 +48,8 @@ final class KafkaPublisher implements Publisher {
         Broker broker = target.broker();
         int timeout = (int) TIMEOUT.toMillis();
         Map<String, Object> options = new HashMap<>();
-        options.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG,
+        options.put(
+                ProducerConfig.BOOTSTRAP_SERVERS_CONFIG,
                 findServer(broker, addresses, authorities).toString());
         options.put(ProducerConfig.CLIENT_ID_CONFIG, "anvil-" + target.id().replace('/', '-'));
         options.put(ProducerConfig.ACKS_CONFIG, "all");
@@ -66,10 +67,14 @@ final class KafkaPublisher implements Publisher {
         }
         if (!broker.user().isEmpty()) {
             protocol = "SASL_" + protocol;
-            Class<?> login = target.mechanism().equals(EventTarget.Kafka.PLAIN) ? PlainLoginModule.class : ScramLoginModule.class;
+            Class<?> login = target.mechanism().equals(EventTarget.Kafka.PLAIN)
+                    ? PlainLoginModule.class
+                    : ScramLoginModule.class;
             options.put(SaslConfigs.SASL_MECHANISM, target.mechanism());
-            options.put(SaslConfigs.SASL_JAAS_CONFIG,
-                    "%s required username=%s password=%s;".formatted(login.getName(), quote(broker.user()), quote(broker.password())));
+            options.put(
+                    SaslConfigs.SASL_JAAS_CONFIG,
+                    "%s required username=%s password=%s;"
+                            .formatted(login.getName(), quote(broker.user()), quote(broker.password())));
         }
         options.put(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG, protocol);
         this.topic = target.topic();
@@ -81,14 +86,20 @@ final class KafkaPublisher implements Publisher {
      * that expects TLS, for the size of a buffer, and exhaust the memory of the process
      * (<a href="https://issues.apache.org/jira/browse/KAFKA-4090">KAFKA-4090</a>).
      */
-    private static HostPort findServer(Broker broker, LocalAddressFilter addresses, TrustedAuthorities authorities) throws IOException {
+    private static HostPort findServer(Broker broker, LocalAddressFilter addresses, TrustedAuthorities authorities)
+            throws IOException {
         List<String> problems = new ArrayList<>();
         for (Broker.Endpoint endpoint : broker.resolve(addresses)) {
             HostPort server = endpoint.server();
             try (Socket plain = new Socket()) {
                 plain.connect(new InetSocketAddress(endpoint.address(), server.port()), PROBE_TIMEOUT_MILLIS);
                 plain.setSoTimeout(PROBE_TIMEOUT_MILLIS);
-                Socket socket = broker.tls() ? authorities.context().getSocketFactory().createSocket(plain, server.host(), server.port(), true) : plain;
+                Socket socket = broker.tls()
+                        ? authorities
+                                .context()
+                                .getSocketFactory()
+                                .createSocket(plain, server.host(), server.port(), true)
+                        : plain;
                 socket.getOutputStream().write(HexFormat.of().parseHex(PROBE));
                 int size = new DataInputStream(socket.getInputStream()).readInt();
                 if (size > 0 && size <= MAX_PROBE_RESPONSE_BYTES) {
@@ -119,7 +130,8 @@ final class KafkaPublisher implements Publisher {
     @Override
     public void publish(Publisher.Message message) throws IOException, InterruptedException {
         try {
-            producer.send(new ProducerRecord<>(topic, message.key(), message.json())).get();
+            producer.send(new ProducerRecord<>(topic, message.key(), message.json()))
+                    .get();
         } catch (ExecutionException e) {
             Throwable cause = e.getCause();
             if (cause instanceof RecordTooLargeException || cause instanceof InvalidRecordException) {

@@ -41,7 +41,10 @@ final class NatsPublisher implements Publisher {
                 .ignoreDiscoveredServers()
                 .noReconnect();
         for (Broker.Endpoint endpoint : broker.resolve(addresses)) {
-            options.server("nats://" + new HostPort(endpoint.address().getHostAddress(), endpoint.server().port()));
+            options.server("nats://"
+                    + new HostPort(
+                            endpoint.address().getHostAddress(),
+                            endpoint.server().port()));
         }
         if (broker.tls()) {
             SSLContext context = SSLContext.getInstance("TLS");
@@ -67,9 +70,19 @@ final class NatsPublisher implements Publisher {
     @Override
     public void publish(Publisher.Message message) throws IOException {
         try {
-            connection.jetStream().publish(subject, message.body(), PublishOptions.builder().messageId(message.id()).streamTimeout(TIMEOUT).build());
+            connection
+                    .jetStream()
+                    .publish(
+                            subject,
+                            message.body(),
+                            PublishOptions.builder()
+                                    .messageId(message.id())
+                                    .streamTimeout(TIMEOUT)
+                                    .build());
         } catch (JetStreamApiException e) {
-            throw e.getApiErrorCode() == MESSAGE_TOO_LARGE ? new Publisher.RefusedException(String.valueOf(e.getMessage())) : new IOException(e);
+            throw e.getApiErrorCode() == MESSAGE_TOO_LARGE
+                    ? new Publisher.RefusedException(String.valueOf(e.getMessage()))
+                    : new IOException(e);
         } catch (IOException e) {
             throw new IOException("no stream has confirmed the message for the subject " + subject, e);
         }

@@ -27,8 +27,8 @@ public record NotificationRule(
     }
 
     /**
-     * Returns {@code TYPE/NAME} for an ARN of MinIO, {@code arn:minio:sqs::NAME:TYPE}. One of AWS ends with the name of a
-     * webhook. {@code targets_of} in the catalogue has the same rule.
+     * Returns {@code TYPE/NAME} for an ARN of MinIO, {@code arn:minio:sqs::NAME:TYPE}. One of AWS ends with the name of
+     * a webhook. {@code targets_of} in the catalogue has the same rule.
      */
     String target() {
         String[] parts = arn.split(":", -1);
@@ -51,6 +51,8 @@ public record NotificationRule(
     }
 
     private static boolean includes(String event, String type) {
-        return event.endsWith("*") && !LOCKS.contains(type) ? type.startsWith(event.substring(0, event.length() - 1)) : type.equals(event);
+        return event.endsWith("*") && !LOCKS.contains(type)
+                ? type.startsWith(event.substring(0, event.length() - 1))
+                : type.equals(event);
     }
 }

@@ -32,7 +32,16 @@ public record NotificationRules(List<NotificationRule> rules) {
             "s3:ObjectCreated:CompleteMultipartUpload",
             "s3:ObjectRemoved:*",
             "s3:ObjectRemoved:Delete",
-            "s3:ObjectRemoved:DeleteMarkerCreated","s3:LifecycleExpiration:*","s3:LifecycleExpiration:Delete","s3:LifecycleExpiration:DeleteMarkerCreated","s3:ObjectTagging:*","s3:ObjectTagging:Put","s3:ObjectTagging:Delete","s3:ObjectAcl:Put","s3:ObjectCreated:PutRetention","s3:ObjectCreated:PutLegalHold");
+            "s3:ObjectRemoved:DeleteMarkerCreated",
+            "s3:LifecycleExpiration:*",
+            "s3:LifecycleExpiration:Delete",
+            "s3:LifecycleExpiration:DeleteMarkerCreated",
+            "s3:ObjectTagging:*",
+            "s3:ObjectTagging:Put",
+            "s3:ObjectTagging:Delete",
+            "s3:ObjectAcl:Put",
+            "s3:ObjectCreated:PutRetention",
+            "s3:ObjectCreated:PutLegalHold");
 
     public NotificationRules {
         rules = List.copyOf(rules);

@@ -16,7 +16,8 @@ import java.util.concurrent.TimeoutException;
 /** Keeps one connection for each target that has received events. */
 final class Publishers implements AutoCloseable {
     /** Platform threads, because a slow look-up of a name would block the carrier of a virtual thread. */
-    private static final Executor THREADS = work -> Thread.ofPlatform().daemon().name("event-target").start(work);
+    private static final Executor THREADS =
+            work -> Thread.ofPlatform().daemon().name("event-target").start(work);
 
     private final LocalAddressFilter addresses;
     private final TrustedAuthorities authorities;

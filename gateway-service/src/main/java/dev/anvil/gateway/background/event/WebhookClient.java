@@ -19,7 +19,10 @@ import org.apache.hc.core5.net.URIAuthority;
 final class WebhookClient implements AutoCloseable {
     /** These statuses concern the request. Others, such as 401 and 404, would be the answer to every event. */
     private static final Set<Integer> REFUSALS = Set.of(
-            HttpStatus.SC_BAD_REQUEST, HttpStatus.SC_CONFLICT, HttpStatus.SC_REQUEST_TOO_LONG, HttpStatus.SC_UNPROCESSABLE_CONTENT);
+            HttpStatus.SC_BAD_REQUEST,
+            HttpStatus.SC_CONFLICT,
+            HttpStatus.SC_REQUEST_TOO_LONG,
+            HttpStatus.SC_UNPROCESSABLE_CONTENT);
 
     private static final ContentType JSON = ContentType.create("application/json");
 

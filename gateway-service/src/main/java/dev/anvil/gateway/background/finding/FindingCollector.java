@@ -230,8 +230,8 @@ public final class FindingCollector {
                         + " were deleted or overwritten",
                 "That is unusual for this bucket of the tenant " + deletion.tenant()
                         + (author == null ? "" : ", and was done by " + author.name())
- + ". To undo it, run `anvil undo " + deletion.bucket()
- + (author == null ? "" : " --by " + author.id()) + " --since " + deletion.undoAt()
+                        + ". To undo it, run `anvil undo " + deletion.bucket()
+                        + (author == null ? "" : " --by " + author.id()) + " --since " + deletion.undoAt()
                         + " --keep-new`.",
                 "/buckets/" + deletion.bucket());
     }

@@ -78,6 +78,11 @@ public final class ObjectDelete {
         boolean bypass = deletion.bypassGovernance()
                 && requester.allows(ObjectPermissions.BYPASS_GOVERNANCE, bucket, deletion.key());
         return new DeletionRequest(
-                deletion.key(), deletion.version(), deletion.preconditions(), bypass, deletion.original(), requester.author());
+                deletion.key(),
+                deletion.version(),
+                deletion.preconditions(),
+                bypass,
+                deletion.original(),
+                requester.author());
     }
 }

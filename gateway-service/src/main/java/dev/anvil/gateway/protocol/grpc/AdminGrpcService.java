@@ -1,7 +1,5 @@
 package dev.anvil.gateway.protocol.grpc;
 
-import static dev.anvil.metadata.rpc.UnaryCalls.respond;
-
 import dev.anvil.admin.v1.AddDriveRequest;
 import dev.anvil.admin.v1.AddDriveResponse;
 import dev.anvil.admin.v1.AdminServiceGrpc;
@@ -614,7 +612,8 @@ final class AdminGrpcService extends AdminServiceGrpc.AdminServiceImplBase {
     }
 
     @Override
-    public void listRefusedEvents(ListRefusedEventsRequest request, StreamObserver<ListRefusedEventsResponse> observer) {
+    public void listRefusedEvents(
+            ListRefusedEventsRequest request, StreamObserver<ListRefusedEventsResponse> observer) {
         view(observer, () -> backends.subscriptions().listRefusedEvents(request));
     }
 

@@ -63,7 +63,9 @@ final class SettingAdministration {
                 .map(setting::getFieldsOrThrow)
                 .forEach(addresses::requirePermitted);
         if (setting.containsFields(SERVERS)) {
-            Stream.of(setting.getFieldsOrThrow(SERVERS).split(",", -1)).map(String::strip).forEach(addresses::requirePermitted);
+            Stream.of(setting.getFieldsOrThrow(SERVERS).split(",", -1))
+                    .map(String::strip)
+                    .forEach(addresses::requirePermitted);
         }
         Setting result = backends.settings()
                 .putSetting(PutSettingRequest.newBuilder()

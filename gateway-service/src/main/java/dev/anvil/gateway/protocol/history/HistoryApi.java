@@ -260,7 +260,9 @@ final class HistoryApi {
             require(caller, HistoryPermission.of(OBJECT_DELETE, selection.in(bucket)));
         }
         ChangeOptions options = options(caller, request.getOptions(), bucket);
-        return forward(caller, stub -> stub.undo(request.toBuilder().setOptions(options).build()));
+        return forward(
+                caller,
+                stub -> stub.undo(request.toBuilder().setOptions(options).build()));
     }
 
     private ListBurstsResponse listBursts(ApiCaller caller, ListBurstsRequest request) {
@@ -351,7 +353,9 @@ final class HistoryApi {
         require(caller, HistoryPermission.of(BUCKET_PURGE, new Resource.OfBucket(bucket)));
         require(caller, HistoryPermission.toDestroy(new Selection(request.getKey(), true).in(bucket)));
         String author = caller.user().author().id();
-        return forward(caller, stub -> stub.purgeObject(request.toBuilder().setAuthor(author).build()));
+        return forward(
+                caller,
+                stub -> stub.purgeObject(request.toBuilder().setAuthor(author).build()));
     }
 
     private Snapshot createSnapshot(ApiCaller caller, CreateSnapshotRequest request) {
@@ -563,7 +567,8 @@ final class HistoryApi {
     /** Adds what the settings of the target demand of new objects, because only gateways interpret these settings. */
     private ChangeOptions options(ApiCaller caller, ChangeOptions requested, Bucket target) {
         requireOnlyOptionsOfClients(requested);
-        ChangeOptions.Builder options = requested.toBuilder().setAuthor(caller.user().author().id());
+        ChangeOptions.Builder options =
+                requested.toBuilder().setAuthor(caller.user().author().id());
         if (requested.getKeepEncryption()) {
             // Such a caller could also remove the setting for the time of the change.
             require(caller, HistoryPermission.of(SET_ENCRYPTION, new Resource.OfBucket(target)));

@@ -58,7 +58,9 @@ class EventSenderIT {
 
     EventSenderIT() throws IOException {
         server.createContext("/", exchange -> {
-            JsonNode event = JsonMapper.shared().readTree(exchange.getRequestBody().readAllBytes()).at("/Records/0");
+            JsonNode event = JsonMapper.shared()
+                    .readTree(exchange.getRequestBody().readAllBytes())
+                    .at("/Records/0");
             received.add(event);
             tokens.add(String.valueOf(exchange.getRequestHeaders().getFirst("Authorization")));
             exchange.sendResponseHeaders(statusByKey.getOrDefault(key(event), 204), -1);
@@ -74,22 +76,34 @@ class EventSenderIT {
 
     @Test
     void aWebhookGetsOneRequestWithItsTokenEvenIfSeveralRulesMatch() throws Exception {
-        List<FeedEvent> events = List.of(event(1, "a", FeedEvent.Type.PUT, Cause.REQUEST), event(2, "a", FeedEvent.Type.DELETE, Cause.REQUEST));
+        List<FeedEvent> events = List.of(
+                event(1, "a", FeedEvent.Type.PUT, Cause.REQUEST), event(2, "a", FeedEvent.Type.DELETE, Cause.REQUEST));
 
-        assertThat(send("first", 0, RULE + RULE + rule("second", "ObjectRemoved"), events).settled()).containsExactly(new Settled(1, ""), new Settled(2, ""));
+        assertThat(send("first", 0, RULE + RULE + rule("second", "ObjectRemoved"), events)
+                        .settled())
+                .containsExactly(new Settled(1, ""), new Settled(2, ""));
 
         assertThat(tokens).containsExactly("Bearer token");
-        assertThat(received).singleElement().asString().contains("\"principalId\":\"ada\"", "\"sequencer\":\"0000000000000101\"");
+        assertThat(received)
+                .singleElement()
+                .asString()
+                .contains("\"principalId\":\"ada\"", "\"sequencer\":\"0000000000000101\"");
     }
 
     @Test
     void theEventsOfAKeyArriveInOrder() throws Exception {
-        String[] keys = IntStream.range(0, 30).mapToObj(number -> "key" + number % 5).toArray(String[]::new);
+        String[] keys =
+                IntStream.range(0, 30).mapToObj(number -> "key" + number % 5).toArray(String[]::new);
 
         assertThat(send("first", 0, RULE, puts(keys)).problem()).isEmpty();
 
-        assertThat(received.stream().collect(Collectors.groupingBy(EventSenderIT::key)).values()).hasSize(5)
-                .allSatisfy(events -> assertThat(events).map(event -> event.at("/s3/object/sequencer").asString()).isSorted());
+        assertThat(received.stream()
+                        .collect(Collectors.groupingBy(EventSenderIT::key))
+                        .values())
+                .hasSize(5)
+                .allSatisfy(events -> assertThat(events)
+                        .map(event -> event.at("/s3/object/sequencer").asString())
+                        .isSorted());
     }
 
     @ParameterizedTest
@@ -106,7 +120,8 @@ class EventSenderIT {
     void aRefusedEventIsSetAside() throws Exception {
         statusByKey.put("a", 422);
 
-        assertThat(send("first", 0, RULE, puts("a", "b")).settled()).containsExactly(new Settled(1, "the webhook answered with status 422"), new Settled(2, ""));
+        assertThat(send("first", 0, RULE, puts("a", "b")).settled())
+                .containsExactly(new Settled(1, "the webhook answered with status 422"), new Settled(2, ""));
     }
 
     @Test
@@ -114,7 +129,8 @@ class EventSenderIT {
         statusByKey.put("a", 500);
 
         assertThat(send("first", 1, RULE, puts("a", "b")).settled()).isEmpty();
-        assertThat(send("first", DeliveryAttempt.FAILURES_BEFORE_REFUSAL - 1, RULE, puts("a", "b")).settled())
+        assertThat(send("first", DeliveryAttempt.FAILURES_BEFORE_REFUSAL - 1, RULE, puts("a", "b"))
+                        .settled())
                 .containsExactly(new Settled(1, "the webhook answered with status 500"), new Settled(2, ""));
     }
 
@@ -136,11 +152,13 @@ class EventSenderIT {
 
     @Test
     void aStoredWebhookOnThisMachineGetsEventsOnlyIfItsHostIsAllowed() throws Exception {
-        assertThat(send("stored", 0, rule("stored", "ObjectCreated"), puts("a")).settled()).isEmpty();
+        assertThat(send("stored", 0, rule("stored", "ObjectCreated"), puts("a")).settled())
+                .isEmpty();
         assertThat(received).isEmpty();
 
         allowedHosts.add("127.0.0.1");
-        assertThat(send("stored", 1, rule("stored", "ObjectCreated"), puts("a")).settled()).hasSize(1);
+        assertThat(send("stored", 1, rule("stored", "ObjectCreated"), puts("a")).settled())
+                .hasSize(1);
     }
 
     private static String key(JsonNode event) {
@@ -148,27 +166,52 @@ class EventSenderIT {
     }
 
     private static String rule(String webhook, String family) {
-        return "<QueueConfiguration><Queue>arn:minio:sqs::" + webhook + ":webhook</Queue><Event>s3:" + family + ":*</Event></QueueConfiguration>";
+        return "<QueueConfiguration><Queue>arn:minio:sqs::" + webhook + ":webhook</Queue><Event>s3:" + family
+                + ":*</Event></QueueConfiguration>";
     }
 
     private static List<FeedEvent> puts(String... keys) {
-        return IntStream.range(0, keys.length).mapToObj(index -> event(index + 1, keys[index], FeedEvent.Type.PUT, Cause.REQUEST)).toList();
+        return IntStream.range(0, keys.length)
+                .mapToObj(index -> event(index + 1, keys[index], FeedEvent.Type.PUT, Cause.REQUEST))
+                .toList();
     }
 
     private static FeedEvent event(int position, String key, FeedEvent.Type type, Cause cause) {
-        return new FeedEvent(new FeedCursor(position, 0), type, cause, new ObjectKey(key), new FeedEvent.Version(VersionId.NULL, 3, "tag"), null,
-                Instant.EPOCH, new Author("1", "ada", "KEY"));
+        return new FeedEvent(
+                new FeedCursor(position, 0),
+                type,
+                cause,
+                new ObjectKey(key),
+                new FeedEvent.Version(VersionId.NULL, 3, "tag"),
+                null,
+                Instant.EPOCH,
+                new Author("1", "ada", "KEY"));
     }
 
     private Report send(String webhook, int failures, String rules, List<FeedEvent> events) throws Exception {
-        OneDelivery catalogue = new OneDelivery(new EventDelivery(new EventDelivery.Lease(BucketId.create(), "webhook/" + webhook, new UUID(0, 1)),
-                "photos", "<NotificationConfiguration>" + rules + "</NotificationConfiguration>", 0x100, failures, events), new CompletableFuture<>());
+        OneDelivery catalogue = new OneDelivery(
+                new EventDelivery(
+                        new EventDelivery.Lease(BucketId.create(), "webhook/" + webhook, new UUID(0, 1)),
+                        "photos",
+                        "<NotificationConfiguration>" + rules + "</NotificationConfiguration>",
+                        0x100,
+                        failures,
+                        events),
+                new CompletableFuture<>());
         String url = "http://127.0.0.1:" + server.getAddress().getPort();
         EventSettings settings = new EventSettings(List.of(new EventSettings.Webhook("first", url, "token")), "");
-        StoredSetting stored = new StoredSetting("webhook/stored", Map.of("url", url.replace("//", "//user:password@")));
-        EventTargets targets = new EventTargets(settings.webhooks(), new StoredSettingCache(() -> List.of(stored), () -> 0));
-        try (Publishers publishers = new Publishers(settings, LocalAddressFilter.allowing(allowedHosts, SystemDefaultDnsResolver.INSTANCE));
-                EventSender sender = new EventSender(catalogue, new EventRecordWriter(new RegionName("us-east-1")), targets, publishers, new SimpleMeterRegistry())) {
+        StoredSetting stored =
+                new StoredSetting("webhook/stored", Map.of("url", url.replace("//", "//user:password@")));
+        EventTargets targets =
+                new EventTargets(settings.webhooks(), new StoredSettingCache(() -> List.of(stored), () -> 0));
+        try (Publishers publishers = new Publishers(
+                        settings, LocalAddressFilter.allowing(allowedHosts, SystemDefaultDnsResolver.INSTANCE));
+                EventSender sender = new EventSender(
+                        catalogue,
+                        new EventRecordWriter(new RegionName("us-east-1")),
+                        targets,
+                        publishers,
+                        new SimpleMeterRegistry())) {
             sender.run();
             return catalogue.result().get(1, TimeUnit.MINUTES);
         }

@@ -138,13 +138,21 @@ public final class GrpcObjectCatalogue implements ObjectCatalogue {
 
     @Override
     public VersionId changeObjectLock(
-            BucketId bucket, ObjectKey key, @Nullable VersionId version, ObjectLockChange change, @Nullable Author author) {
+            BucketId bucket,
+            ObjectKey key,
+            @Nullable VersionId version,
+            ObjectLockChange change,
+            @Nullable Author author) {
         return update(bucket, key, version, author, request -> ProtectionProtoConverter.put(request, change));
     }
 
     @Override
     public void mergeReplica(
-            BucketId bucket, ObjectVersion stored, ObjectAttributes replica, boolean bypassGovernance, @Nullable Author author) {
+            BucketId bucket,
+            ObjectVersion stored,
+            ObjectAttributes replica,
+            boolean bypassGovernance,
+            @Nullable Author author) {
         var _ = update(
                 bucket,
                 stored.key(),
@@ -167,7 +175,11 @@ public final class GrpcObjectCatalogue implements ObjectCatalogue {
     }
 
     private VersionId update(
-            BucketId bucket, ObjectKey key, @Nullable VersionId version, @Nullable Author author, Consumer<UpdateObjectRequest.Builder> change) {
+            BucketId bucket,
+            ObjectKey key,
+            @Nullable VersionId version,
+            @Nullable Author author,
+            Consumer<UpdateObjectRequest.Builder> change) {
         var request = UpdateObjectRequest.newBuilder()
                 .setBucketId(IdBytesConverter.of(bucket))
                 .setKey(key.value());

@@ -198,7 +198,8 @@ public final class ObjectProtoConverter {
                 message.hasVersionId() ? new VersionId(message.getVersionId()) : null,
                 AttributeProtoConverter.preconditions(message.getPreconditions()),
                 message.getBypassGovernance(),
-                message.hasOriginal() ? original(message.getOriginal()) : null, Author.parse(message.getAuthor()));
+                message.hasOriginal() ? original(message.getOriginal()) : null,
+                Author.parse(message.getAuthor()));
     }
 
     public static DeleteObjectResponse message(DeletionSucceeded deleted) {

@@ -13,7 +13,8 @@ import java.util.UUID;
  * @param sequencerBase is added to the position of an event
  * @param failures the failed attempts to send the first event
  */
-public record EventDelivery(Lease lease, String bucket, String notifications, long sequencerBase, int failures, List<FeedEvent> events) {
+public record EventDelivery(
+        Lease lease, String bucket, String notifications, long sequencerBase, int failures, List<FeedEvent> events) {
     public static final Duration LEASE = Duration.ofMinutes(1);
 
     /** The target is the name of its setting, such as {@code kafka/orders}. */

@@ -20,7 +20,12 @@ public record ObjectSelection(String bucket, String prefix, boolean singleKey) {
 
     /** @param by a filter for authors, or empty for all of them */
     public UndoRequest.Builder undo(String by, String since) {
-        return UndoRequest.newBuilder().setBucket(bucket).setPrefix(prefix).setSingleKey(singleKey).setBy(by).setSince(since);
+        return UndoRequest.newBuilder()
+                .setBucket(bucket)
+                .setPrefix(prefix)
+                .setSingleKey(singleKey)
+                .setBy(by)
+                .setSince(since);
     }
 
     @Override

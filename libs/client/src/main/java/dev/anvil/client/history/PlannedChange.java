@@ -25,7 +25,11 @@ public final class PlannedChange {
         this(server, changedBucket, request, false);
     }
 
-    private PlannedChange(HistoryServiceBlockingStub server, String changedBucket, Function<ChangeOptions, ChangeResponse> request, boolean skipsConflicts) {
+    private PlannedChange(
+            HistoryServiceBlockingStub server,
+            String changedBucket,
+            Function<ChangeOptions, ChangeResponse> request,
+            boolean skipsConflicts) {
         this.server = server;
         this.changedBucket = changedBucket;
         this.request = request;
@@ -63,7 +67,11 @@ public final class PlannedChange {
 
     /** Takes back what one author did. Objects with a conflict stay as they are. */
     public static PlannedChange undo(HistoryServiceBlockingStub server, UndoRequest request) {
-        return new PlannedChange(server, request.getBucket(), options -> server.undo(request.toBuilder().setOptions(options).build()), true);
+        return new PlannedChange(
+                server,
+                request.getBucket(),
+                options -> server.undo(request.toBuilder().setOptions(options).build()),
+                true);
     }
 
     /** With {@code overwrite} the objects of the branch resolve conflicts, which otherwise stop the merge. */
@@ -85,16 +93,19 @@ public final class PlannedChange {
                 server,
                 changedBucket,
                 options -> request.apply(
-                        options.toBuilder().setKeepEncryption(keep).build()), skipsConflicts);
+                        options.toBuilder().setKeepEncryption(keep).build()),
+                skipsConflicts);
     }
 
     /** Returns the differences that the change would make. */
     public DifferencePages dryRun() {
-        return new DifferencePages(token -> request.apply(ChangeOptions.newBuilder()
-                        .setDryRun(true)
-                        .setPageToken(token)
-                        .build())
-                .getDryRun(), skipsConflicts);
+        return new DifferencePages(
+                token -> request.apply(ChangeOptions.newBuilder()
+                                .setDryRun(true)
+                                .setPageToken(token)
+                                .build())
+                        .getDryRun(),
+                skipsConflicts);
     }
 
     /** Starts the change. It continues on the server, whatever happens to the client. */

@@ -3,8 +3,8 @@ package dev.anvil.gateway.protocol.s3.bucket;
 import static dev.anvil.gateway.protocol.s3.S3OperationHandler.onBucket;
 
 import dev.anvil.catalogue.bucket.BucketSetting;
-import dev.anvil.gateway.background.event.NotificationRules;
 import dev.anvil.gateway.background.event.EventTargets;
+import dev.anvil.gateway.background.event.NotificationRules;
 import dev.anvil.gateway.protocol.s3.S3Operation;
 import dev.anvil.gateway.protocol.s3.S3OperationHandler;
 import dev.anvil.gateway.protocol.s3.S3OperationProvider;

@@ -59,7 +59,8 @@ final class ObjectAclOperations implements S3OperationProvider {
                 ? null
                 : AclJsonCodec.encode(acl);
         Author author = request.context().caller().author();
-        VersionId updated = lookup.callForFoundVersion(request, bucket -> objects.putAcl(bucket.id(), found, document, author));
+        VersionId updated =
+                lookup.callForFoundVersion(request, bucket -> objects.putAcl(bucket.id(), found, document, author));
         return S3Response.ok()
                 .header(ObjectResponseHeaders.VERSION_ID, ObjectResponseHeaders.versionId(request.bucket(), updated));
     }

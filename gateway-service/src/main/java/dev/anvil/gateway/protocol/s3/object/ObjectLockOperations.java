@@ -154,7 +154,8 @@ final class ObjectLockOperations implements S3OperationProvider {
         VersionId requested = VersionParameter.of(request.context()).orElse(null);
         Author author = request.context().caller().author();
         VersionId updated = bucketRetry.call(
-                request.bucket(), bucket -> objects.changeObjectLock(bucket.id(), request.key(), requested, change, author));
+                request.bucket(),
+                bucket -> objects.changeObjectLock(bucket.id(), request.key(), requested, change, author));
         return S3Response.ok()
                 .header(ObjectResponseHeaders.VERSION_ID, ObjectResponseHeaders.versionId(request.bucket(), updated));
     }

@@ -75,7 +75,8 @@ final class ObjectTaggingOperations implements S3OperationProvider {
             S3Response response, S3Request.OfObject request, S3Request.OfObject authorized, List<Tag> tags) {
         ObjectVersion found = lookup.find(authorized);
         Author author = request.context().caller().author();
-        VersionId updated = lookup.callForFoundVersion(authorized, bucket -> objects.putTags(bucket.id(), found, tags, author));
+        VersionId updated =
+                lookup.callForFoundVersion(authorized, bucket -> objects.putTags(bucket.id(), found, tags, author));
         return response.header(
                 ObjectResponseHeaders.VERSION_ID, ObjectResponseHeaders.versionId(request.bucket(), updated));
     }
