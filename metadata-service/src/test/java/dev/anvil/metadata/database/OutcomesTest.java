@@ -21,7 +21,8 @@ class OutcomesTest {
             Pattern.compile("(?:outcome := |return |then |else |refuse\\()'([A-Z_]+)'(?! =)");
 
     /** Outcomes that are not refusals. The Java code that calls the function handles them. */
-    private static final Set<String> NO_REFUSALS = Set.of("OK", "BUSY", "LOST", "ADDED", "REPLACED", "DELETED");
+    private static final Set<String> NO_REFUSALS =
+            Set.of("OK", "BUSY", "LOST", "ADDED", "REPLACED", "DELETED", "UNDELETED", "UPDATED", "WRITTEN");
 
     /** The phases of a change, which the pattern finds too. */
     private static final Set<String> PHASES = Set.of("STAGING", "PUBLISHING", "APPLYING", "DISCARDING", "ENDED");
