@@ -13,7 +13,6 @@ import dev.anvil.gateway.backend.setting.StoredSettingSchema;
 import dev.anvil.model.AdminRole;
 import dev.anvil.runtime.failure.RequestArguments;
 import dev.anvil.runtime.failure.ServiceFailure;
-import java.net.URL;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
