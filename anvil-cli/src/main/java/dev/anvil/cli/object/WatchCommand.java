@@ -51,7 +51,10 @@ final class WatchCommand implements Callable<Integer> {
     private static final int WAIT_SECONDS = 50;
 
     private static final Set<Status.Code> TEMPORARY = EnumSet.of(
-            Status.Code.UNAVAILABLE, Status.Code.RESOURCE_EXHAUSTED, Status.Code.DEADLINE_EXCEEDED, Status.Code.CANCELLED);
+            Status.Code.UNAVAILABLE,
+            Status.Code.RESOURCE_EXHAUSTED,
+            Status.Code.DEADLINE_EXCEEDED,
+            Status.Code.CANCELLED);
 
     @Mixin
     private final ConnectionOptions connection = new ConnectionOptions();
@@ -107,7 +110,8 @@ final class WatchCommand implements Callable<Integer> {
     }
 
     private ReadEventsRequest.Builder firstRequest(GatewayConnection server) {
-        ReadEventsRequest.Builder request = ReadEventsRequest.newBuilder().setBucket(objects.bucket()).setPrefix(objects.key());
+        ReadEventsRequest.Builder request =
+                ReadEventsRequest.newBuilder().setBucket(objects.bucket()).setPrefix(objects.key());
         return switch (start.since) {
             case null -> start.cursor == null ? request : request.setCursor(start.cursor);
             case PointInTime.Time(Instant time) -> request.setSince(MessageTimes.message(time));
@@ -116,16 +120,20 @@ final class WatchCommand implements Callable<Integer> {
     }
 
     private String cursorOf(GatewayConnection server, String name) {
-        Snapshot snapshot = server.history()
-                .listSnapshots(ListSnapshotsRequest.newBuilder().setBucket(objects.bucket()).build())
+        Snapshot snapshot = server
+                .history()
+                .listSnapshots(ListSnapshotsRequest.newBuilder()
+                        .setBucket(objects.bucket())
+                        .build())
                 .getSnapshotsList()
                 .stream()
                 .filter(listed -> listed.getName().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new ClientFailure("bucket '" + objects.bucket() + "' has no snapshot '" + name + "'"));
+                .orElseThrow(
+                        () -> new ClientFailure("bucket '" + objects.bucket() + "' has no snapshot '" + name + "'"));
         if (snapshot.getCursor().isEmpty()) {
-            throw new ClientFailure("the change feed was off when the snapshot '" + name
-                    + "' was created: create one with --cursor");
+            throw new ClientFailure(
+                    "the change feed was off when the snapshot '" + name + "' was created: create one with --cursor");
         }
         return snapshot.getCursor();
     }
@@ -150,7 +158,8 @@ final class WatchCommand implements Callable<Integer> {
                         .maxAttempts(noFollow ? 5 : 1_000)
                         .intervalFunction(IntervalFunction.ofExponentialRandomBackoff(
                                 Duration.ofMillis(500), 2, Duration.ofSeconds(10)))
-                        .retryOnException(failure -> TEMPORARY.contains(Status.fromThrowable(failure).getCode()))
+                        .retryOnException(failure ->
+                                TEMPORARY.contains(Status.fromThrowable(failure).getCode()))
                         .build());
         retry.getEventPublisher().onRetry(attempt -> {
             if (attempt.getNumberOfRetryAttempts() == 1) {
@@ -171,12 +180,15 @@ final class WatchCommand implements Callable<Integer> {
     }
 
     private static String line(Event event) {
-        return "%s  %-15s  %10s  %s%s%s".formatted(
-                HumanReadableText.localTime(MessageTimes.instant(event.getTime())),
-                EnumWords.of(event.getType()),
-                event.getVersion().getEtag().isEmpty() ? "" : new HumanReadableBytes(event.getVersion().getSize()),
-                event.getKey(),
-                event.hasAuthor() ? "  by " + event.getAuthor().getName() : "",
-                event.getCause() == Event.Cause.REQUEST ? "" : " (" + EnumWords.of(event.getCause()) + ")");
+        return "%s  %-15s  %10s  %s%s%s"
+                .formatted(
+                        HumanReadableText.localTime(MessageTimes.instant(event.getTime())),
+                        EnumWords.of(event.getType()),
+                        event.getVersion().getEtag().isEmpty()
+                                ? ""
+                                : new HumanReadableBytes(event.getVersion().getSize()),
+                        event.getKey(),
+                        event.hasAuthor() ? "  by " + event.getAuthor().getName() : "",
+                        event.getCause() == Event.Cause.REQUEST ? "" : " (" + EnumWords.of(event.getCause()) + ")");
     }
 }

@@ -28,7 +28,9 @@ public final class CommandOutputMixin {
         out.flush();
     }
 
-    /** Prints one of many results in one line. Returns false if the output is closed, such as a pipe to {@code head}. */
+    /**
+     * Prints one of many results in one line. Returns false if the output is closed, such as a pipe to {@code head}.
+     */
     public boolean showLine(Object result, Supplier<String> text) {
         PrintWriter out = commandLine().getOut();
         out.println(json ? Json.inOneLine(result) : HumanReadableText.escaped(text.get()));

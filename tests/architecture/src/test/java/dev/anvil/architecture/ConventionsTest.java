@@ -236,7 +236,10 @@ class ConventionsTest {
         assertThat(streaming)
                 .as("classes that call S3Response.stream; use xml, text or document for data that is in memory")
                 .containsExactlyInAnyOrder(
-                        "ListenOperation", "ObjectReadOperations", "SelectObjectContentOperation", "ForwardedResponseConverter");
+                        "ListenOperation",
+                        "ObjectReadOperations",
+                        "SelectObjectContentOperation",
+                        "ForwardedResponseConverter");
     }
 
     @Test

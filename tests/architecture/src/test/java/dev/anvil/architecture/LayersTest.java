@@ -28,7 +28,11 @@ class LayersTest {
     private static final DescribedPredicate<JavaClass> PUBLIC_CONTRACTS =
             JavaClass.Predicates.resideInAnyPackage("dev.anvil.api.v1", "dev.anvil.admin.v1");
     private static final String[] WITH_GRPC = {
-        "..rpc..", "..peer..", "dev.anvil.gateway.protocol.grpc..", "dev.anvil.gateway.protocol.history..", "dev.anvil.gateway.protocol.feed.."
+        "..rpc..",
+        "..peer..",
+        "dev.anvil.gateway.protocol.grpc..",
+        "dev.anvil.gateway.protocol.history..",
+        "dev.anvil.gateway.protocol.feed.."
     };
     private static final String[] FRAMEWORKS = {
         "org.springframework..",

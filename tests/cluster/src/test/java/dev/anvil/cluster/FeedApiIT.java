@@ -1,7 +1,6 @@
 package dev.anvil.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.anvil.api.v1.Event;
@@ -54,12 +53,15 @@ class FeedApiIT {
     @Test
     void commandsOfTheDocumentWork() {
         s3.createBucket(create -> create.bucket("scans"));
-        try (ChildProcess watch = shell("").start(List.of("bash", "-c", "exec " + document.command("anvil bucket watch scans")))) {
+        try (ChildProcess watch =
+                shell("").start(List.of("bash", "-c", "exec " + document.command("anvil bucket watch scans")))) {
             watch.awaitOutput("Watching");
             put("scans", "2026/contract.pdf");
             put("scans", "red\033[31m");
             watch.awaitOutput("[31m");
-            assertThat(watch.output()).containsPattern("put +4 B  2026/contract.pdf  by \\w+").doesNotContain("\033");
+            assertThat(watch.output())
+                    .containsPattern("put +4 B  2026/contract.pdf  by \\w+")
+                    .doesNotContain("\033");
         }
         assertThat(run("anvil bucket watch scans/2026/ --since '2h ago' --no-follow --json"))
                 .contains("The feed begins at", "\"key\":\"2026/contract.pdf\"")
@@ -68,13 +70,17 @@ class FeedApiIT {
         run("anvil snapshot create scans indexed --cursor");
         s3.deleteObject(delete -> delete.bucket("scans").key("2026/contract.pdf"));
         assertThat(run("anvil ls --recursive scans--at-indexed")).contains("contract.pdf");
-        JsonNode deletion = JsonMapper.shared().readTree(run("anvil bucket watch scans --since indexed --no-follow --json"));
+        JsonNode deletion =
+                JsonMapper.shared().readTree(run("anvil bucket watch scans --since indexed --no-follow --json"));
         assertThat(deletion.path("type").asString()).isEqualTo("delete");
         assertThat(deletion.hasNonNull("current")).isFalse();
-        assertThat(deletion.at("/author/accessKeyId").asString()).isEqualTo(up.keys().id());
+        assertThat(deletion.at("/author/accessKeyId").asString())
+                .isEqualTo(up.keys().id());
 
         put("scans", "letter.pdf");
-        assertThat(shell(deletion.path("cursor").asString()).run("bash", "-c", document.script("curl")).output())
+        assertThat(shell(deletion.path("cursor").asString())
+                        .run("bash", "-c", document.script("curl"))
+                        .output())
                 .contains("letter.pdf", "\"PUT\"", "completeSince")
                 .doesNotContain("contract.pdf");
     }
@@ -83,8 +89,10 @@ class FeedApiIT {
     void listingReturnsTheNewestEventsAndLeavesTheFeedOff() throws IOException {
         s3.createBucket(create -> create.bucket("feed-newest"));
         URI api = up.apiEndpoint();
-        try (var server = new GatewayConnection(api.getHost(), api.getPort(), false, up.keys().id(), up.keys().secret())) {
-            var request = ListEventsRequest.newBuilder().setBucket("feed-newest").setLimit(2);
+        try (var server = new GatewayConnection(
+                api.getHost(), api.getPort(), false, up.keys().id(), up.keys().secret())) {
+            var request =
+                    ListEventsRequest.newBuilder().setBucket("feed-newest").setLimit(2);
             assertThat(server.feed().listEvents(request.build()).getCursor()).isEmpty();
             put("feed-newest", "unrecorded");
             assertThat(read("feed-newest", "wait=1").json().get("events")).isEmpty();
@@ -114,7 +122,9 @@ class FeedApiIT {
         assertRefused("limit=-1", "from 0 to 1000");
         assertRefused("limit=many", "whole number");
         assertRefused("prefix=%00", "U+0000");
-        assertThat(http.send("GET", "feed-errors", "", "events=created", new byte[0]).status()).isEqualTo(400);
+        assertThat(http.send("GET", "feed-errors", "", "events=created", new byte[0])
+                        .status())
+                .isEqualTo(400);
         assertThat(read("feed-errors--at-daily", "wait=0").status()).isEqualTo(405);
     }
 
@@ -144,7 +154,10 @@ class FeedApiIT {
     }
 
     private String run(String command) {
-        return shell("").run("bash", "-c", document.command(command)).succeeded().output();
+        return shell("")
+                .run("bash", "-c", document.command(command))
+                .succeeded()
+                .output();
     }
 
     private Tool shell(String cursor) {

@@ -26,7 +26,8 @@ record IdleWatchers(Target target) implements Attack {
     @Override
     public void round(SplittableRandom random, Deadline deadline) throws IOException, InterruptedException {
         Thread calls = Thread.startVirtualThread(() -> call(deadline));
-        new HeldConnections(List.of(target.s3(), target.api()), Many.CONNECTIONS, this::request, "").round(random, deadline);
+        new HeldConnections(List.of(target.s3(), target.api()), Many.CONNECTIONS, this::request, "")
+                .round(random, deadline);
         calls.join();
     }
 
@@ -42,7 +43,9 @@ record IdleWatchers(Target target) implements Attack {
             if (connections.size() < CONNECTIONS) {
                 connections.add(target.connect());
                 for (int i = 0; i < CALLS; i++) {
-                    calls.add(watch(connections.getLast(), ReadEventsRequest.newBuilder().setBucket(Target.PUBLIC_BUCKET)));
+                    calls.add(watch(
+                            connections.getLast(),
+                            ReadEventsRequest.newBuilder().setBucket(Target.PUBLIC_BUCKET)));
                 }
             }
             deadline.pause(STEP);

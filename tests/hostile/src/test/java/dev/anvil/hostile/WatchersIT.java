@@ -53,10 +53,24 @@ class WatchersIT {
         try (S3Client s3 = up.client();
                 GatewayConnection server = connect(up, new Suite.Keys(user.keyId(), user.secret()))) {
             s3.createBucket(create -> create.bucket(name));
-            up.anvil("user", "create", name, "--access-key", name, "--secret-key", user.secret(), "--read", name + "/own/").succeeded();
+            up.anvil(
+                            "user",
+                            "create",
+                            name,
+                            "--access-key",
+                            name,
+                            "--secret-key",
+                            user.secret(),
+                            "--read",
+                            name + "/own/")
+                    .succeeded();
             var request = ReadEventsRequest.newBuilder().setBucket(name);
-            assertThatThrownBy(() -> server.feed().readEvents(request.build())).hasMessageContaining("PERMISSION_DENIED");
-            assertThatThrownBy(() -> server.feed().listEvents(ListEventsRequest.newBuilder().setBucket(name).build()))
+            assertThatThrownBy(() -> server.feed().readEvents(request.build()))
+                    .hasMessageContaining("PERMISSION_DENIED");
+            assertThatThrownBy(() -> server.feed()
+                            .listEvents(ListEventsRequest.newBuilder()
+                                    .setBucket(name)
+                                    .build()))
                     .hasMessageContaining("PERMISSION_DENIED");
             assertThat(status(user, name, "anvil-events")).isEqualTo(403);
             assertThat(status(user, name, LISTEN)).isEqualTo(403);
@@ -93,7 +107,9 @@ class WatchersIT {
             awaitWatchers(up, 0);
             List<Future<EventPage>> calls = new ArrayList<>();
             for (int i = 0; i < Many.REQUESTS; i++) {
-                calls.add(IdleWatchers.watch(server, ReadEventsRequest.newBuilder().setBucket("watched").setPrefix("none/")));
+                calls.add(IdleWatchers.watch(
+                        server,
+                        ReadEventsRequest.newBuilder().setBucket("watched").setPrefix("none/")));
             }
             try (RawConnection poll = get(user, "watched", "anvil-events&wait=60")) {
                 awaitWatchers(up, Many.REQUESTS + 1);
@@ -112,13 +128,15 @@ class WatchersIT {
     @TimingSensitive("all watchers must have started before the first one has waited for a minute")
     void tenThousandWatchersFitIntoTheirAccountAndGetTheEvent(@TempDir Path folder) throws Exception {
         List<GatewayConnection> connections = new ArrayList<>();
-        try (Instance up = Instance.up(folder.resolve("data"), Map.of("ANVIL_JAVA_OPTS", "-XX:MarkSweepDeadRatio=0 -Xmx3g"));
+        try (Instance up = Instance.up(
+                        folder.resolve("data"), Map.of("ANVIL_JAVA_OPTS", "-XX:MarkSweepDeadRatio=0 -Xmx3g"));
                 S3Client s3 = up.client()) {
             s3.createBucket(create -> create.bucket("watched"));
             put(s3, "watched", "old");
             connections.add(connect(up, up.keys()));
             var request = ReadEventsRequest.newBuilder().setBucket("watched");
-            request.setCursor(connections.getLast().feed().readEvents(request.build()).getCursor());
+            request.setCursor(
+                    connections.getLast().feed().readEvents(request.build()).getCursor());
             ProcessHandle process = up.process().process().toHandle();
             long before = Footprint.heapMiB(process);
 
@@ -146,7 +164,8 @@ class WatchersIT {
     }
 
     private static GatewayConnection connect(Instance up, Suite.Keys keys) {
-        return new GatewayConnection(up.apiEndpoint().getHost(), up.apiEndpoint().getPort(), false, keys.id(), keys.secret());
+        return new GatewayConnection(
+                up.apiEndpoint().getHost(), up.apiEndpoint().getPort(), false, keys.id(), keys.secret());
     }
 
     private static void put(S3Client s3, String bucket, String key) {
@@ -168,11 +187,14 @@ class WatchersIT {
     }
 
     private static void awaitWatchers(Instance up, long count) {
-        await().untilAsserted(() -> assertThat(metric(up, "anvil_feed_watchers")).isEqualTo(count));
+        await().untilAsserted(
+                        () -> assertThat(metric(up, "anvil_feed_watchers")).isEqualTo(count));
     }
 
     private static long metric(Instance up, String beginning) throws IOException {
-        try (InputStream in = URI.create(up.value("ANVIL_MANAGEMENT") + "/actuator/prometheus").toURL().openStream()) {
+        try (InputStream in = URI.create(up.value("ANVIL_MANAGEMENT") + "/actuator/prometheus")
+                .toURL()
+                .openStream()) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
                     .filter(line -> line.startsWith(beginning))

@@ -25,15 +25,21 @@ final class FeedGrpcService extends FeedServiceImplBase {
     public void readEvents(ReadEventsRequest request, StreamObserver<EventPage> observer) {
         respond(observer, () -> {
             // A waiting call would keep them, and they need many times their size when they are parsed.
-            if (!request.getUnknownFields().asMap().isEmpty() || !request.getSince().getUnknownFields().asMap().isEmpty()) {
+            if (!request.getUnknownFields().asMap().isEmpty()
+                    || !request.getSince().getUnknownFields().asMap().isEmpty()) {
                 throw RefusalReason.INVALID_ARGUMENT.failure("the request has fields that this release does not know");
             }
-            return EventMessages.of(feeds.read(ApiCaller::authenticateAgain, GrpcAdmissionInterceptor.suspension(), request));
+            return EventMessages.of(
+                    feeds.read(ApiCaller::authenticateAgain, GrpcAdmissionInterceptor.suspension(), request));
         });
     }
 
     @Override
     public void listEvents(ListEventsRequest request, StreamObserver<EventPage> observer) {
-        respond(observer, () -> feeds.list(ApiCaller.current(), request).map(EventMessages::of).orElse(EventPage.getDefaultInstance()));
+        respond(
+                observer,
+                () -> feeds.list(ApiCaller.current(), request)
+                        .map(EventMessages::of)
+                        .orElse(EventPage.getDefaultInstance()));
     }
 }

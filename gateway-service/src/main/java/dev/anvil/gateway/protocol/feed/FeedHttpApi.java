@@ -33,7 +33,8 @@ import org.springframework.stereotype.Component;
 /** Serves the {@link FeedApi} on the port of S3: {@code GET /BUCKET?anvil-events} returns JSON. */
 @Component
 final class FeedHttpApi implements S3OperationProvider {
-    private static final List<String> PARAMETERS = List.of("anvil-events", "cursor", "since", "prefix", "limit", "wait");
+    private static final List<String> PARAMETERS =
+            List.of("anvil-events", "cursor", "since", "prefix", "limit", "wait");
 
     private final FeedApi feeds;
     private final AccessKeyResolver keys;
@@ -68,7 +69,8 @@ final class FeedHttpApi implements S3OperationProvider {
     /** Reads with the caller, the bucket and the prefix of an HTTP request. */
     FeedPage read(S3Request.OfBucket request, ReadEventsRequest.Builder options) {
         S3RequestContext context = request.context();
-        options.setBucket(request.bucket().name().value()).setPrefix(context.parameter("prefix").orElse(""));
+        options.setBucket(request.bucket().name().value())
+                .setPrefix(context.parameter("prefix").orElse(""));
         try {
             return feeds.read(() -> authenticateAgain(context), context.suspension(), options.build());
         } catch (ServiceFailure e) {
@@ -80,7 +82,8 @@ final class FeedHttpApi implements S3OperationProvider {
     private ApiCaller authenticateAgain(S3RequestContext context) {
         Caller.User user = keys.findAgain(context.user(), context.headers().get("x-amz-security-token"));
         ConditionContext conditionKeys = new GrpcCallConditionKeys(
-                new ConnectionConditionKeys(context.origin().clientAddress(), context.origin().scheme(), clock.instant()),
+                new ConnectionConditionKeys(
+                        context.origin().clientAddress(), context.origin().scheme(), clock.instant()),
                 context.headers().all("user-agent"));
         return ApiCaller.ofSession(user, user.accessKeyId(), List.of(), keys, conditionKeys);
     }
@@ -91,7 +94,8 @@ final class FeedHttpApi implements S3OperationProvider {
             String name = parameter.name();
             if (!PARAMETERS.contains(name) || context.parameters().values(name).size() > 1) {
                 throw invalidArgument(
-                        "The parameter is unknown or repeated. Please use " + String.join(", ", PARAMETERS) + ".", name);
+                        "The parameter is unknown or repeated. Please use " + String.join(", ", PARAMETERS) + ".",
+                        name);
             }
         }
         if (context.parameters().contains("cursor") && context.parameters().contains("since")) {

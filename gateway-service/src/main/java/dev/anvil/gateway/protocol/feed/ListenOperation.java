@@ -118,7 +118,8 @@ final class ListenOperation implements S3OperationProvider {
             out.write(ping.getBytes(StandardCharsets.UTF_8));
             out.flush();
             suspension.resume();
-            var options = ReadEventsRequest.newBuilder().setCursor(cursor.toString()).setWaitSeconds(PING_SECONDS);
+            var options =
+                    ReadEventsRequest.newBuilder().setCursor(cursor.toString()).setWaitSeconds(PING_SECONDS);
             return send(request, feeds.read(request, options), out);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -160,7 +161,15 @@ final class ListenOperation implements S3OperationProvider {
         // The deletion may have uncovered this version, which an expiry never does.
         return event.cause() == FeedEvent.Cause.LIFECYCLE
                 ? null
-                : new FeedEvent(event.cursor(), FeedEvent.Type.PUT, event.cause(), event.key(), current, current, event.time(), event.author());
+                : new FeedEvent(
+                        event.cursor(),
+                        FeedEvent.Type.PUT,
+                        event.cause(),
+                        event.key(),
+                        current,
+                        current,
+                        event.time(),
+                        event.author());
     }
 
     /** MinIO's clients know neither S3's names for tags nor those for an expiry. */

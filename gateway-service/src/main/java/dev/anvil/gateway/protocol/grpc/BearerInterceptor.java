@@ -88,8 +88,10 @@ final class BearerInterceptor implements ServerInterceptor {
             if (PublicGrpcServices.isLargeAdminCall(call.getMethodDescriptor())) {
                 caller.requireRole(AdminRole.SUPER_ADMIN);
             }
-            Supplier<ApiCaller> again = () -> authenticate(authorization, conditionKeys.at(clock.instant())).get();
-            Context context = Context.current().withValues(ApiCaller.KEY, caller, LOOK_UP, lookUp, ApiCaller.AGAIN, again);
+            Supplier<ApiCaller> again = () -> authenticate(authorization, conditionKeys.at(clock.instant()))
+                    .get();
+            Context context =
+                    Context.current().withValues(ApiCaller.KEY, caller, LOOK_UP, lookUp, ApiCaller.AGAIN, again);
             return Contexts.interceptCall(context, call, headers, next);
         } catch (ServiceFailure e) {
             StatusException status = GrpcStatusConverter.toStatus(e);

@@ -51,8 +51,7 @@ record ConcurrencyLimits(int requests, int connections) {
 
     /** Returns the part of a large heap that requests and connections leave of their shares, in percent. */
     int unusedPercent(MemoryBudget memory, int ports) {
-        long used = requests * REQUEST_BYTES
-                + CONNECTION_HEAP_BYTES * ports * connections;
+        long used = requests * REQUEST_BYTES + CONNECTION_HEAP_BYTES * ports * connections;
         long usedPercent = Math.ceilDiv(used * 100, Math.max(1, memory.share(MemoryArea.HEAP, 100)));
         return Math.clamp(REQUESTS_PERCENT + CONNECTIONS_HEAP_PERCENT - usedPercent, 0, 100);
     }

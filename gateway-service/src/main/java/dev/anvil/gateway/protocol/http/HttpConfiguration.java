@@ -143,10 +143,13 @@ class HttpConfiguration {
      * four times as many busy connections as the port of S3.
      */
     @Bean
-    WatcherLimits watcherLimits(ConcurrencyLimits limits, SslBundles bundles, MemoryBudget memory, MeterRegistry meters) {
+    WatcherLimits watcherLimits(
+            ConcurrencyLimits limits, SslBundles bundles, MemoryBudget memory, MeterRegistry meters) {
         int percent = 2 + limits.unusedPercent(memory, TomcatCustomizer.ports(bundles));
         WatcherLimits watchers = new WatcherLimits(
-                memory.openShare("watchers", MemoryArea.HEAP, percent), limits.connections() / 3, limits.connections() * 2);
+                memory.openShare("watchers", MemoryArea.HEAP, percent),
+                limits.connections() / 3,
+                limits.connections() * 2);
         Gauge.builder("anvil.feed.watchers", watchers, WatcherLimits::watchers)
                 .description("Requests that wait for events of a change feed")
                 .register(meters);

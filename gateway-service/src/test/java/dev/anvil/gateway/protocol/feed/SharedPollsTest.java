@@ -51,7 +51,8 @@ class SharedPollsTest {
 
     @Test
     void tenThousandWatchersCauseOneReadForEachPage() throws Exception {
-        List<Future<FeedPage>> watchers = IntStream.range(0, 10_000).mapToObj(_ -> watch(0, "")).toList();
+        List<Future<FeedPage>> watchers =
+                IntStream.range(0, 10_000).mapToObj(_ -> watch(0, "")).toList();
         answer(() -> page(0));
         answer(() -> page(0, "a"));
 
@@ -69,7 +70,9 @@ class SharedPollsTest {
         answer(() -> page(0, "a/1", "c/1"));
         await().until(() -> catalogue.reads.get() == 2);
         assertThat(polls.read(BUCKET, cursor(2), "", 10)).isEqualTo(page(2));
-        assertThat(watch(1, "c/").get().cursor()).as("of a watcher behind the poll").isEqualTo(cursor(1));
+        assertThat(watch(1, "c/").get().cursor())
+                .as("of a watcher behind the poll")
+                .isEqualTo(cursor(1));
         answer(() -> page(2, "b/1", "a/2", "b/2"));
 
         assertThat(watcher.get().cursor()).isEqualTo(cursor(2));
@@ -108,8 +111,10 @@ class SharedPollsTest {
 
     @Test
     void publicApiHasAllTypesAndCauses() {
-        assertThat(FeedEvent.Type.values()).allMatch(type -> Event.Type.valueOf(type.name()).getNumber() > 0);
-        assertThat(FeedEvent.Cause.values()).allMatch(cause -> Event.Cause.valueOf(cause.name()).getNumber() > 0);
+        assertThat(FeedEvent.Type.values())
+                .allMatch(type -> Event.Type.valueOf(type.name()).getNumber() > 0);
+        assertThat(FeedEvent.Cause.values())
+                .allMatch(cause -> Event.Cause.valueOf(cause.name()).getNumber() > 0);
     }
 
     private Future<FeedPage> watch(long position, String prefix) {
@@ -120,7 +125,8 @@ class SharedPollsTest {
 
     /** Answers a read when all watchers wait. */
     private void answer(Supplier<FeedPage> answer) {
-        await().until(() -> threads.stream().allMatch(thread -> !thread.isAlive() || thread.getState() == Thread.State.TIMED_WAITING));
+        await().until(() -> threads.stream()
+                .allMatch(thread -> !thread.isAlive() || thread.getState() == Thread.State.TIMED_WAITING));
         catalogue.answers.add(answer);
     }
 
@@ -131,8 +137,15 @@ class SharedPollsTest {
     private static FeedPage page(long after, String... keys) {
         FeedEvent.Version version = new FeedEvent.Version(VersionId.NULL, 1, "etag");
         List<FeedEvent> events = IntStream.range(0, keys.length)
-                .mapToObj(i -> new FeedEvent(cursor(after + i + 1), FeedEvent.Type.PUT, FeedEvent.Cause.REQUEST,
-                        new ObjectKey(keys[i]), version, version, Instant.EPOCH, null))
+                .mapToObj(i -> new FeedEvent(
+                        cursor(after + i + 1),
+                        FeedEvent.Type.PUT,
+                        FeedEvent.Cause.REQUEST,
+                        new ObjectKey(keys[i]),
+                        version,
+                        version,
+                        Instant.EPOCH,
+                        null))
                 .toList();
         return new FeedPage(events, cursor(after + keys.length), false, Instant.EPOCH);
     }
@@ -145,7 +158,8 @@ class SharedPollsTest {
         public FeedPage read(BucketId bucket, FeedCursor cursor, String prefix, int limit, Duration wait) {
             reads.incrementAndGet();
             try {
-                return Objects.requireNonNull(answers.poll(1, TimeUnit.MINUTES), "an unexpected read").get();
+                return Objects.requireNonNull(answers.poll(1, TimeUnit.MINUTES), "an unexpected read")
+                        .get();
             } catch (InterruptedException e) {
                 throw new IllegalStateException(e);
             }

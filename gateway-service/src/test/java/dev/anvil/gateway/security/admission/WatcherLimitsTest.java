@@ -2,7 +2,6 @@ package dev.anvil.gateway.security.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.security.auth.Caller;
@@ -34,7 +33,8 @@ class WatcherLimitsTest {
     void connectionsAreLimitedAndReleased() {
         for (int round = 0; round < 2; round++) {
             assertThat(fill(() -> limits.reserveHttp(greedy))).isEqualTo(80);
-            assertThat(fill(() -> limits.reserveGrpc(greedy, "port " + held.size(), 0))).isEqualTo(16);
+            assertThat(fill(() -> limits.reserveGrpc(greedy, "port " + held.size(), 0)))
+                    .isEqualTo(16);
             assertThat(fill(() -> limits.reserveHttp(other))).isPositive();
             held.forEach(WatcherLimits.Reservation::close);
             held.clear();
@@ -45,7 +45,8 @@ class WatcherLimitsTest {
 
     private int fill(Supplier<WatcherLimits.Reservation> reserve) {
         int before = held.size();
-        assertThatThrownBy(() -> Stream.generate(reserve).limit(1_000).forEach(held::add)).hasMessageContaining("Too many");
+        assertThatThrownBy(() -> Stream.generate(reserve).limit(1_000).forEach(held::add))
+                .hasMessageContaining("Too many");
         return held.size() - before;
     }
 }
