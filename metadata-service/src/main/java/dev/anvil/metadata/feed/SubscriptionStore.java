@@ -174,8 +174,8 @@ public final class SubscriptionStore {
         return database.list(
                 (row, _) -> row.getObject(1, UUID.class),
                 "select bucket_id" + subscriptions
-                        + " and exists (select from refused_event r where r.bucket_id = s.bucket_id and r.target = s.target)"
-                        + " order by name",
+                        + " and exists (select from refused_event r"
+                        + " where r.bucket_id = s.bucket_id and r.target = s.target) order by name",
                 target,
                 bucket);
     }
