@@ -74,7 +74,7 @@ record NatsBroker(Path folder, int port) implements TestBroker {
         return Nats.connect(Options.builder()
                 .server("nats://127.0.0.1:" + port)
                 .opentls()
-                .connectionTimeout(Duration.ofMinutes(1))
+                .connectionTimeout(Duration.ofSeconds(30))
                 .userInfo(USER, PASSWORD)
                 .build());
     }
