@@ -1,7 +1,7 @@
 -- How the row of a version is built and stored. Functions pass whole rows, so a new column is added only here.
 
--- Whether an author matches a filter: a user, a role or ROLE/SESSION, each with or without "ACCOUNT:", an access key, or
--- the whole id. An unknown author matches no filter.
+-- Whether an author matches a filter: a user, a role or ROLE/SESSION, each with or without "ACCOUNT:", an access key,
+-- or the whole id. An unknown author matches no filter.
 create or replace function is_by(p_author text, p_by text) returns boolean language sql immutable parallel safe as $$
     select coalesce(
         starts_with(p_author || ':', p_by || ':') or starts_with(p_author, p_by || '/') or p_by in (
