@@ -194,7 +194,7 @@ class HistoryCommandsIT {
                 guide.command("anvil undo team-files --by ci-job --since 2h").substring("anvil ".length());
         create("team-files", Map.of("deleted", "old", "replaced", "old", "conflict", "old", "tagged", "old"));
         JsonObject key = Json.parseObject(anvil("user create ci-job --policy readwrite --json"));
-        String keyId = key.getAsJsonObject("user").get("clientId").getAsString();
+        String keyId = key.get("clientId").getAsString();
         try (S3Client job = S3Client.builder()
                 .endpointOverride(
                         s3.serviceClientConfiguration().endpointOverride().orElseThrow())

@@ -11,6 +11,7 @@ import dev.anvil.api.v1.BucketChange;
 import dev.anvil.api.v1.CreateBranchResponse;
 import dev.anvil.api.v1.History;
 import dev.anvil.api.v1.HistoryServiceGrpc;
+import dev.anvil.api.v1.PurgeObjectRequest;
 import dev.anvil.api.v1.RestoreRequest;
 import dev.anvil.gateway.backend.cache.InvalidationListeners;
 import dev.anvil.gateway.backend.catalogue.Credential;
@@ -379,6 +380,17 @@ class HistoryApiTest {
     }
 
     @Test
+    void clientsCannotChooseTheirAuthor() {
+        ApiCaller caller = user("acme", "*|*");
+        call(caller, "PurgeObject", "bucket: 'photos' key: 'cat' author: '1:other:'");
+
+        assertThat(((PurgeObjectRequest) metadata.requests.getLast()).getAuthor())
+                .isEqualTo(caller.user().author().id());
+        assertThatThrownBy(() -> call(caller, "Undo", "bucket: 'photos' options {author: '1:other:'}"))
+                .hasMessageContaining("the only options");
+    }
+
+    @Test
     void gatewaySetsTheTenantAndTheRetention() {
         call(user("acme", "*|*"), "Restore", "bucket: 'photos' tenant_id: 'x'");
         RestoreRequest plain = (RestoreRequest) metadata.requests.getLast();
@@ -410,6 +422,7 @@ class HistoryApiTest {
         Caller.User agent =
                 keys.find(issued.getAccessKeyId(), issued.getSessionToken()).owner();
         assertThat(issued.getExpires().getSeconds()).isEqualTo(MemoryGateway.START.getEpochSecond() + 3_600);
+        assertThat(agent.author()).isEqualTo(user("acme", "*|*").user().author());
 
         gateway.as(agent);
         assertThat(gateway.send("PUT", "/draft/dog", "woof").status()).isEqualTo(200);

@@ -134,6 +134,7 @@ class RoleSessionIssuerTest {
         assertRefused("AccessDenied", () -> assume(eve, "partner", "ExternalId", "43"));
         Caller.User session = assume(eve, "partner", "ExternalId", "42");
         assertThat(session.arn()).isEqualTo("arn:aws:sts::" + ACCOUNT + ":assumed-role/partner/eve");
+        assertThat(session.author().id()).isEqualTo(ACCOUNT + ":partner/eve:");
         assertThat(session.userId()).isEqualTo("partner:eve");
     }
 
