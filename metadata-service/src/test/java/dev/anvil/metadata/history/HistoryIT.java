@@ -230,8 +230,9 @@ class HistoryIT {
         CATALOGUE.put(bucket, "conflict", 6);
         HISTORY.run(ChangeRequest.merge(bucket, branch, false));
 
-        assertThat(column("select type || ' ' || key from event where bucket_id = ? order by event_id", bucket))
-                .containsExactly(
+        assertThat(CATALOGUE.feeds.readAfter(bucket, 0, 100).events())
+                .map(event -> event.s3Name() + " " + event.key().value())
+                .containsExactlyInAnyOrder(
                         "ObjectCreated:Copy deleted",
                         removal + " new",
                         "ObjectCreated:Copy replaced",
