@@ -8,7 +8,7 @@ import {measure, observe} from './rows.js';
 const MAX_RESTORED = 1000;
 /** A form may have 1,000 fields. */
 const MAX_ZIP_KEYS = 990;
-/** Each request counts 1,000 files for "Select all". */
+/** Each request counts up to 10,000 files for "Select all". */
 const COUNT_REQUESTS = 20;
 const VIEW = 'anvil.view';
 

@@ -4,7 +4,7 @@ import {bytes, call, element, icon, url, visit} from './ui.js';
 
 const SHOWN = 5;
 const SHOWN_FILES = 8;
-/** Each request searches 1,000 files. */
+/** Each request searches up to 10,000 files. */
 const MAX_REQUESTS = 10;
 const PAUSE_MILLIS = 200;
 

@@ -4,7 +4,7 @@ import {bytes, call, element, url} from './ui.js';
 
 /** Browsers open six connections to a server, and uploads may use four. */
 const PARALLEL = 2;
-/** Each request counts 1,000 files. */
+/** Each request counts up to 10,000 files. */
 const SIZE_REQUESTS = 5;
 /** The browser loads the whole image, so a list has thumbnails only for small ones. */
 const MAX_IMAGE_BYTES = {list: 2 << 20, tiles: 32 << 20};
@@ -91,12 +91,13 @@ async function size(row) {
 /** Adds up the files with a prefix, with a limited number of requests. Returns {bytes, complete, text}. */
 export async function measure(folder, prefix, requests) {
   const {bucket, at = ''} = folder.dataset;
-  let [count, sum, after] = [0, 0, ''];
+  let [count, sum, after, complete] = [0, 0, '', true];
   do {
     const part = await call('GET', url(`/buckets/${bucket}/size`, {prefix, at, after}));
     count += part.files;
     sum += part.bytes;
     after = part.next;
+    complete = !after && !part.restricted;
   } while (after && --requests > 0 && folder.isConnected);
-  return {bytes: sum, complete: !after, text: `${count.toLocaleString('en')}${after ? '+' : ''} ${count === 1 ? 'file' : 'files'}`};
+  return {bytes: sum, complete, text: `${count.toLocaleString('en')}${complete ? '' : '+'} ${count === 1 ? 'file' : 'files'}`};
 }

@@ -21,6 +21,8 @@ import dev.anvil.cli.manifest.ApplyCommand;
 import dev.anvil.cli.manifest.ExportCommand;
 import dev.anvil.cli.object.BucketCommands;
 import dev.anvil.cli.object.CopyCommand;
+import dev.anvil.cli.object.FindCommand;
+import dev.anvil.cli.object.FolderSizesCommand;
 import dev.anvil.cli.object.ListObjectsCommand;
 import dev.anvil.cli.object.MakeBucketCommand;
 import dev.anvil.cli.object.MoveCommand;
@@ -60,6 +62,8 @@ import picocli.CommandLine.HelpCommand;
         },
         subcommands = {
             ListObjectsCommand.class,
+            FindCommand.class,
+            FolderSizesCommand.class,
             CopyCommand.class,
             MoveCommand.class,
             SyncCommand.class,

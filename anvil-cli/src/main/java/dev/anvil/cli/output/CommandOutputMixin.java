@@ -28,6 +28,16 @@ public final class CommandOutputMixin {
         out.flush();
     }
 
+    /**
+     * Prints one of many results in one line. Returns false if the output is closed, such as a pipe to {@code head}.
+     */
+    public boolean showLine(Object result, Supplier<String> text) {
+        PrintWriter out = commandLine().getOut();
+        out.println(json ? Json.inOneLine(result) : HumanReadableText.escaped(text.get()));
+        // System.out hides its failures from the writer.
+        return !out.checkError() && !System.out.checkError();
+    }
+
     /** Prints a line before the result. With {@code --json} it goes to standard error. */
     public void line(String text) {
         PrintWriter writer = json ? commandLine().getErr() : commandLine().getOut();

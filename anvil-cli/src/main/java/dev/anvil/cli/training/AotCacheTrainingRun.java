@@ -21,6 +21,8 @@ public final class AotCacheTrainingRun {
             "status",
             "ls",
             "ls bucket",
+            "find bucket --tag a=b",
+            "du bucket",
             "ls bucket --json",
             "status --json",
             "ls --versions bucket --json",

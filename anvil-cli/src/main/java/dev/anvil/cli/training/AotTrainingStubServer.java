@@ -6,6 +6,8 @@ import com.google.protobuf.Message;
 import com.google.protobuf.Timestamp;
 import dev.anvil.api.v1.Bucket;
 import dev.anvil.api.v1.DeleteObjectResponse;
+import dev.anvil.api.v1.FindResponse;
+import dev.anvil.api.v1.FoundObject;
 import dev.anvil.api.v1.GetAccessTokenResponse;
 import dev.anvil.api.v1.GetObjectResponse;
 import dev.anvil.api.v1.ListBucketsResponse;
@@ -91,6 +93,10 @@ final class AotTrainingStubServer implements AutoCloseable {
                                 .setSize(1)
                                 .setLastModified(Timestamp.getDefaultInstance()))
                         .addCommonPrefixes("b/")
+                        .build());
+            case "Find" ->
+                List.of(FindResponse.newBuilder()
+                        .addObjects(FoundObject.newBuilder().setKey("a"))
                         .build());
             case "HeadObject" -> List.of(info);
             case "GetObject" ->

@@ -45,7 +45,7 @@ public record AdjacentObjectKeys(
         return client.listObjectsV2(request -> request.bucket(folder.bucket())
                 .prefix(folder.prefix())
                 .delimiter("/")
-                .maxKeys(RecursiveListingPage.PAGE_SIZE)
+                .maxKeys(FolderListing.MAX_SORTED)
                 .continuationToken(token)
                 .startAfter(after));
     }

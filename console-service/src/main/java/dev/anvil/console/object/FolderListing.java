@@ -5,7 +5,6 @@ import dev.anvil.client.history.DifferencePages;
 import dev.anvil.client.history.ObjectSelection;
 import dev.anvil.client.history.PlannedChange;
 import dev.anvil.console.history.ChangeRunner;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -14,8 +13,7 @@ import software.amazon.awssdk.services.s3.model.ListObjectVersionsResponse;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 
 /**
- * A part of a folder. It costs one request for at most 1,000 keys or versions, whatever the size of the folder, and
- * the first part of a search costs two.
+ * A part of a folder. It costs one request for at most 1,000 keys or versions, whatever the size of the folder.
  *
  * @param next where the next part begins, or null after the last one
  * @param incomplete whether the folder has more entries than could be sorted
@@ -25,7 +23,7 @@ public record FolderListing(
         List<ListingEntry> entries,
         @Nullable String next,
         boolean incomplete,
-        @Nullable ObjectSearchCursor searched) {
+        @Nullable SearchProgress searched) {
     private static final int PAGE_SIZE = 100;
 
     /** The maximum page size of S3. S3 lists by name, so only the entries of one page can be sorted differently. */
@@ -41,47 +39,11 @@ public record FolderListing(
 
     /** @param after {@link #next} of the part before, or empty */
     static FolderListing of(FolderQuery query, String after, S3Client client) {
-        if (query.isSearch()) {
-            return search(query, after, client);
-        }
         FolderListing listed = query.deleted() ? deleted(query, after, client) : existing(query, after, client);
         return query.order() == SortOrder.NAME
                 ? listed
                 : new FolderListing(
                         listed.entries.stream().sorted(query.order().entries()).toList(), null, listed.next != null);
-    }
-
-    /**
-     * Lists the names that begin with the text first, because S3 finds them at once in a folder of any size. The other
-     * matches follow.
-     */
-    private static FolderListing search(FolderQuery query, String after, S3Client client) {
-        List<ListingEntry> found = new ArrayList<>();
-        ObjectSearchCursor cursor = null;
-        String next = null;
-        if (!ObjectSearchCursor.isCursor(after)) {
-            FolderListing beginning = existing(query, after, client);
-            found.addAll(beginning.entries);
-            next = beginning.next;
-        }
-        if (next == null) {
-            ObjectSearchCursor start =
-                    ObjectSearchCursor.isCursor(after) ? ObjectSearchCursor.parse(after) : ObjectSearchCursor.START;
-            RecursiveListingPage page = RecursiveListingPage.of(query.folder(), start.token(), client);
-            String prefix = query.folder().prefix() + query.filter();
-            // Leaves out the entries that the listing by prefix has found.
-            page.matches(query.filter(), start.key()).stream()
-                    .filter(entry ->
-                            !entry.key().startsWith(prefix) || entry.parent().length() > prefix.length())
-                    .forEach(found::add);
-            cursor = start.after(page);
-            next = page.next() == null ? null : cursor.text();
-        }
-        boolean sorted = query.order() != SortOrder.NAME;
-        if (sorted) {
-            found.sort(query.order().entries());
-        }
-        return new FolderListing(found, next, sorted && next != null && !found.isEmpty(), cursor);
     }
 
     /** Lists the first files in a folder and below it that an undeletion would bring back. */
@@ -101,7 +63,7 @@ public record FolderListing(
                 !deleted.complete() || deleted.omitted() > 0);
     }
 
-    private static FolderListing existing(FolderQuery query, String after, S3Client client) {
+    static FolderListing existing(FolderQuery query, String after, S3Client client) {
         Folder folder = query.folder();
         ListObjectsV2Response page = client.listObjectsV2(request -> request.bucket(folder.bucket())
                 .prefix(folder.prefix() + query.filter())

@@ -1,6 +1,10 @@
 package dev.anvil.console.object;
 
+import dev.anvil.api.v1.FindFilter;
+import dev.anvil.api.v1.FindResponse;
+import dev.anvil.api.v1.FolderSum;
 import dev.anvil.client.BucketOverview;
+import dev.anvil.client.RefusalReasonTrailer;
 import dev.anvil.console.limit.ConsoleMemoryLimits;
 import dev.anvil.console.page.Problem;
 import dev.anvil.console.page.ProblemException;
@@ -9,7 +13,9 @@ import dev.anvil.console.peer.GatewayClient;
 import dev.anvil.console.peer.S3ClientFactory;
 import dev.anvil.console.session.ConsoleSession;
 import dev.anvil.model.PointInTime;
+import io.grpc.StatusRuntimeException;
 import jakarta.servlet.http.HttpServletRequest;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +26,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseBody;
+import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.BucketVersioningStatus;
 import software.amazon.awssdk.services.s3.model.GetBucketVersioningResponse;
 import software.amazon.awssdk.services.s3.model.S3Exception;
@@ -31,19 +38,27 @@ final class FolderListingController {
     private static final int PAGE_MEMORY_BYTES = 4 << 20;
 
     private static final int MAX_MATCHES = 20;
+    private static final Matches NO_MATCHES = new Matches(List.of(), 0, null);
 
     private final S3ClientFactory s3;
     private final GatewayClient gateway;
     private final ConsoleMemoryLimits memory;
+    private final InstantSource clock;
 
-    FolderListingController(S3ClientFactory s3, GatewayClient gateway, ConsoleMemoryLimits memory) {
+    FolderListingController(
+            S3ClientFactory s3, GatewayClient gateway, ConsoleMemoryLimits memory, InstantSource clock) {
         this.s3 = s3;
         this.gateway = gateway;
         this.memory = memory;
+        this.clock = clock;
     }
 
     /** A part of the size of a folder. */
-    record Size(int files, long bytes, @Nullable String next) {}
+    record Size(
+            long files,
+            long bytes,
+            boolean restricted,
+            @Nullable String next) {}
 
     /** A part of the result of a search, for the command palette. */
     record Matches(
@@ -62,7 +77,8 @@ final class FolderListingController {
             ConsoleSession session,
             HttpServletRequest request,
             Model model) {
-        FolderQuery query = new FolderQuery(new Folder(bucket, prefix, at), filter, order, deleted && at == null);
+        FolderQuery query = new FolderQuery(
+                new Folder(bucket, prefix, at), filter, order, deleted && at == null, SearchField.valuesIn(request));
         list(query, "", session, request, model);
         BucketOverview description = BucketOverview.of(
                 gateway.buckets(session), bucket, query.folder().prefix());
@@ -74,6 +90,7 @@ final class FolderListingController {
         Optional<BucketVersioningStatus> versioning = versioning(session, bucket);
         model.addAttribute("versioned", versioning.equals(Optional.of(BucketVersioningStatus.ENABLED)));
         model.addAttribute("hasVersions", versioning.isPresent() && at == null);
+        model.addAttribute("searchFields", SearchField.values());
         return "folder";
     }
 
@@ -94,7 +111,12 @@ final class FolderListingController {
             HttpServletRequest request,
             Model model) {
         list(
-                new FolderQuery(new Folder(name, prefix, at), filter, order, deleted && at == null),
+                new FolderQuery(
+                        new Folder(name, prefix, at),
+                        filter,
+                        order,
+                        deleted && at == null,
+                        SearchField.valuesIn(request)),
                 after,
                 session,
                 request,
@@ -109,11 +131,17 @@ final class FolderListingController {
             @RequestParam(defaultValue = "") String prefix,
             @RequestParam(required = false) @Nullable PointInTime at,
             @RequestParam(defaultValue = "") String after,
-            ConsoleSession session,
-            HttpServletRequest request) {
-        reservePage(request);
-        RecursiveListingPage scan = RecursiveListingPage.of(new Folder(bucket, prefix), after, s3.at(session, at));
-        return new Size(scan.files(), scan.bytes(), scan.next());
+            ConsoleSession session) {
+        FindResponse page = gateway.history(session)
+                .find(FolderSearch.requestFor(new Folder(bucket, prefix, at))
+                        // Some tools create an empty object for each folder, which has no name and is not a file.
+                        .setFilter(FindFilter.newBuilder().setName("?*"))
+                        .setSumDepth(0)
+                        .setPageToken(after)
+                        .build());
+        FolderSum sum = page.getSumsCount() == 0 ? FolderSum.getDefaultInstance() : page.getSums(0);
+        String next = page.getNextPageToken();
+        return new Size(sum.getObjects(), sum.getBytes(), page.getRestricted(), next.isEmpty() ? null : next);
     }
 
     @GetMapping("/buckets/{bucket}/matches")
@@ -126,12 +154,20 @@ final class FolderListingController {
             HttpServletRequest request) {
         reservePage(request);
         FolderQuery query = new FolderQuery(new Folder(bucket, ""), filter, SortOrder.NAME, false);
-        return EmptyIfAccessDenied.get(() -> FolderListing.of(query, after, s3.as(session)))
-                .map(found -> new Matches(
-                        found.entries().stream().limit(MAX_MATCHES).toList(),
-                        found.searched() == null ? 0 : found.searched().files(),
-                        found.next()))
-                .orElse(new Matches(List.of(), 0, null));
+        try {
+            return EmptyIfAccessDenied.get(() -> listOrSearch(query, after, session))
+                    .map(found -> new Matches(
+                            found.entries().stream().limit(MAX_MATCHES).toList(),
+                            found.searched() == null ? 0 : found.searched().files(),
+                            found.next()))
+                    .orElse(NO_MATCHES);
+        } catch (StatusRuntimeException e) {
+            // The palette tries all buckets, but the console can open only those of its own region.
+            if (RefusalReasonTrailer.reasonOf(e).equals("WRONG_REGION")) {
+                return NO_MATCHES;
+            }
+            throw e;
+        }
     }
 
     /** Returns the links to the previous and the next file. */
@@ -166,12 +202,13 @@ final class FolderListingController {
         }
         model.addAttribute("folder", query.folder());
         model.addAttribute("query", query);
-        boolean fromHistory =
-                query.deleted() && versioning(session, query.folder().bucket()).isEmpty();
+        boolean fromHistory = query.deleted()
+                && (query.isSearch()
+                        || versioning(session, query.folder().bucket()).isEmpty());
         model.addAttribute("fromHistory", fromHistory);
         model.addAttribute(
                 "listing",
-                fromHistory
+                fromHistory && !query.isSearch()
                         ? FolderListing.deletedInHistory(query, gateway.history(session))
                         : listOrOfferUploads(query, after, session, model));
         model.addAttribute(
@@ -182,10 +219,21 @@ final class FolderListingController {
                                 .orElse(LaterChanges.NONE));
     }
 
+    private FolderListing listOrSearch(FolderQuery query, String after, ConsoleSession session) {
+        S3Client client = s3.at(session, query.folder().at());
+        return query.isSearch()
+                ? new FolderSearch(query, client, gateway.history(session)::find).part(after, clock.instant())
+                : FolderListing.of(query, after, client);
+    }
+
     /** People who may upload into a folder but not list it get its page without the files. */
     private FolderListing listOrOfferUploads(FolderQuery query, String after, ConsoleSession session, Model model) {
+        if (!query.fields().isEmpty()) {
+            // The refusal names the permission that a filter needs.
+            return listOrSearch(query, after, session);
+        }
         Folder folder = query.folder();
-        return EmptyIfAccessDenied.get(() -> FolderListing.of(query, after, s3.at(session, folder.at())))
+        return EmptyIfAccessDenied.get(() -> listOrSearch(query, after, session))
                 .orElseGet(() -> {
                     boolean mayUpload = !folder.isPast()
                             && EmptyIfAccessDenied.get(() -> BucketOverview.of(

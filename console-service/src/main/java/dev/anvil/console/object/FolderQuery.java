@@ -2,24 +2,74 @@ package dev.anvil.console.object;
 
 import dev.anvil.client.ShellArgumentQuoter;
 import dev.anvil.model.PointInTime;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * What a page shows of a folder.
  *
- * @param filter a part of the names; for deleted files, their beginning
+ * @param filter a part of the names, or a pattern; for deleted files, their beginning
  * @param deleted whether the page shows deleted files instead of the present ones
+ * @param fields the further filters of a search
  */
-public record FolderQuery(Folder folder, String filter, SortOrder order, boolean deleted) {
+public record FolderQuery(
+        Folder folder, String filter, SortOrder order, boolean deleted, Map<SearchField, String> fields) {
+    public FolderQuery(Folder folder, String filter, SortOrder order, boolean deleted) {
+        this(folder, filter, order, deleted, Map.of());
+    }
+
     /** Returns whether the page also shows matching files of the folders below. */
     public boolean isSearch() {
-        return !filter.isEmpty() && !deleted;
+        return !fields.isEmpty() || (!filter.isEmpty() && !deleted);
+    }
+
+    /** Only a search for a plain text also finds folders. */
+    public boolean findsOnlyFiles() {
+        return !fields.isEmpty() || hasWildcards();
+    }
+
+    private boolean hasWildcards() {
+        return filter.contains("*") || filter.contains("?");
+    }
+
+    boolean spansFolders() {
+        return filter.contains("/");
+    }
+
+    /** Returns the text as a pattern for names, or for paths if it spans folders. */
+    String pattern() {
+        String text = filter.replace("\\", "\\\\");
+        if (hasWildcards()) {
+            return spansFolders() ? "*" + text : text;
+        }
+        return text.isEmpty() ? "" : "*" + text + "*";
+    }
+
+    public FolderQuery withoutFields() {
+        return new FolderQuery(folder, filter, order, deleted);
+    }
+
+    /** Returns the command that finds the same files. */
+    public String findCommand() {
+        List<String> words = new ArrayList<>(List.of("anvil", "find", folder.bucket() + "/" + folder.prefix()));
+        if (!filter.isEmpty()) {
+            words.addAll(List.of("-i", spansFolders() ? "--path" : "--name", pattern()));
+        }
+        fields.forEach((field, value) -> words.addAll(List.of("--" + field.parameter(), value)));
+        if (deleted) {
+            words.add("--deleted");
+        } else if (folder.isPast()) {
+            words.add("--at=" + folder.at());
+        }
+        return words.stream().map(ShellArgumentQuoter::of).collect(Collectors.joining(" "));
     }
 
     /** Returns the same search for the whole bucket. */
     public FolderQuery everywhere() {
-        return new FolderQuery(new Folder(folder.bucket(), "", folder.at()), filter, order, deleted);
+        return new FolderQuery(new Folder(folder.bucket(), "", folder.at()), filter, order, deleted, fields);
     }
 
     /** Returns the address of the page of an object, whose arrows keep this order. */
@@ -33,22 +83,22 @@ public record FolderQuery(Folder folder, String filter, SortOrder order, boolean
     }
 
     public FolderQuery by(SortOrder newOrder) {
-        return new FolderQuery(folder, filter, newOrder, deleted);
+        return new FolderQuery(folder, filter, newOrder, deleted, fields);
     }
 
     /** Returns the query for a request that adds the filter itself. */
     public FolderQuery unfiltered() {
-        return new FolderQuery(folder, "", order, deleted);
+        return new FolderQuery(folder, "", order, deleted, fields);
     }
 
     /** Returns the query for the deleted files if this one omits them, and the other way round. */
     public FolderQuery opposite() {
-        return new FolderQuery(folder, filter, order, !deleted);
+        return new FolderQuery(folder, filter, order, !deleted, fields);
     }
 
     /** Returns the same query for the present. */
     public FolderQuery present() {
-        return new FolderQuery(folder.shownAt(null), filter, order, false);
+        return new FolderQuery(folder.shownAt(null), filter, order, false, fields);
     }
 
     /** Returns the command of the AWS CLI that lists the same entries. */
@@ -87,6 +137,7 @@ public record FolderQuery(Folder folder, String filter, SortOrder order, boolean
         parameters.put("filter", filter);
         parameters.put("order", order == SortOrder.NAME ? "" : order.name());
         parameters.put("deleted", deleted ? "true" : "");
+        fields.forEach((field, value) -> parameters.put(field.parameter(), value));
         parameters.put("after", after);
         return folder.address(path, parameters);
     }

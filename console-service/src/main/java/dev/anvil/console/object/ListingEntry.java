@@ -1,6 +1,8 @@
 package dev.anvil.console.object;
 
 import dev.anvil.api.v1.Difference;
+import dev.anvil.api.v1.FoundObject;
+import dev.anvil.client.MessageTimes;
 import dev.anvil.console.preview.FileKind;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,10 @@ public record ListingEntry(
     /** Returns the prefix of the folder that contains this entry. */
     public String parent() {
         return Folder.of("", key).prefix();
+    }
+
+    static ListingEntry of(FoundObject object) {
+        return file(object.getKey(), object.getSize(), MessageTimes.instant(object.getModified()), null);
     }
 
     static ListingEntry of(S3Object object) {

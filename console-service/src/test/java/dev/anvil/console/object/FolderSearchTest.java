@@ -2,9 +2,15 @@ package dev.anvil.console.object;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.api.v1.FindFilter;
+import dev.anvil.api.v1.FindRequest;
+import dev.anvil.api.v1.FindResponse;
+import dev.anvil.api.v1.FoundObject;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.TreeSet;
@@ -67,6 +73,30 @@ class FolderSearchTest {
         public void close() {}
     };
 
+    /** Knows only the patterns for plain texts. A page has 1,000 keys, and its token is the number of earlier ones. */
+    private FindResponse find(FindRequest request) {
+        requests++;
+        int start = request.getPageToken().isEmpty() ? 0 : Integer.parseInt(request.getPageToken());
+        List<String> page = keys.stream()
+                .filter(key -> key.startsWith(request.getPrefix()))
+                .skip(start)
+                .limit(1_000)
+                .toList();
+        String text = request.getFilter().getPath().replace("*", "").toLowerCase(Locale.ROOT);
+        return FindResponse.newBuilder()
+                .addAllObjects(page.stream()
+                        .filter(key -> key.toLowerCase(Locale.ROOT).contains(text))
+                        .map(key -> FoundObject.newBuilder().setKey(key).build())
+                        .toList())
+                .setSearched(page.size())
+                .setNextPageToken(page.size() < 1_000 ? "" : Integer.toString(start + 1_000))
+                .build();
+    }
+
+    private FolderListing part(String prefix, String text, String after) {
+        return new FolderSearch(query(prefix, text, SortOrder.NAME), s3, this::find).part(after, Instant.EPOCH);
+    }
+
     private static FolderQuery query(String prefix, String text, SortOrder order) {
         return new FolderQuery(new Folder("bucket", prefix), text, order, false);
     }
@@ -79,7 +109,7 @@ class FolderSearchTest {
         List<String> found = new ArrayList<>();
         for (String after = ""; after != null; ) {
             int before = requests;
-            FolderListing part = FolderListing.of(query(prefix, text, SortOrder.NAME), after, s3);
+            FolderListing part = part(prefix, text, after);
             assertThat(requests - before).isLessThanOrEqualTo(2);
             part.entries().forEach(entry -> found.add(entry.key()));
             after = part.next();
@@ -111,9 +141,9 @@ class FolderSearchTest {
         addNumbered("a/my logs/%04d", 2_500);
         keys.add("z/last.log");
 
-        FolderListing first = FolderListing.of(query("", "log", SortOrder.NAME), "", s3);
+        FolderListing first = part("", "log", "");
 
-        assertThat(first.searched()).isEqualTo(new ObjectSearchCursor(1_000, "1000", "a/my logs/0999"));
+        assertThat(first.searched()).returns(1_000L, SearchProgress::files);
         assertThat(search("", "log")).containsExactly("a/my logs/", "z/last.log");
     }
 
@@ -121,9 +151,7 @@ class FolderSearchTest {
     void namesThatBeginWithTheTextAreFoundAtOnceInALargeFolder() {
         addNumbered("%04d", 2_500);
 
-        assertThat(FolderListing.of(query("", "2499", SortOrder.NAME), "", s3).entries())
-                .extracting(ListingEntry::key)
-                .containsExactly("2499");
+        assertThat(part("", "2499", "").entries()).extracting(ListingEntry::key).containsExactly("2499");
         assertThat(search("", "24"))
                 .doesNotHaveDuplicates()
                 .containsExactlyInAnyOrderElementsOf(
@@ -131,17 +159,22 @@ class FolderSearchTest {
     }
 
     @Test
-    void sizeOfAFolderIsAddedUpPageByPage() {
-        addNumbered("a/b/%04d", 1_200);
-        keys.addAll(List.of("a/c/", "b"));
+    void allPagesOfASearchHaveTheSameFilter() {
+        addNumbered("%04d", 1_200);
+        List<FindFilter> filters = new ArrayList<>();
+        FolderQuery query = new FolderQuery(
+                new Folder("bucket", ""), "", SortOrder.NAME, false, Map.of(SearchField.OLDER_THAN, "1h"));
+        FolderSearch search = new FolderSearch(query, s3, request -> {
+            filters.add(request.getFilter());
+            return find(request);
+        });
 
-        RecursiveListingPage first = RecursiveListingPage.of(new Folder("bucket", "a/"), "", s3);
-        RecursiveListingPage second =
-                RecursiveListingPage.of(new Folder("bucket", "a/"), String.valueOf(first.next()), s3);
+        FolderListing first = search.part("", Instant.EPOCH.plusNanos(1_234_567));
+        FolderListing second = search.part(String.valueOf(first.next()), Instant.EPOCH.plusSeconds(9));
 
-        assertThat(first.bytes()).isEqualTo(2_000);
-        assertThat(second.files()).isEqualTo(200);
-        assertThat(second.next()).isNull();
+        assertThat(filters.getLast()).isEqualTo(filters.getFirst());
+        assertThat(second.searched()).returns(1_200L, SearchProgress::matches);
+        assertThat(query.findCommand()).isEqualTo("anvil find bucket/ --older-than 1h");
     }
 
     @Test

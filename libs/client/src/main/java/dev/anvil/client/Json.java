@@ -27,9 +27,17 @@ public final class Json {
     private Json() {}
 
     public static String of(@Nullable Object value) {
+        return of(value, "  ");
+    }
+
+    public static String inOneLine(Object value) {
+        return of(value, "");
+    }
+
+    private static String of(@Nullable Object value, String indent) {
         StringWriter text = new StringWriter();
         try (JsonWriter json = new JsonWriter(text)) {
-            json.setIndent("  ");
+            json.setIndent(indent);
             write(value, json);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

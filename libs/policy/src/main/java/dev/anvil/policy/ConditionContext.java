@@ -1,7 +1,9 @@
 package dev.anvil.policy;
 
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The values of a request's condition keys. */
 @FunctionalInterface
@@ -27,6 +29,14 @@ public interface ConditionContext {
     /** For a request whose object is not looked up before the decision. */
     default ConditionContext withUnknownObjectTags() {
         return withUnknown(ConditionKeyClassifier::isObjectTag, "the tags of the object are unknown");
+    }
+
+    /** For a request whose object has these tags. */
+    default ConditionContext withObjectTags(Map<String, String> tags) {
+        return key -> ConditionKeyClassifier.isObjectTag(key)
+                ? Stream.ofNullable(tags.get(key.substring(key.indexOf('/') + 1)))
+                        .toList()
+                : of(key);
     }
 
     /** Denials that depend on an unknown key apply, and permissions that depend on one do not. */

@@ -80,7 +80,7 @@ public final class ObjectMetadataJsonCodec {
         });
     }
 
-    private static List<Tag> tags(@Nullable String json) {
+    public static List<Tag> tags(@Nullable String json) {
         List<Tag> tags = new ArrayList<>();
         elements(json, node -> tags.add(new Tag(text(node, "key"), text(node, "value"))));
         return tags;

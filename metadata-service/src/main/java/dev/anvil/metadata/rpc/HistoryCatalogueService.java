@@ -5,6 +5,7 @@ import static dev.anvil.runtime.failure.RequestArguments.read;
 
 import dev.anvil.api.v1.BucketChange;
 import dev.anvil.catalogue.peer.IdBytesConverter;
+import dev.anvil.metadata.bucket.BucketStore;
 import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.DatabaseSpaceGuard;
@@ -12,19 +13,24 @@ import dev.anvil.metadata.history.BranchStore;
 import dev.anvil.metadata.history.ChangeExecutor;
 import dev.anvil.metadata.history.ChangeRequest;
 import dev.anvil.metadata.history.HistoryEviction;
+import dev.anvil.metadata.listing.ObjectScanner;
 import dev.anvil.metadata.v1.CreateStagingBucketRequest;
 import dev.anvil.metadata.v1.DeleteStagingBucketResponse;
 import dev.anvil.metadata.v1.DropOldestHistoryRequest;
 import dev.anvil.metadata.v1.DropOldestHistoryResponse;
 import dev.anvil.metadata.v1.HistoryCatalogueGrpc.HistoryCatalogueImplBase;
 import dev.anvil.metadata.v1.PublishStagingBucketRequest;
+import dev.anvil.metadata.v1.SearchRequest;
+import dev.anvil.metadata.v1.SearchResponse;
 import dev.anvil.metadata.v1.StagingBucket;
 import dev.anvil.model.BucketId;
+import dev.anvil.model.BucketName;
+import dev.anvil.model.TenantId;
 import io.grpc.stub.StreamObserver;
 import java.util.UUID;
 import org.springframework.grpc.server.service.GrpcService;
 
-/** Staging buckets for gateways, and the deletion of history for workers. */
+/** Searches and staging buckets for gateways, and the deletion of history for workers. */
 @GrpcService
 @ConditionalOnGlobalDatabase
 @ConditionalOnRegionalDatabase
@@ -33,13 +39,33 @@ final class HistoryCatalogueService extends HistoryCatalogueImplBase {
     private final ChangeExecutor changes;
     private final HistoryEviction eviction;
     private final DatabaseSpaceGuard space;
+    private final BucketStore buckets;
+    private final ObjectScanner scanner;
 
     HistoryCatalogueService(
-            BranchStore branches, ChangeExecutor changes, HistoryEviction eviction, DatabaseSpaceGuard space) {
+            BranchStore branches,
+            ChangeExecutor changes,
+            HistoryEviction eviction,
+            DatabaseSpaceGuard space,
+            BucketStore buckets,
+            ObjectScanner scanner) {
         this.branches = branches;
         this.changes = changes;
         this.eviction = eviction;
         this.space = space;
+        this.buckets = buckets;
+        this.scanner = scanner;
+    }
+
+    @Override
+    public void find(SearchRequest request, StreamObserver<SearchResponse> observer) {
+        respond(observer, () -> {
+            TenantId tenant = read(request.getSearch().getTenantId(), TenantId::parse);
+            BucketId bucket = buckets.getLocal(read(request.getSearch().getBucket(), BucketName::new), tenant)
+                    .id();
+            return SearchProtoConverter.message(
+                    scanner.scan(tenant, read(request, search -> SearchProtoConverter.query(search, bucket))));
+        });
     }
 
     @Override

@@ -18,9 +18,11 @@ import org.junit.jupiter.params.provider.MethodSource;
  * classes have default methods that answer {@code UNIMPLEMENTED}.
  */
 class GrpcServicesTest {
-    /** These methods are bound with marshallers that do not copy the data, and therefore have other types. */
-    private static final Map<String, List<String>> BOUND_BY_HAND =
-            Map.of("ShardService", List.of("writeShards", "readShard"));
+    private static final Map<String, List<String>> NOT_OVERRIDDEN = Map.of(
+            // These methods are bound with marshallers that do not copy the data, and therefore have other types.
+            "ShardService", List.of("writeShards", "readShard"),
+            // Gateways build this response from the pages of HistoryCatalogueService.
+            "BucketHistoryService", List.of("find"));
 
     /** Its table of methods also serves HTTP. gRPC refuses to bind it if the table is incomplete. */
     private static final String WITH_TABLE = "HistoryGrpcService";
@@ -43,6 +45,6 @@ class GrpcServicesTest {
                 .filteredOn(method -> method.getDeclaringClass().getSimpleName().equals("AsyncService"))
                 .extracting(Method::getName)
                 .as("the methods that %s lacks", service.getSimpleName())
-                .containsExactlyInAnyOrderElementsOf(BOUND_BY_HAND.getOrDefault(service.getSimpleName(), List.of()));
+                .containsExactlyInAnyOrderElementsOf(NOT_OVERRIDDEN.getOrDefault(service.getSimpleName(), List.of()));
     }
 }

@@ -1,6 +1,7 @@
 package dev.anvil.benchmarks;
 
 import dev.anvil.benchmarks.s3.CompareStoresCommand;
+import dev.anvil.benchmarks.s3.FindBenchmarkCommand;
 import dev.anvil.benchmarks.s3.RepairBenchmarkCommand;
 import dev.anvil.benchmarks.s3.S3BenchmarkCommand;
 import java.io.IOException;
@@ -12,8 +13,13 @@ import picocli.CommandLine.Command;
         name = "anvil bench",
         description = "Measures the throughput and latency of S3 stores.",
         mixinStandardHelpOptions = true,
-        subcommands = {S3BenchmarkCommand.class, CompareStoresCommand.class, RepairBenchmarkCommand.class},
-        synopsisSubcommandLabel = "s3 | compare | repair")
+        subcommands = {
+            S3BenchmarkCommand.class,
+            CompareStoresCommand.class,
+            RepairBenchmarkCommand.class,
+            FindBenchmarkCommand.class
+        },
+        synopsisSubcommandLabel = "s3 | compare | repair | find")
 public final class Bench {
     private Bench() {}
 

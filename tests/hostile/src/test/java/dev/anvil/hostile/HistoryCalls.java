@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 
-/** Sends calls of the history API at once: comparisons, restores, and JSON that is too long or nested too deeply. */
+/** Sends calls of the history API at once: comparisons, searches, restores, and JSON that is too long or deep. */
 final class HistoryCalls implements Attack {
     private static final int AT_ONCE = 60;
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -24,6 +24,10 @@ final class HistoryCalls implements Attack {
         List<String> requests = List.of(
                 request("/public", "CreateSnapshot", "{\"name\":\"attack\"}"),
                 request("/public", "Diff", "{\"at\":\"attack\"}"),
+                request("/public", "Find", "{\"at\":\"attack\",\"sumDepth\":2147483647}"),
+                request("/public", "Find", "{\"filter\":{\"deleted\":true,\"path\":\"" + "*?".repeat(127) + "\"}}"),
+                request("/public", "Find", "{\"filter\":{\"tags\":[{\"name\":\"\\u0000\"}]}}"),
+                request("/public", "Find", "{\"pageToken\":\"" + "A".repeat(16_000) + "\"}"),
                 request("/public", "Restore", "{\"at\":\"attack\",\"prefix\":\"none/\"}"),
                 request(
                         "/public",

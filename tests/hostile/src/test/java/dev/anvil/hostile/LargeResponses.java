@@ -62,9 +62,10 @@ final class LargeResponses implements Attack {
     }
 
     private String request(SplittableRandom random) {
-        return switch (random.nextInt(4)) {
+        return switch (random.nextInt(5)) {
             case 0 -> target.credentials().head("GET", "/" + BUCKET, "list-type=2", Map.of());
             case 1 -> history(BUCKET, "Diff", "{\"at\":\"empty\"}");
+            case 2 -> history(BUCKET, "Find", "{}");
             default -> history(BUCKET, "GetHistory", "{}");
         };
     }

@@ -17,6 +17,7 @@ import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import io.grpc.Context;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -98,6 +99,13 @@ public record ApiCaller(
 
     public boolean allows(Authorizer authorizer, List<HistoryPermission> needed) {
         return needed.stream().allMatch(access -> allows(authorizer, access));
+    }
+
+    /** Decides for an object whose tags are known. */
+    public boolean allows(Authorizer authorizer, List<HistoryPermission> needed, Map<String, String> tags) {
+        ConditionContext conditions = conditionKeys.withObjectTags(tags);
+        return needed.stream()
+                .allMatch(access -> allows(authorizer, access.permission(), access.resource(), conditions));
     }
 
     public void require(Authorizer authorizer, List<HistoryPermission> needed) {

@@ -147,7 +147,8 @@ final class HistoryApi {
             Authorizer authorizer,
             InvalidationListeners listeners,
             BranchCredentialIssuer credentials,
-            InstantSource clock) {
+            InstantSource clock,
+            ObjectSearch search) {
         this.metadata = HistoryServiceGrpc.newBlockingStub(metadata);
         this.buckets = buckets;
         this.authorizer = authorizer;
@@ -165,6 +166,7 @@ final class HistoryApi {
         add(HistoryServiceGrpc.getGetChangeMethod(), this::getChange);
         add(HistoryServiceGrpc.getCancelChangeMethod(), this::cancelChange);
         add(HistoryServiceGrpc.getDiffMethod(), this::diff);
+        add(HistoryServiceGrpc.getFindMethod(), search::find);
         add(HistoryServiceGrpc.getPurgeObjectMethod(), this::purgeObject);
         add(HistoryServiceGrpc.getCreateSnapshotMethod(), this::createSnapshot);
         add(HistoryServiceGrpc.getLockSnapshotMethod(), this::lockSnapshot);
@@ -494,7 +496,7 @@ final class HistoryApi {
         return new Resource.OfAllKeys(bucket, "");
     }
 
-    private static List<HistoryPermission> toList(Bucket bucket, String prefix, boolean past) {
+    static List<HistoryPermission> toList(Bucket bucket, String prefix, boolean past) {
         List<HistoryPermission> needed =
                 new ArrayList<>(HistoryPermission.of(OBJECT_LIST, new Resource.OfPrefix(bucket, prefix)));
         if (past) {

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Keeps the reads with which the console builds its pages out of the recent requests. The access log has them. */
 public final class ConsoleRequestFilter {
-    private static final List<String> READS = List.of("Get", "Head", "List", "Describe", "Diff");
+    private static final List<String> READS = List.of("Get", "Head", "List", "Describe", "Diff", "Find");
 
     private ConsoleRequestFilter() {}
 

@@ -85,6 +85,13 @@ public final class SessionTokenCodec {
         return session;
     }
 
+    /** Returns keys for other tokens that all gateways must accept. The first one encrypts. */
+    public List<byte[]> keysFor(String purpose) {
+        return secrets.get().stream()
+                .map(secret -> Hashes.hmacSha256(secret.getBytes(StandardCharsets.UTF_8), purpose))
+                .toList();
+    }
+
     private static byte[] keyOf(String secret) {
         return Hashes.hmacSha256(secret.getBytes(StandardCharsets.UTF_8), KEY_PURPOSE);
     }

@@ -9,6 +9,9 @@ import dev.anvil.api.v1.Branch;
 import dev.anvil.api.v1.BranchCredentials;
 import dev.anvil.api.v1.BucketChange;
 import dev.anvil.api.v1.CreateBranchResponse;
+import dev.anvil.api.v1.FindRequest;
+import dev.anvil.api.v1.FindResponse;
+import dev.anvil.api.v1.FoundObject;
 import dev.anvil.api.v1.History;
 import dev.anvil.api.v1.HistoryServiceGrpc;
 import dev.anvil.api.v1.PurgeObjectRequest;
@@ -28,6 +31,8 @@ import dev.anvil.gateway.security.auth.AccessKeyResolver;
 import dev.anvil.gateway.security.auth.Authorizer;
 import dev.anvil.gateway.security.auth.Caller;
 import dev.anvil.gateway.security.auth.SessionTokenCodec;
+import dev.anvil.metadata.v1.SearchRequest;
+import dev.anvil.metadata.v1.SearchResponse;
 import dev.anvil.model.AdminRole;
 import dev.anvil.model.ShortPolicy;
 import dev.anvil.model.UserId;
@@ -73,7 +78,13 @@ class HistoryApiTest {
             gateway.part(Authorizer.class),
             new InvalidationListeners(List.of()),
             new BranchCredentialIssuer(tokens, gateway.clock),
-            gateway.clock);
+            gateway.clock,
+            new ObjectSearch(
+                    metadata,
+                    new AuthorizingBucketLookup(gateway.buckets, gateway.part(Authorizer.class), MemoryGateway.REGION),
+                    gateway.part(Authorizer.class),
+                    tokens,
+                    gateway.clock));
 
     @BeforeEach
     void createBuckets() {
@@ -225,6 +236,7 @@ class HistoryApiTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            Find         | bucket: 'photos' sum_depth: 0
             Diff         | bucket: 'photos' at: 'daily'
             Diff         | bucket: 'other' other_bucket: 'photos'
             Merge        | bucket: 'draft' options {dry_run: true}
@@ -302,6 +314,68 @@ class HistoryApiTest {
                 .replace("{", "{\"Condition\":{\"StringEquals\":{\"" + key + "\":\"yes\"}},"));
 
         assertThat(allows(user("acme", "*|*"), "Restore", "bucket: 'photos'")).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            s3:GetObject        | photos/secret/* | ""
+            s3:GetObject        | photos/secret/a | prefix: 'secret/a'
+            s3:GetObject        | photos/s*/a     | sum_depth: 1
+            s3:GetObjectTagging | photos/secret/* | filter {tags {name: 'level'}}
+            s3:GetObjectHistory | photos/secret/* | at: 'daily'
+            s3:GetObjectHistory | photos/secret/* | filter {deleted: true}
+            s3:GetObjectHistory | photos/secret/* | filter {author: 'bob'}
+            """)
+    void searchAnswersAsIfHiddenObjectsDidNotExist(String action, String resource, String request) {
+        ApiCaller caller = user(policy(ALLOW_ALL, statement("Deny", action, resource)), null, null);
+
+        FindResponse without = find(caller, request, "open/a");
+
+        assertThat(without.getSearched()).isOne();
+        assertThat(find(caller, request, "open/a", "secret/a")).isEqualTo(without);
+        assertThat(((SearchRequest) metadata.requests.getLast()).getEachObject())
+                .isTrue();
+    }
+
+    @Test
+    void searchIsAuthorizedByPresentTagsAndNeverByFormerOnes() {
+        putBucketPolicy(statement("Deny", "s3:GetObject", "photos/*")
+                .replace("{", "{\"Condition\":{\"StringEquals\":{\"s3:ExistingObjectTag/level\":\"secret/\"}},"));
+        ApiCaller caller = user("acme", "*|*");
+
+        assertThat(find(caller, "", "open/a", "secret/a").getObjectsList())
+                .extracting(FoundObject::getKey)
+                .containsExactly("open/a");
+        assertThat(find(caller, "at: 'daily'", "open/a").getObjectsList()).isEmpty();
+    }
+
+    @Test
+    void pageTokenHidesItsKeyAndContinuesOnlyItsOwnSearch() {
+        SearchTokenCodec codec = new SearchTokenCodec(tokens);
+        FindRequest first = FindRequest.newBuilder().setBucket("photos").build();
+        String key = "ä".repeat(512) + "\1";
+        String token = codec.issue(first, key);
+
+        assertThat(token).hasSameSizeAs(codec.issue(first, "a")).isNotEqualTo(codec.issue(first, key));
+        assertThat(codec.fromKey(first.toBuilder().setPageToken(token).build())).isEqualTo(key);
+        assertThatThrownBy(() -> codec.fromKey(
+                        first.toBuilder().setPageToken(token).setPrefix("a").build()))
+                .hasMessageContaining("page token");
+    }
+
+    /** The catalogue finds these keys, each with its folder as a tag. */
+    private FindResponse find(ApiCaller caller, String request, String... found) {
+        SearchResponse.Builder page = SearchResponse.newBuilder().setSearched(found.length);
+        for (String key : found) {
+            String folder = key.substring(0, key.indexOf('/') + 1);
+            page.addCandidatesBuilder()
+                    .setObject(FoundObject.newBuilder().setKey(key).setSize(3))
+                    .setMatches(1)
+                    .setFolderLength(folder.length())
+                    .putTags("level", folder);
+        }
+        metadata.responses.put("Find", page.build());
+        return (FindResponse) call(caller, "Find", "bucket: 'photos' " + request);
     }
 
     @Test

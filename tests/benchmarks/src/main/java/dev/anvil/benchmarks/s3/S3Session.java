@@ -41,6 +41,18 @@ final class S3Session implements AutoCloseable {
         execute("PUT", key, "", body, 200);
     }
 
+    void putTag(String key, String name, String value) throws IOException {
+        String tags =
+                "<Tagging><TagSet><Tag><Key>" + name + "</Key><Value>" + value + "</Value></Tag></TagSet></Tagging>";
+        execute("PUT", key, "tagging=", tags.getBytes(UTF_8), 200);
+    }
+
+    /** Calls Anvil's search, and returns the beginning of the response. */
+    String find(String json) throws IOException {
+        return execute("POST", "", "anvil-history=Find", json.getBytes(UTF_8), 200)
+                .text();
+    }
+
     long get(String key) throws IOException {
         return execute("GET", key, "", null, 200).bytes();
     }

@@ -882,6 +882,31 @@ class ConsoleIT {
     }
 
     @Test
+    void filtersFindPresentAndDeletedFiles() throws IOException {
+        SampleData data = createPlainBucket("sieve", "2026/notes.txt");
+        data.put("sieve", "2026/Lake.jpg", "image/jpeg", SampleData.photo(0));
+
+        click("Filters");
+        page.getByLabel("Content type").fill("image/*");
+        page.getByLabel("Newer than").fill("soon");
+        clickInDialog("Search");
+        assertThat(page.getByText("'soon' is not valid")).isVisible();
+        page.getByLabel("Newer than").fill("1d");
+        clickInDialog("Search");
+        assertNames("Lake.jpg");
+        assertThat(page.getByText("Found 1 file with")).isVisible();
+
+        page.getByLabel("Search by name").fill("*.txt");
+        assertThat(heading("No file matches")).isVisible();
+        link("Reset").click();
+        assertNames("notes.txt");
+
+        data.delete("sieve", List.of("2026/Lake.jpg"));
+        page.navigate("/buckets/sieve?deleted=true&larger=1");
+        assertThat(page.locator(".entry .name")).hasText("Lake.jpg");
+    }
+
+    @Test
     void filesAreFoundShownAsThumbnailsAndLinked() throws IOException {
         SampleData data = createPlainBucket("gallery", "2026/summer/notes.txt");
         data.put("gallery", "2026/summer/Lake.jpg", "image/jpeg", SampleData.photo(0));

@@ -29,6 +29,8 @@ record ConsolePage(String name, String address, Consumer<Page> action) {
             page("objects-deleted", BUCKET + "?deleted=true"),
             page("objects-not-found", BUCKET + "?filter=zebra"),
             page("objects-search", BUCKET + "?filter=report"),
+            page("objects-filters", BUCKET, click("Filters")),
+            page("objects-filtered", BUCKET + "?larger=100&newer-than=7d"),
             page("objects-menu", BUCKET, click("Menu of customers.csv")),
             page(
                     "objects-grid",

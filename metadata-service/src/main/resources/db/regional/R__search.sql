@@ -1,0 +1,162 @@
+-- Searches. A page reads a limited number of keys in the order of the index of listings, and compares each object with
+-- the filter. It is one statement and takes no lock. docs/adr/0055-searches-scan-pages.md has the reasons.
+
+-- The length of the folder of a key that is at most p_depth levels below its first p_skipped characters.
+create or replace function folder_length(p_key text, p_skipped integer, p_depth integer) returns integer
+language sql stable parallel safe as $$
+    select p_skipped + case when p_depth = 0 then 0 else length(array_to_string(
+        (trim_array(string_to_array(substr(p_key, p_skipped + 1) || '.', '/'), 1))[:p_depth] || ''::text, '/')) end
+$$;
+
+-- The objects that an undeletion of these keys would bring back, each with the time and the author of its deletion.
+create or replace function deleted_objects(p_bucket bucket, p_layers layer[], p_keys text[])
+returns object_version[] language plpgsql stable as $$
+declare
+    present object_version[] := versions_in(p_layers, p_keys);
+    objects object_version[] := '{}';
+    marker object_version;
+    object object_version;
+    removal object_history;
+begin
+    p_bucket.unreliable_times := unreliable_times_of(p_bucket.bucket_id);
+    for i in 1 .. cardinality(p_keys) loop
+        marker := present[i];
+        continue when is_object(marker);
+        -- A published change may not have moved the object into the history yet.
+        object := case when marker.bucket_id = p_bucket.change_id then version_in(p_layers[2:], p_keys[i])
+            else last_deleted_version(p_bucket, p_keys[i], '-infinity') end;
+        continue when not is_object(object);
+        if marker.key is null then
+            removal := last_row_in_history(p_bucket, p_keys[i], '-infinity');
+            object.modified := removal.until;
+            object.author := (removal.version).removed_by;
+        else
+            object.modified := marker.modified;
+            object.author := marker.author;
+        end if;
+        objects := objects || object;
+    end loop;
+    return objects;
+end $$;
+
+-- A page of a search: a row for each match, or with p_depth for consecutive matches of one folder. With p_each, every
+-- object has a row of its own, so that the end of the page does not depend on what matches. Only the last row has
+-- `searched`; its key is the p_from that continues, or null. SearchFilter writes p_filter.
+create or replace function search_objects(
+    p_bucket uuid, p_at text, p_prefix text, p_from text, p_filter jsonb, p_depth integer, p_each boolean,
+    p_with_tags boolean, p_scan integer, p_limit integer, p_bytes integer
+) returns table (
+    key text, size bigint, modified timestamptz, matches integer, folder_length integer, tags jsonb, searched integer
+) language plpgsql stable
+set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off set enable_sort = on
+set jit = off as $$
+declare
+    -- A key costs much more if it has to be looked up in layers or in the history.
+    layered_scan constant integer := greatest(p_scan / 10, 1);
+    name_pattern text := p_filter ->> 'name';
+    path_pattern text := p_filter ->> 'path';
+    type_pattern text := p_filter ->> 'contentType';
+    other_case text := p_filter ->> 'otherCase';
+    lower_case text := p_filter ->> 'lowerCase';
+    larger_than bigint := (p_filter ->> 'largerThan')::bigint;
+    smaller_than bigint := (p_filter ->> 'smallerThan')::bigint;
+    newer_than timestamptz := (p_filter ->> 'newerThan')::timestamptz;
+    older_than timestamptz := (p_filter ->> 'olderThan')::timestamptz;
+    wanted_tags jsonb := p_filter -> 'tags';
+    metadata_names text[] := nullif(array(select jsonb_array_elements_text(p_filter -> 'metadataNames')), '{}');
+    metadata_values jsonb := p_filter -> 'metadataValues';
+    wanted_author text := p_filter ->> 'author';
+    deleted boolean := (p_filter ->> 'deleted')::boolean;
+    b bucket := (select o from bucket o where o.bucket_id = p_bucket);
+    layers layer[] := layers_of(p_bucket, resolve_time(p_bucket, p_at));
+    is_plain boolean := p_at is null and cardinality(layers) = 1 and not deleted;
+    start text collate "C" := greatest(p_from collate "C", p_prefix);
+    beyond text collate "C" := after_prefix(p_prefix);
+    candidates record;
+    versions object_version[];
+    v record;
+    folder text;
+    last_folder text;
+    next_key text;
+    found_markers integer := 0;
+    found_objects integer := 0;
+    found_rows integer := 0;
+    found_bytes integer := 0;
+begin
+    if b.closed then
+        perform refuse('NO_SUCH_BUCKET');
+    elsif not is_plain then
+        -- The candidates of the earliest time include all keys of the history.
+        candidates := candidate_keys(
+            '{}', case when deleted then layers || (p_bucket, '-infinity', false, null)::layer else layers end,
+            start, beyond, layered_scan);
+        versions := case when deleted then deleted_objects(b, layers, candidates.keys)
+            else versions_in(layers, candidates.keys) end;
+        next_key := candidates.next;
+    end if;
+    -- A sort would read all keys with the prefix. The functions above need sorts, and the setting ends with this one.
+    perform set_config('enable_sort', 'off', true);
+    for v in
+        select o.key, o.size, o.modified, o.delete_marker, case when p_with_tags then o.tags end as tags,
+            ((larger_than is null or o.size > larger_than)
+                and (smaller_than is null or o.size < smaller_than)
+                and (newer_than is null or o.modified > newer_than)
+                and (older_than is null or o.modified < older_than)
+                and (wanted_author is null or is_by(o.author, wanted_author))
+                and (wanted_tags is null or o.tags @> wanted_tags)
+                and (name_pattern is null
+                    or translate(split_part(o.key, '/', -1), other_case, lower_case) like name_pattern)
+                and (path_pattern is null or translate(o.key, other_case, lower_case) like path_pattern)
+                -- HeadObject shows the attributes of such an object only to a client that has its key.
+                and (type_pattern is null and metadata_names is null
+                    or o.encryption ->> 'by' is distinct from 'customer')
+                and (type_pattern is null or lower(rtrim(split_part(
+                    left(coalesce(o.attributes ->> 'contentType', 'binary/octet-stream'), 255), ';', 1)) collate "C")
+                    like type_pattern)
+                and (metadata_names is null
+                    or (o.attributes -> 'user') ?& metadata_names and (o.attributes -> 'user') @> metadata_values)
+            ) is true as is_match
+        from (
+            (select n.key, n.size, n.modified, n.delete_marker, n.author, n.tags, n.attributes, n.encryption
+            from object_version n
+            where is_plain and n.bucket_id = p_bucket and n.latest and n.key >= start and n.key < beyond
+            order by n.key limit p_scan)
+            union all
+            select n.key, n.size, n.modified, n.delete_marker, n.author, n.tags, n.attributes, n.encryption
+            from unnest(versions) n where not n.delete_marker) as o
+    loop
+        if v.delete_marker then
+            found_markers := found_markers + 1;
+            continue;
+        end if;
+        found_objects := found_objects + 1;
+        continue when not (v.is_match or p_each);
+        folder := case when p_depth is not null then left(v.key, folder_length(v.key, length(p_prefix), p_depth)) end;
+        if folder = last_folder and not p_each then
+            matches := matches + 1;
+            size := size + v.size;
+            continue;
+        elsif found_rows > 0 then
+            return next;
+        end if;
+        key := v.key;
+        size := v.size;
+        modified := v.modified;
+        matches := v.is_match::integer;
+        folder_length := length(folder);
+        tags := v.tags;
+        last_folder := folder;
+        found_rows := found_rows + 1;
+        found_bytes := found_bytes + octet_length(key);
+        exit when found_rows = p_limit or found_bytes >= p_bytes;
+    end loop;
+    if found_rows > 0 then
+        return next;
+    end if;
+    if found_rows = p_limit or found_bytes >= p_bytes or is_plain and found_objects + found_markers = p_scan then
+        next_key := v.key || chr(1);
+    end if;
+    key := next_key;
+    searched := found_objects;
+    return next;
+end $$;
