@@ -69,7 +69,7 @@ create or replace function report_delivery(
     p_bucket uuid, p_target text, p_lease uuid, p_settled bigint[], p_refusals text[], p_problem text
 ) returns void language plpgsql as $$
 declare
-    longest_pause constant interval := '30 seconds';
+    longest_pause constant interval := interval '30 seconds';
     s subscription;
 begin
     select * into s from subscription where bucket_id = p_bucket and target = p_target and lease = p_lease for update;
