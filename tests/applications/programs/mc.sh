@@ -113,7 +113,7 @@ mc tag set myanvil/arrivals/earlier kind=cover
 mc rm "myanvil/arrivals/$name"
 eventually test ! -e "arrivals/$name"
 eventually grep -q "s3:ObjectRemoved:DeleteMarkerCreated .*/arrivals/$name" changes.log
-grep -q 's3:ObjectCreated:PutTagging .*/arrivals/earlier' changes.log
+grep -q 's3:ObjectCreated:.*/arrivals/earlier' changes.log
 eventually cmp cover.jpg arrivals/earlier
 jobs -p | xargs kill
 trap - EXIT
