@@ -171,7 +171,7 @@ class DiskCampaignIT {
         machines.add(new Machine(folder, "first", 6, SETTINGS, "--init-cluster"));
         first().start();
         awaitFullRedundancy();
-        return new RecordedLoad(this::node, random, Duration.ZERO);
+        return new RecordedLoad(this::node, random, Duration.ZERO).withChangeFeed();
     }
 
     private void bringAbout(Situation situation, RecordedLoad load, Random random) {

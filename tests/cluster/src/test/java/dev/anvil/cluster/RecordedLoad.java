@@ -124,6 +124,7 @@ final class RecordedLoad implements AutoCloseable {
     private final AtomicInteger acknowledged = new AtomicInteger();
     private final AtomicInteger failed = new AtomicInteger();
     private List<CompletableFuture<Void>> threads = List.of();
+    private @Nullable FollowedBucket followed;
     private volatile boolean running;
     private volatile String lastFailure = "none";
 
@@ -142,12 +143,35 @@ final class RecordedLoad implements AutoCloseable {
                 .toList();
     }
 
+    /** Adds a {@link FollowedBucket} before the start. Earlier releases have no change feed. */
+    RecordedLoad withChangeFeed() {
+        followed = new FollowedBucket(this::writer, () -> gateway().requests());
+        return this;
+    }
+
     void start() {
         if (!running) {
             running = true;
-            threads = clients.stream()
-                    .map(client -> CompletableFuture.runAsync(client::work, Thread::startVirtualThread))
+            List<Runnable> work = new ArrayList<>();
+            clients.forEach(client -> work.add(client::work));
+            FollowedBucket bucket = followed;
+            if (bucket != null) {
+                work.add(() -> follow(bucket));
+            }
+            threads = work.stream()
+                    .map(each -> CompletableFuture.runAsync(each, Thread::startVirtualThread))
                     .toList();
+        }
+    }
+
+    private void follow(FollowedBucket bucket) {
+        while (running) {
+            try {
+                bucket.follow(1);
+            } catch (UncheckedIOException e) {
+                lastFailure = e.toString();
+                LockSupport.parkNanos(BACKOFF.toNanos());
+            }
         }
     }
 
@@ -184,6 +208,9 @@ final class RecordedLoad implements AutoCloseable {
     /** Stops the clients, and returns all differences between the store and what it has acknowledged. */
     List<String> violations() {
         stop();
+        if (followed != null) {
+            followed.requireCompleteFeed();
+        }
         return List.copyOf(facts).parallelStream()
                 .flatMap(fact -> fact.violation().stream())
                 .toList();
@@ -261,6 +288,7 @@ final class RecordedLoad implements AutoCloseable {
                 try {
                     change(bucket + "-" + ++step);
                     acknowledged.incrementAndGet();
+                    changeFollowedBucket();
                     LockSupport.parkNanos(pause.toNanos());
                 } catch (AwsServiceException | SdkClientException | UncheckedIOException | StatusRuntimeException e) {
                     if (e instanceof AwsServiceException refusal && refusal.statusCode() < 500) {
@@ -270,6 +298,14 @@ final class RecordedLoad implements AutoCloseable {
                     lastFailure = e.toString();
                     LockSupport.parkNanos(BACKOFF.toNanos());
                 }
+            }
+        }
+
+        private void changeFollowedBucket() {
+            if (followed != null && step % 30 == 7) {
+                followed.restore();
+            } else if (followed != null && step % 3 == 0) {
+                followed.write(random);
             }
         }
 

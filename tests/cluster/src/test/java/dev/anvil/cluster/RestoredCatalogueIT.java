@@ -40,11 +40,14 @@ class RestoredCatalogueIT {
 
     @Test
     void restoredCatalogueDeletesNothingUntilAnOperatorResumes() throws Exception {
+        String cursor;
         try (Instance suite = Instance.up(data, SETTINGS);
+                SignedRequests requests = new SignedRequests(suite);
                 S3Client s3 = suite.client()) {
             s3.createBucket(b -> b.bucket("restored"));
             objects.put(s3, "before", 1 << 20);
             objects.put(s3, "deleted", 1 << 20);
+            cursor = FollowedBucket.readFeed(requests, "restored", "").required("cursor").asString();
         }
         copy(data.resolve("postgres/data"), folder.resolve("backup"));
         try (Instance suite = Instance.up(data, SETTINGS);
@@ -68,6 +71,10 @@ class RestoredCatalogueIT {
                 Waiting.until("the metric shows it", limit, () -> meters.sum("anvil_deletions_halted", "") == 1);
             }
             objects.readBack(s3, "before", "after the restore");
+            try (SignedRequests requests = new SignedRequests(suite)) {
+                assertThat(requests.send("GET", "restored", "", "anvil-events=&cursor=" + cursor, new byte[0]).text())
+                        .contains("restore of the database");
+            }
             long live = states.liveBytes();
             s3.deleteObject(b -> b.bucket("restored").key("deleted"));
             objects.put(s3, "meanwhile", 1 << 20);
