@@ -171,7 +171,8 @@ class FailoverCampaignIT {
     private void withCluster(Random random, boolean joinsUnderLoad, Consumer<JoinedCluster> faults) {
         try (JoinedCluster cluster = new JoinedCluster(folder, "")) {
             startFirstMachine(cluster);
-            try (RecordedLoad load = new RecordedLoad(cluster::nextNode, random, CLIENT_PAUSE.multipliedBy(8)).withChangeFeed()) {
+            try (RecordedLoad load =
+                    new RecordedLoad(cluster::nextNode, random, CLIENT_PAUSE.multipliedBy(8)).withChangeFeed()) {
                 if (joinsUnderLoad) {
                     load.awaitChanges(8);
                     cluster.add();

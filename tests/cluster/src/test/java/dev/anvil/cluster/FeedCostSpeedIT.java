@@ -60,7 +60,8 @@ class FeedCostSpeedIT {
 
     private static double rateWithReader(BenchBucket bucket, Duration time, SignedRequests requests, String prefix) {
         JsonNode page = FollowedBucket.readFeed(requests, bucket.name(), "");
-        CompletableFuture<Double> rate = CompletableFuture.supplyAsync(() -> rate(bucket, time), Thread::startVirtualThread);
+        CompletableFuture<Double> rate =
+                CompletableFuture.supplyAsync(() -> rate(bucket, time), Thread::startVirtualThread);
         while (!rate.isDone()) {
             String cursor = page.required("cursor").asString();
             page = FollowedBucket.readFeed(requests, bucket.name(), "&wait=1&prefix=" + prefix + "&cursor=" + cursor);
@@ -73,10 +74,17 @@ class FeedCostSpeedIT {
     }
 
     private static void print(String feed, double[] rates, double[] without) {
-        double[] ratios = IntStream.range(0, ROUNDS).mapToDouble(i -> rates[i] / without[i]).sorted().toArray();
+        double[] ratios = IntStream.range(0, ROUNDS)
+                .mapToDouble(i -> rates[i] / without[i])
+                .sorted()
+                .toArray();
         System.out.printf(
                 Locale.ROOT,
                 "| %s | %,.0f | %.2f (%.2f to %.2f) |%n",
-                feed, Arrays.stream(rates).sorted().toArray()[ROUNDS / 2], ratios[ROUNDS / 2], ratios[0], ratios[ROUNDS - 1]);
+                feed,
+                Arrays.stream(rates).sorted().toArray()[ROUNDS / 2],
+                ratios[ROUNDS / 2],
+                ratios[0],
+                ratios[ROUNDS - 1]);
     }
 }

@@ -48,7 +48,9 @@ final class FollowedBucket {
         this.requests = requests;
         s3.get().createBucket(b -> b.bucket(NAME));
         IntStream.range(0, KEYS / 2).forEach(key -> put("key-" + key));
-        cursor = json(call("CreateSnapshot", Map.of("name", SNAPSHOT, "withCursor", true))).required("cursor").asString();
+        cursor = json(call("CreateSnapshot", Map.of("name", SNAPSHOT, "withCursor", true)))
+                .required("cursor")
+                .asString();
         etags = list(NAME + "--at-" + SNAPSHOT);
     }
 
@@ -87,11 +89,17 @@ final class FollowedBucket {
 
     /** The clients have stopped, but a restore or an unanswered write may still take effect. */
     void requireCompleteFeed() {
-        await().atMost(Duration.ofMinutes(2)).ignoreExceptionsInstanceOf(RuntimeException.class).untilAsserted(() -> {
-            assertThat(follow(0)).as("more events").isFalse();
-            assertThat(etags).as("the listing with the change feed applied").isEqualTo(list(NAME));
-            assertThat(acknowledged).as("the puts, each of which has an event").isSubsetOf(reported);
-        });
+        await().atMost(Duration.ofMinutes(2))
+                .ignoreExceptionsInstanceOf(RuntimeException.class)
+                .untilAsserted(() -> {
+                    assertThat(follow(0)).as("more events").isFalse();
+                    assertThat(etags)
+                            .as("the listing with the change feed applied")
+                            .isEqualTo(list(NAME));
+                    assertThat(acknowledged)
+                            .as("the puts, each of which has an event")
+                            .isSubsetOf(reported);
+                });
         assertThat(reported).as("the puts in the change feed").doesNotHaveDuplicates();
         System.out.println("The change feed has " + reported.size() + " puts and " + restoredKeys + " restored keys");
     }
@@ -107,7 +115,8 @@ final class FollowedBucket {
 
     private String put(String key) {
         RequestBody content = RequestBody.fromString("content " + contents.incrementAndGet());
-        return unquoted(s3.get().putObject(b -> b.bucket(NAME).key(key), content).eTag());
+        return unquoted(
+                s3.get().putObject(b -> b.bucket(NAME).key(key), content).eTag());
     }
 
     private Map<String, String> list(String bucket) {

@@ -47,7 +47,9 @@ class RestoredCatalogueIT {
             s3.createBucket(b -> b.bucket("restored"));
             objects.put(s3, "before", 1 << 20);
             objects.put(s3, "deleted", 1 << 20);
-            cursor = FollowedBucket.readFeed(requests, "restored", "").required("cursor").asString();
+            cursor = FollowedBucket.readFeed(requests, "restored", "")
+                    .required("cursor")
+                    .asString();
         }
         copy(data.resolve("postgres/data"), folder.resolve("backup"));
         try (Instance suite = Instance.up(data, SETTINGS);
@@ -72,7 +74,8 @@ class RestoredCatalogueIT {
             }
             objects.readBack(s3, "before", "after the restore");
             try (SignedRequests requests = new SignedRequests(suite)) {
-                assertThat(requests.send("GET", "restored", "", "anvil-events=&cursor=" + cursor, new byte[0]).text())
+                assertThat(requests.send("GET", "restored", "", "anvil-events=&cursor=" + cursor, new byte[0])
+                                .text())
                         .contains("restore of the database");
             }
             long live = states.liveBytes();
