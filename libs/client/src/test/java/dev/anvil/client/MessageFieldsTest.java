@@ -35,7 +35,8 @@ class MessageFieldsTest {
         assertNames(Bucket.getDefaultInstance(), "name tenant region created quota tenantQuota settings");
         assertNames(
                 BucketChange.getDefaultInstance(),
-                "id kind state prefix started added replaced deleted bytes conflicts undoAt");
+                "id kind state prefix started added replaced deleted bytes conflicts undoAt"
+                        + " author publishedAt skipped");
         assertNames(
                 ObjectSummary.getDefaultInstance(), "key size etag lastModified contentType metadata versionId region");
         assertNames(
