@@ -10,6 +10,19 @@ field() {
   sed -n 's/.*"'"$1"'": *"\([^"]*\)".*/\1/p'
 }
 
+# eventually COMMAND...: repeats the command until it succeeds.
+eventually() {
+  local end=$((SECONDS + 60))
+  until "$@"; do
+    ((SECONDS < end)) || fail "It did not succeed within a minute: $*"
+    sleep 0.2
+  done
+}
+
+has_two_watchers() {
+  mc admin prometheus metrics myanvil | grep '^anvil_feed_watchers.* 2'
+}
+
 . alias.sh
 
 # Objects
@@ -81,10 +94,34 @@ for version in v2 v3; do
 done
 refused 403 mc admin prometheus metrics mary
 
+# Watching
+mc mb --with-versioning myanvil/arrivals
+mc cp cover.jpg myanvil/arrivals/earlier
+mkdir arrivals
+trap 'jobs -p | xargs -r kill' EXIT
+. watch.sh
+eventually has_two_watchers
+eventually cmp cover.jpg arrivals/earlier
+name='new/a b+ü.txt'
+echo first | mc pipe "myanvil/arrivals/$name"
+eventually grep -q first "arrivals/$name"
+echo the second | mc pipe "myanvil/arrivals/$name"
+eventually grep -q 'the second' "arrivals/$name"
+mc rm --version-id "$(mc --json stat "myanvil/arrivals/$name" | field versionID)" "myanvil/arrivals/$name"
+eventually grep -q first "arrivals/$name"
+mc tag set myanvil/arrivals/earlier kind=cover
+mc rm "myanvil/arrivals/$name"
+eventually test ! -e "arrivals/$name"
+eventually grep -q "s3:ObjectRemoved:DeleteMarkerCreated .*/arrivals/$name" changes.log
+grep -q 's3:ObjectCreated:PutTagging .*/arrivals/earlier' changes.log
+eventually cmp cover.jpg arrivals/earlier
+jobs -p | xargs kill
+trap - EXIT
+wait
+mc rb --force myanvil/arrivals
+
 # What is not supported says so.
-for target in myanvil myanvil/albums; do
-  [[ $(timeout 60 mc watch $target 2>&1) = *'not supported'* ]] || fail "mc watch $target did not say that it is not supported"
-done
+[[ $(timeout 60 mc watch myanvil 2>&1) = *'not supported'* ]] || fail 'mc watch did not say that an alias is not supported'
 refused '--event put,delete' mc event add myanvil/albums arn:minio:sqs::shop:webhook
 refused 'Anvil does not support' mc admin trace myanvil
 refused 'Anvil does not support' mc admin cluster bucket export myanvil

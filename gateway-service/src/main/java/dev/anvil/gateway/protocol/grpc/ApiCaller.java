@@ -17,7 +17,9 @@ import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import io.grpc.Context;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +39,7 @@ public record ApiCaller(
         AccessKeyResolver keys,
         ConditionContext conditionKeys) {
     static final Context.Key<ApiCaller> KEY = Context.key("anvil-caller");
+    static final Context.Key<Supplier<ApiCaller>> AGAIN = Context.key("anvil-caller-again");
 
     public ApiCaller {
         grants = List.copyOf(grants);
@@ -91,6 +94,11 @@ public record ApiCaller(
         return Objects.requireNonNull(KEY.get(), "a gRPC method has no authorization check");
     }
 
+    /** Authenticates the current call as if it arrived now. */
+    public static ApiCaller authenticateAgain() {
+        return Objects.requireNonNull(AGAIN.get()).get();
+    }
+
     /** Returns whether both the user's policies and the token's scopes allow the action. */
     public boolean allows(Authorizer authorizer, ShortAction action, Resource resource) {
         return allows(authorizer, RequiredPermission.of(action), resource, conditionKeys);
@@ -98,6 +106,13 @@ public record ApiCaller(
 
     public boolean allows(Authorizer authorizer, List<HistoryPermission> needed) {
         return needed.stream().allMatch(access -> allows(authorizer, access));
+    }
+
+    /** Decides for an object whose tags are known. */
+    public boolean allows(Authorizer authorizer, List<HistoryPermission> needed, Map<String, String> tags) {
+        ConditionContext conditions = conditionKeys.withObjectTags(tags);
+        return needed.stream()
+                .allMatch(access -> allows(authorizer, access.permission(), access.resource(), conditions));
     }
 
     public void require(Authorizer authorizer, List<HistoryPermission> needed) {

@@ -786,7 +786,7 @@ class ConsoleIT {
         assertThat(setting("Access logs")).containsText("Off");
 
         openSetting("Events");
-        page.getByLabel("Name of the webhook").fill("shop");
+        page.getByLabel("Name of the target").fill("shop");
         page.getByLabel("Keys that end with").fill(".json");
         click("Add rule");
         assertThat(page.locator(".rules")).containsText("suffix .json");
@@ -879,6 +879,31 @@ class ConsoleIT {
         assertThat(page.getByLabel("Longest history")).hasValue("7 days");
         assertThat(page.getByLabel("Longest lock")).isEmpty();
         assertThat(page.locator("#quota")).containsText("count towards the quota");
+    }
+
+    @Test
+    void filtersFindPresentAndDeletedFiles() throws IOException {
+        SampleData data = createPlainBucket("sieve", "2026/notes.txt");
+        data.put("sieve", "2026/Lake.jpg", "image/jpeg", SampleData.photo(0));
+
+        click("Filters");
+        page.getByLabel("Content type").fill("image/*");
+        page.getByLabel("Newer than").fill("soon");
+        clickInDialog("Search");
+        assertThat(page.getByText("'soon' is not valid")).isVisible();
+        page.getByLabel("Newer than").fill("1d");
+        clickInDialog("Search");
+        assertNames("Lake.jpg");
+        assertThat(page.getByText("Found 1 file with")).isVisible();
+
+        page.getByLabel("Search by name").fill("*.txt");
+        assertThat(heading("No file matches")).isVisible();
+        link("Reset").click();
+        assertNames("notes.txt");
+
+        data.delete("sieve", List.of("2026/Lake.jpg"));
+        page.navigate("/buckets/sieve?deleted=true&larger=1");
+        assertThat(page.locator(".entry .name")).hasText("Lake.jpg");
     }
 
     @Test
