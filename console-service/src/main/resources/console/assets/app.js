@@ -13,6 +13,8 @@ const ELEMENTS = {
   'anvil-restore': './history.js',
   'anvil-time-slider': './time-slider.js',
   'anvil-traffic-charts': './traffic-charts.js',
+  'anvil-undelete': './history.js',
+  'anvil-undo': './history.js',
 };
 
 /** The server passes notices in a cookie, so that they survive a redirect. */
@@ -194,8 +196,9 @@ document.addEventListener('htmx:sendError', () =>
   notify('problem', 'The console does not answer. Check your connection, then try again.'));
 document.addEventListener('htmx:afterSettle', event => {
   prepare(document);
-  // A dialog opens when its content has been loaded.
+  // A dialog opens when its content has been loaded, and replaces the dialog that has asked for it.
   if (event.detail.target?.matches('dialog:not([open])')) {
+    document.querySelector('dialog[data-first-step][open]')?.close();
     event.detail.target.showModal();
   }
   // htmx keeps the focus on a control that the new page has too.

@@ -1,4 +1,4 @@
-// Restores, undeletions and merges, each with a notice that can undo it.
+// Restores, undeletions, undos and merges, each with a notice that can undo it.
 
 import {ask, call, files, notify, url, visit} from './ui.js';
 
@@ -30,9 +30,9 @@ function sender(path, parameters = {}) {
  * Restores or undeletes a selection in as many requests as necessary, and returns {objects, undoAt, pending}.
  * The selection is {bucket, prefix, keys}; without keys it means all files with the prefix.
  */
-async function change(action, {bucket, prefix, keys}, at, keepNew = false) {
+async function change(action, {bucket, prefix, keys}, at) {
   const outcome = {objects: 0, undoAt: '', pending: false};
-  const send = sender(`/buckets/${bucket}/history/${action}`, {keepNew});
+  const send = sender(`/buckets/${bucket}/history/${action}`);
   let remaining = keys;
   do {
     const answer = await send({prefix, keys: remaining, at});
@@ -44,22 +44,23 @@ async function change(action, {bucket, prefix, keys}, at, keepNew = false) {
   return outcome;
 }
 
-/** Shows the present state of a selection, and a notice. */
-function report(outcome, verb, selection, undoable) {
+/** Shows the present state of a selection, and a notice whose button calls `reverse`. */
+function report(outcome, verb, selection, undoable, reverse = () => change('restore', selection, outcome.undoAt)) {
+  const conflicts = outcome.skipped ? `. Skipped ${files(outcome.skipped)} with later changes` : '';
   visit(url(`/buckets/${selection.bucket}`, {prefix: selection.prefix.slice(0, selection.prefix.lastIndexOf('/') + 1)}));
   if (outcome.pending) {
     notify('success', 'Many files are affected. They all change at once when the store is ready; reload the page then.');
   } else if (outcome.objects === 0) {
-    notify('success', 'No file had to be changed');
+    notify('success', `No file had to be changed${conflicts}`);
   } else {
-    const undo = () => change('restore', selection, outcome.undoAt)
+    const undo = () => reverse()
         .then(undone => report(undone, 'Put back', selection, false), failure => notify('problem', failure.message));
-    notify('success', `${verb} ${files(outcome.objects)}`, undoable && {label: 'Undo', run: undo});
+    notify('success', `${verb} ${files(outcome.objects)}${conflicts}`, undoable && {label: 'Undo', run: undo});
   }
 }
 
-export async function restore(selection, at, undoable, keepNew) {
-  report(await change('restore', selection, at, keepNew), 'Restored', selection, undoable);
+export async function restore(selection, at, undoable) {
+  report(await change('restore', selection, at), 'Restored', selection, undoable);
 }
 
 /** Brings back the files of a selection that were deleted after a time. */
@@ -90,11 +91,28 @@ class ChangeForm extends HTMLElement {
 
 customElements.define('anvil-restore', class extends ChangeForm {
   async run(form, undoable) {
-    const {bucket, prefix = '', key, at, keepNew} = this.dataset;
+    const {bucket, prefix = '', key, at} = this.dataset;
     // The dialog for a prefix has said so already.
     if (!key || undoable || await ask('Replace the present file? This cannot be undone.', 'Restore')) {
-      await restore({bucket, prefix, keys: key ? [key] : []}, at, undoable, keepNew === 'true');
+      await restore({bucket, prefix, keys: key ? [key] : []}, at, undoable);
     }
+  }
+});
+
+customElements.define('anvil-undelete', class extends ChangeForm {
+  async run() {
+    const {bucket, prefix = '', key} = this.dataset;
+    await undelete({bucket, prefix, keys: [key]}, '');
+  }
+});
+
+customElements.define('anvil-undo', class extends ChangeForm {
+  async run(form) {
+    const {bucket} = this.dataset;
+    const undo = parameters => sender(`/buckets/${bucket}/history/undo`, parameters)();
+    const chosen = Object.fromEntries(new FormData(form));
+    const outcome = await undo(chosen);
+    report(outcome, 'Undid the changes of', {bucket, prefix: chosen.prefix}, true, () => undo(outcome.reversal));
   }
 });
 

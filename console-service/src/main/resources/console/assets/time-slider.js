@@ -1,6 +1,6 @@
 // The slider that shows a folder as it was earlier. Its steps grow with their age, because most mistakes are recent.
 
-import {visit} from './ui.js';
+import {localTime, visit} from './ui.js';
 
 const UNITS = {second: 1000, minute: 60_000, hour: 3_600_000, day: 86_400_000};
 
@@ -28,6 +28,12 @@ function describe(age) {
 /** Formats a time for <input type="datetime-local">. */
 function localValue(time) {
   return new Date(time - new Date(time).getTimezoneOffset() * UNITS.minute).toISOString().slice(0, 19);
+}
+
+/** Returns the place of an age among the steps, from 0 for the oldest one to 100 for the present. */
+function percentOf(age, ages) {
+  const next = ages.findIndex(step => step <= Math.max(age, 0));
+  return next <= 0 ? 0 : 100 * (next - Math.max(age - ages[next], 0) / (ages[next - 1] - ages[next])) / (ages.length - 1);
 }
 
 class TimeSlider extends HTMLElement {
@@ -58,6 +64,14 @@ class TimeSlider extends HTMLElement {
       this.#timer = setTimeout(() => this.#go(ages[slider.value] ? this.#now - ages[slider.value] : null), SETTLE_MILLIS);
     });
 
+    for (const mark of this.querySelectorAll('.time-marks > i')) {
+      const started = Date.parse(mark.dataset.started);
+      mark.style.left = `${percentOf(this.#now - started, ages)}%`;
+      mark.style.right = `${100 - percentOf(this.#now - Date.parse(mark.dataset.ended), ages)}%`;
+      mark.title = `${localTime.format(started)}: ${mark.dataset.text} in this bucket. Click to see the state before.`;
+      mark.addEventListener('click', () => started > earliest ? this.#visit(mark.dataset.before) : this.#go(this.#now - oldest));
+    }
+
     exact.min = localValue(earliest + UNITS.second);
     exact.value = localValue(shown);
     this.addEventListener('submit', event => {
@@ -78,9 +92,13 @@ class TimeSlider extends HTMLElement {
 
   /** Shows the folder at a time, or with null in the present. */
   #go(time) {
+    this.#visit(time !== null && time < this.#now ? new Date(time).toISOString() : null);
+  }
+
+  #visit(at) {
     const page = new URL(this.dataset.page, location.origin);
-    if (time !== null && time < this.#now) {
-      page.searchParams.set('at', new Date(time).toISOString());
+    if (at) {
+      page.searchParams.set('at', at);
     }
     visit(page.pathname + page.search);
   }

@@ -70,14 +70,12 @@ final class RestoreController {
             @PathVariable String bucket,
             @RequestParam(defaultValue = "") String prefix,
             @RequestParam PointInTime at,
-            @RequestParam(defaultValue = "false") boolean keepNew,
             ConsoleSession session,
             Model model) {
         HistoryServiceBlockingStub history = gateway.history(session);
         ObjectSelection objects = new ObjectSelection(bucket, prefix, false);
         model.addAttribute("objects", objects);
         model.addAttribute("at", at);
-        model.addAttribute("keepNew", keepNew);
         model.addAttribute(
                 "undoable",
                 HistoryMessages.isOn(history.getHistory(
@@ -86,10 +84,7 @@ final class RestoreController {
                 "summary",
                 ChangeRunner.preview(
                         PlannedChange.restore(
-                                history,
-                                objects.restoreTo(at.toString())
-                                        .setKeepNew(keepNew)
-                                        .build()),
+                                history, objects.restoreTo(at.toString()).build()),
                         MAX_LISTED));
         return "history/restore :: preview";
     }
@@ -111,7 +106,6 @@ final class RestoreController {
     ChangeResult restore(
             @PathVariable String bucket,
             @RequestParam(defaultValue = "false") boolean keepEncryption,
-            @RequestParam(defaultValue = "false") boolean keepNew,
             @RequestBody Selection selection,
             ConsoleSession session) {
         return change(
@@ -119,9 +113,7 @@ final class RestoreController {
                 selection,
                 objects -> PlannedChange.restore(
                                 gateway.history(session),
-                                objects.restoreTo(selection.at())
-                                        .setKeepNew(keepNew)
-                                        .build())
+                                objects.restoreTo(selection.at()).build())
                         .keepingEncryption(keepEncryption));
     }
 

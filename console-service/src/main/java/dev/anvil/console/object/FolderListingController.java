@@ -3,6 +3,7 @@ package dev.anvil.console.object;
 import dev.anvil.api.v1.FindFilter;
 import dev.anvil.api.v1.FindResponse;
 import dev.anvil.api.v1.FolderSum;
+import dev.anvil.api.v1.History;
 import dev.anvil.client.BucketOverview;
 import dev.anvil.client.RefusalReasonTrailer;
 import dev.anvil.console.limit.ConsoleMemoryLimits;
@@ -83,8 +84,10 @@ final class FolderListingController {
         BucketOverview description = BucketOverview.of(
                 gateway.buckets(session), bucket, query.folder().prefix());
         model.addAttribute("bucket", at == null ? description : description.withoutObjectChanges());
+        Optional<History> history = gateway.historyOf(session, bucket, description);
+        model.addAttribute("history", history.orElse(null));
         model.addAttribute(
-                "history", gateway.historyOf(session, bucket, description).orElse(null));
+                "bursts", history.isPresent() && !query.deleted() ? gateway.bursts(session, bucket) : List.of());
         Breadcrumbs.add(query.folder(), description, gateway.buckets(session), model);
         model.addAttribute("mayRestore", description.allowsRestores());
         Optional<BucketVersioningStatus> versioning = versioning(session, bucket);

@@ -15,6 +15,7 @@ import software.amazon.awssdk.services.s3.model.S3Object;
  *
  * @param modified when the object was written or deleted
  * @param marker the version of the delete marker, or null if the object is not deleted
+ * @param deleter the name of the author that deleted the object, if the listing has it
  */
 public record ListingEntry(
         String key,
@@ -23,13 +24,14 @@ public record ListingEntry(
         long size,
         @Nullable Instant modified,
         String icon,
-        @Nullable String marker) {
+        @Nullable String marker,
+        @Nullable String deleter) {
     static ListingEntry of(CommonPrefix folder) {
         return ofFolder(folder.prefix());
     }
 
     static ListingEntry ofFolder(String prefix) {
-        return new ListingEntry(prefix, Folder.nameOf(prefix), true, 0, null, "folder", null);
+        return new ListingEntry(prefix, Folder.nameOf(prefix), true, 0, null, "folder", null, null);
     }
 
     /** Returns the prefix of the folder that contains this entry. */
@@ -57,13 +59,14 @@ public record ListingEntry(
                 key.substring(prefix.length()),
                 false,
                 deleted.getSize(),
-                null,
+                deleted.hasEdited() ? MessageTimes.instant(deleted.getEdited()) : null,
                 FileKind.of(key).icon(),
-                null);
+                null,
+                deleted.hasAuthor() ? deleted.getAuthor().getName() : null);
     }
 
     private static ListingEntry file(String key, long size, Instant modified, @Nullable String marker) {
         return new ListingEntry(
-                key, Folder.nameOf(key), false, size, modified, FileKind.of(key).icon(), marker);
+                key, Folder.nameOf(key), false, size, modified, FileKind.of(key).icon(), marker, null);
     }
 }

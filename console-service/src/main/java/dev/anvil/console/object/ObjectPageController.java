@@ -1,5 +1,6 @@
 package dev.anvil.console.object;
 
+import dev.anvil.api.v1.History;
 import dev.anvil.client.BucketOverview;
 import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.NameValueLinesCodec;
@@ -32,6 +33,7 @@ import org.springframework.web.bind.annotation.ResponseBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.BucketVersioningStatus;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
+import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 import software.amazon.awssdk.services.s3.model.ObjectLockEnabled;
 import software.amazon.awssdk.services.s3.model.ObjectLockLegalHoldStatus;
 import software.amazon.awssdk.services.s3.model.ObjectLockRetentionMode;
@@ -78,8 +80,10 @@ final class ObjectPageController {
         model.addAttribute("name", Folder.nameOf(key));
         model.addAttribute("version", version);
         model.addAttribute("bucket", folder.isPast() ? bucketAccess.withoutObjectChanges() : bucketAccess);
-        model.addAttribute(
-                "history", gateway.historyOf(session, bucket, bucketAccess).orElse(null));
+        Optional<History> history = gateway.historyOf(session, bucket, bucketAccess);
+        List<EditRow> edits = history.isPresent() ? EditRow.of(gateway.edits(session, bucket, key)) : List.of();
+        model.addAttribute("history", history.orElse(null));
+        model.addAttribute("edits", edits);
         model.addAttribute("mayRestore", bucketAccess.allowsRestores());
         model.addAttribute("versions", versions);
         FileKind kind = FileKind.of(key);
@@ -88,8 +92,19 @@ final class ObjectPageController {
             return "deleted-object";
         }
         String versionId = version.isEmpty() ? null : version;
-        HeadObjectResponse head =
-                client.headObject(get -> get.bucket(bucket).key(key).versionId(versionId));
+        HeadObjectResponse head;
+        try {
+            head = client.headObject(get -> get.bucket(bucket).key(key).versionId(versionId));
+        } catch (NoSuchKeyException e) {
+            if (version.isEmpty()
+                    && !folder.isPast()
+                    && versions.isEmpty()
+                    && !edits.isEmpty()
+                    && edits.getFirst().isDeletion()) {
+                return "deleted-object";
+            }
+            throw e;
+        }
         model.addAttribute("head", head);
         model.addAttribute("metadata", NameValueLinesCodec.format(head.metadata()));
         model.addAttribute(

@@ -7,7 +7,9 @@ import dev.anvil.admin.v1.Replication;
 import dev.anvil.admin.v1.ReplicationTarget;
 import dev.anvil.admin.v1.TenantReplicationTarget;
 import dev.anvil.admin.v1.Usage;
+import dev.anvil.api.v1.Author;
 import dev.anvil.api.v1.BucketChange;
+import dev.anvil.api.v1.Burst;
 import dev.anvil.api.v1.History;
 import dev.anvil.api.v1.RecentRequest;
 import dev.anvil.client.DrainCosts;
@@ -131,6 +133,20 @@ public final class TemplateValueFormatter {
 
     public long objects(BucketChange change) {
         return HistoryMessages.objects(change);
+    }
+
+    public String name(Author author) {
+        return author.getName().isEmpty() ? "an unknown author" : author.getName();
+    }
+
+    /** Returns what the author of a burst did, for example {@code wrote 3 files and deleted 1 file}. */
+    public String edits(Burst burst) {
+        String written = "wrote " + count(burst.getWritten(), "file", "files");
+        String deleted = "deleted " + count(burst.getDeleted(), "file", "files");
+        if (burst.getDeleted() == 0) {
+            return written;
+        }
+        return burst.getWritten() == 0 ? deleted : written + " and " + deleted;
     }
 
     public String destination(Replication replication) {

@@ -5,12 +5,17 @@ import dev.anvil.admin.v1.AdminRole;
 import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.admin.v1.GetCallerRequest;
 import dev.anvil.api.v1.BucketServiceGrpc.BucketServiceBlockingStub;
+import dev.anvil.api.v1.Burst;
+import dev.anvil.api.v1.Edit;
+import dev.anvil.api.v1.FeedServiceGrpc.FeedServiceBlockingStub;
 import dev.anvil.api.v1.GetHistoryRequest;
 import dev.anvil.api.v1.GetIdentityRequest;
 import dev.anvil.api.v1.GetIdentityResponse;
 import dev.anvil.api.v1.History;
 import dev.anvil.api.v1.HistoryServiceGrpc.HistoryServiceBlockingStub;
 import dev.anvil.api.v1.ListAllowedActionsRequest;
+import dev.anvil.api.v1.ListBurstsRequest;
+import dev.anvil.api.v1.ListEditsRequest;
 import dev.anvil.api.v1.ListRequestsRequest;
 import dev.anvil.api.v1.RecentRequest;
 import dev.anvil.client.BucketOverview;
@@ -28,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -79,6 +85,41 @@ public final class GatewayClient implements CredentialCheck, UserNameLookup, Aut
 
     public HistoryServiceBlockingStub history(ConsoleSession session) {
         return connectionOf(session).history();
+    }
+
+    public FeedServiceBlockingStub feed(ConsoleSession session) {
+        return connectionOf(session).feed();
+    }
+
+    /** Returns the bursts of a bucket, the newest first, or none if the person may not list all of it. */
+    public List<Burst> bursts(ConsoleSession session, String bucket) {
+        return ifOffered(() -> history(session)
+                .listBursts(ListBurstsRequest.newBuilder().setBucket(bucket).build())
+                .getBurstsList());
+    }
+
+    /** Returns the edits of an object, the newest first, or none if the person may not see them. */
+    public List<Edit> edits(ConsoleSession session, String bucket, String key) {
+        return ifOffered(() -> history(session)
+                .listEdits(ListEditsRequest.newBuilder()
+                        .setBucket(bucket)
+                        .setKey(key)
+                        .build())
+                .getEditsList());
+    }
+
+    /** The pages of folders and files also work during an upgrade from a release that knows no authors. */
+    private static <T> List<T> ifOffered(Supplier<List<T>> call) {
+        try {
+            return EmptyIfAccessDenied.get(call).orElse(List.of());
+        } catch (StatusRuntimeException e) {
+            // A gateway reports a method that its metadata service lacks as an invalid request.
+            Status.Code code = e.getStatus().getCode();
+            if (code == Status.Code.UNIMPLEMENTED || code == Status.Code.INVALID_ARGUMENT) {
+                return List.of();
+            }
+            throw e;
+        }
     }
 
     /** Returns empty if the person may not see the history of the bucket. */

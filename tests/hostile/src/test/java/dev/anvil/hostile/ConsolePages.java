@@ -18,6 +18,8 @@ final class ConsolePages implements Attack {
             "/buckets/public/object?key=" + Target.SMALL_OBJECT,
             "/buckets/public?filter=e",
             "/buckets/public/size",
+            "/buckets/public/activity",
+            "/buckets/public/history/undo?by=&since=2020-01-01T00:00:00Z",
             "/buckets/public/settings/lifecycle",
             "/palette",
             "/access/policies",

@@ -85,6 +85,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
 
 /** The main journeys through the console, with a browser and a real store. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -1049,7 +1052,7 @@ class ConsoleIT {
                 IntStream.range(10, 35).mapToObj(number -> "logs/" + number).toArray(String[]::new);
         createPlainBucket("emptied", keys).delete("emptied", List.of("logs/"));
         page.getByLabel("Deleted files").click();
-        assertThat(page.locator("span.name")).hasText(keys);
+        assertThat(page.locator("a.name")).hasText(keys);
         page.getByLabel("Select all").check();
         click("Restore");
         assertThat(page.getByText("Restored 25 files")).isVisible();
@@ -1104,23 +1107,103 @@ class ConsoleIT {
     @Test
     void massDeletionIsShownWithAButtonThatUndoesIt() throws SQLException {
         List<String> keys = IntStream.range(100, 220).mapToObj(i -> i + ".txt").toList();
-        createPlainBucket("cleared", keys.toArray(String[]::new)).delete("cleared", keys);
-        data().put("cleared", "0-new.txt", "text/plain", "of a colleague");
+        SampleData data = createPlainBucket("cleared", keys.toArray(String[]::new));
+        try (S3Client job = data.writer("cleanup-job", "cleared")) {
+            List<ObjectIdentifier> all = keys.stream()
+                    .map(key -> ObjectIdentifier.builder().key(key).build())
+                    .toList();
+            job.deleteObjects(request -> request.bucket("cleared").delete(delete -> delete.objects(all)));
+        }
+        data.put("cleared", "0-new.txt", "text/plain", "of a colleague");
+        data.put("cleared", "101.txt", "text/plain", "of a colleague");
         // The upkeep would do this within half a minute.
         execute("begin; lock usage_delta; select fold_usage(1000000); commit; select note_mass_deletions()");
 
         page.reload();
         assertThat(page.getByText("120 files were deleted or overwritten")).isVisible();
         link("Home").click();
-        assertThat(page.locator(".findings code")).containsText(new String[] {"anvil restore cleared --to "});
+        assertThat(page.locator(".findings code")).containsText(new String[] {"anvil undo cleared "});
         page.getByText("120 objects in cleared were deleted or overwritten").click();
         click("Undo");
-        clickInDialog("Restore");
+        assertThat(page.getByRole(AriaRole.DIALOG)).containsText("the changes by cleanup-job");
+        clickInDialog("Undo");
 
-        assertThat(page.getByText("Restored 120 files")).isVisible();
+        assertThat(page.getByText("Undid the changes of 119 files. Skipped 1 file"))
+                .isVisible();
         assertThat(link("100.txt")).isVisible();
         assertThat(link("0-new.txt")).isVisible();
         assertThat(page.getByText("That is unusual")).hasCount(0);
+    }
+
+    @Test
+    void undoByAuthorKeepsTheWorkOfOthersAndCanBeUndone() {
+        SampleData data = createPlainBucket("shared-work", "deleted.txt", "repaired.txt");
+        try (S3Client agent = data.writer("wild+agent", "shared-work")) {
+            agent.deleteObject(request -> request.bucket("shared-work").key("deleted.txt"));
+            for (String key : List.of("junk.txt", "repaired.txt")) {
+                agent.putObject(request -> request.bucket("shared-work").key(key), RequestBody.fromString("junk"));
+            }
+        }
+        data.put("shared-work", "repaired.txt", "text/plain", "by hand");
+        Locator dialog = page.getByRole(AriaRole.DIALOG);
+
+        page.navigate("/buckets/shared-work/activity");
+        click("Undo by author");
+        page.getByLabel("User, role or access key").fill("wild+agent");
+        clickInDialog("Preview");
+        assertThat(dialog.locator("td .badge")).hasText(new String[] {"Conflict", "Added", "Deleted"});
+        page.getByLabel("Keep the files").check();
+        assertThat(dialog.locator("td .badge")).hasText(new String[] {"Conflict", "Added"});
+        assertThat(page.locator(".htmx-settling")).hasCount(0);
+        page.getByLabel("Keep the files").uncheck();
+        assertThat(dialog).containsText("junk.txt");
+        clickInDialog("Undo");
+        page.locator(".notice").getByText("Undo").click();
+        assertThat(page.getByText("Put back 2 files")).isVisible();
+        page.navigate("/buckets/shared-work");
+        assertNames("junk.txt", "repaired.txt");
+
+        data.put("shared-work", "later.txt", "text/plain", "of a colleague");
+        page.navigate("/buckets/shared-work/settings/history");
+        page.locator(".entries button").first().click();
+        clickInDialog("Undo");
+        assertNames("deleted.txt", "later.txt", "repaired.txt");
+        link("repaired.txt").click();
+        assertThat(content().locator("pre")).hasText("by hand");
+    }
+
+    @Test
+    void feedSliderAndFilesNameTheAuthor() {
+        String key = "a+b & c/<i>.txt";
+        SampleData data = createPlainBucket("traced", key);
+        link("a+b & c").click();
+        assertNames("<i>.txt");
+        link("Activity").click();
+        click("Switch on");
+        assertThat(page.getByText("No events yet")).isVisible();
+        data.put("traced", "elsewhere.txt", "text/plain", "in another folder");
+        try (S3Client intern = data.writer("intern", "traced")) {
+            intern.putObject(request -> request.bucket("traced").key(key), RequestBody.fromString("draft"));
+            intern.deleteObject(request -> request.bucket("traced").key(key));
+        }
+
+        page.reload();
+        assertThat(page.locator(".bursts")).containsText("intern wrote 1 file and deleted 1 file");
+        assertThat(page.locator(".events tbody tr")).hasCount(2);
+        assertThat(page.locator(".events tbody tr"))
+                .containsText(new String[] {"Deleted " + key + " intern", "Written " + key + " intern"});
+
+        page.navigate("/buckets/traced");
+        page.getByTitle("intern wrote 1 file and deleted 1 file").click();
+        assertNames("a+b & c", "elsewhere.txt");
+
+        page.navigate("/buckets/traced?deleted=true");
+        assertThat(page.locator(".deleter")).containsText("Deleted by intern");
+        link(key).click();
+        assertThat(page.locator(".edits li"))
+                .containsText(new String[] {"Deleted by intern", "Replaced by intern", "Written by"});
+        click("Restore the file");
+        assertNames("<i>.txt");
     }
 
     @Test
@@ -1254,10 +1337,11 @@ class ConsoleIT {
 
         click("Restore the earlier version");
         assertThat(content().locator("pre")).containsText("first draft");
-        assertThat(page.locator(".timeline li")).containsText(new String[] {"Version 3", "Version 2", "Version 1"});
+        assertThat(page.locator(".timeline:not(.edits) li"))
+                .containsText(new String[] {"Version 3", "Version 2", "Version 1"});
         page.getByLabel("Delete this version").last().click();
         click("Delete");
-        assertThat(page.locator(".timeline li")).hasCount(2);
+        assertThat(page.locator(".timeline:not(.edits) li")).hasCount(2);
     }
 
     @Test

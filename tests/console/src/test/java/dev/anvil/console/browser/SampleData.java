@@ -27,6 +27,7 @@ import java.util.regex.Pattern;
 import javax.imageio.ImageIO;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 
@@ -103,25 +104,35 @@ final class SampleData {
         post("/access/users", "name", "ada");
         post("/access/users/ada", "action", "join", "value", "finance");
         post("/access/users/ada/grants", "level", "WRITE", "bucket", BUCKET, "folder", "2026");
-        deleteWithoutPermission(post("/access/users/ada/keys"));
+        deleteWithoutPermission("ada");
         post("/access/users/ada/policy", "policy", "read-reports", "document", READ_REPORTS);
         post("/access/roles", "name", "auditor");
         // The next page would show the notice of the last request.
         page.context().clearCookies(new BrowserContext.ClearCookiesOptions().setName("anvil_notice"));
     }
 
-    /** @param keyPage the page that shows a new access key */
-    private static void deleteWithoutPermission(String keyPage) {
+    /** Creates a user that may write to a bucket, and returns its client. */
+    S3Client writer(String user, String bucket) {
+        post("/access/users", "name", user);
+        post("/access/users/" + user + "/grants", "level", "WRITE", "bucket", bucket, "folder", "");
+        return clientOf(user);
+    }
+
+    private S3Client clientOf(String user) {
         Matcher key = Pattern.compile("KEY_ID=(\\S+)\nAWS_SECRET_ACCESS_KEY=(\\S+)\nAWS_ENDPOINT_URL=(\\S+)")
-                .matcher(keyPage);
+                .matcher(post("/access/users/" + user + "/keys"));
         assertThat(key.find()).isTrue();
-        try (S3Client s3 = S3Client.builder()
+        return S3Client.builder()
                 .endpointOverride(URI.create(key.group(3)))
                 .region(Region.US_EAST_1)
                 .forcePathStyle(true)
                 .credentialsProvider(
                         StaticCredentialsProvider.create(AwsBasicCredentials.create(key.group(1), key.group(2))))
-                .build()) {
+                .build();
+    }
+
+    private void deleteWithoutPermission(String user) {
+        try (S3Client s3 = clientOf(user)) {
             assertThatThrownBy(() ->
                             s3.deleteObject(request -> request.bucket(BUCKET).key("2025/annual-report.pdf")))
                     .hasMessageContaining("Access Denied");
@@ -136,6 +147,7 @@ final class SampleData {
                 List.of("index.html", "pricing.html", "jobs.html", "css/site.css", "blog/2026/spring-release.html")) {
             put(SITE_BUCKET, key, "text/html", ("<p>" + key + "</p>\n").repeat(100));
         }
+        post(site + "/activity");
         post(site + "/snapshots", "name", "before-relaunch");
         post(site + "/snapshots/before-relaunch/lock", "until", inThreeMonths());
         put(SITE_BUCKET, "index.html", "text/html", "<h1>Spring sale</h1>");
@@ -151,6 +163,12 @@ final class SampleData {
         put(BRANCH, "css/site.css", "text/css", new byte[9_100]);
         put(BRANCH, "pricing.html", "text/html", new byte[7_300]);
         delete(BRANCH, List.of("sale.html"));
+        try (S3Client job = writer("deploy-job", SITE_BUCKET)) {
+            for (String key : List.of("index.html", "pricing.html", "debug.log")) {
+                job.putObject(request -> request.bucket(SITE_BUCKET).key(key), RequestBody.fromString("undefined"));
+            }
+            job.deleteObject(request -> request.bucket(SITE_BUCKET).key("blog/2026/spring-release.html"));
+        }
         put(SITE_BUCKET, "pricing.html", "text/html", new byte[7_200]);
 
         post("/buckets", "name", "old-exports");
