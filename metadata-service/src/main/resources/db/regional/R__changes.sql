@@ -1,4 +1,4 @@
--- Changes: restores, undeletions, merges and extracted archives. begin_change stores one, and each call of
+-- Changes: restores, undeletions, undos, merges and extracted archives. begin_change stores one, and each call of
 -- advance_change executes a step of its phase. The functions follow in the order of the phases:
 --
 --   STAGING      Each key that is to change gets a staged row: a row of object_version whose bucket_id is the id of the
@@ -10,7 +10,8 @@
 
 -- Returns the id of the new change, or null if another one is running.
 create or replace function begin_change(
-    r change_request, p_retention_mode smallint, p_retain_until timestamptz, p_most_bytes bigint, p_most_objects bigint
+    r change_request, p_authors change_authors, p_retention_mode smallint, p_retain_until timestamptz,
+    p_most_bytes bigint, p_most_objects bigint
 ) returns uuid
 language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 declare
@@ -26,7 +27,7 @@ begin
         return null;
     end if;
     source_cut := case when r.source_id = r.bucket_id then bucket_cut else cut_bucket(r.source_id) end;
-    c := new_change(r);
+    c := new_change(r, p_authors);
     if r.kind = 'RESTORE' and r.source_id <> r.bucket_id and exists (
             select from list_layers(r.bucket_id, null, r.prefix, '', '', 1, 10000) l where l.key < c.below_key) then
         perform refuse('BUCKET_NOT_EMPTY', 'the target already has objects with this prefix: choose an empty bucket');
@@ -34,18 +35,18 @@ begin
     perform require_room_for_metadata(r.bucket_id), forget_changes(r.bucket_id);
     insert into bucket_change (
         change_id, bucket_id, kind, state, phase, prefix, from_key, below_key, cut,
-        source_id, source_at, overwrite, restrictions,
+        source_id, source_at, overwrite, restrictions, author, undo_by, undo_until,
         retention_mode, retain_until, most_bytes, most_objects)
     values (
         c.change_id, c.bucket_id, c.kind, 'PREPARING', 'STAGING', c.prefix, c.from_key, c.below_key, bucket_cut,
-        c.source_id, least(c.source_at, source_cut), c.overwrite, c.restrictions,
+        c.source_id, least(c.source_at, source_cut), c.overwrite, c.restrictions, c.author, c.undo_by, c.undo_until,
         p_retention_mode, p_retain_until, p_most_bytes, p_most_objects);
     update bucket set change_id = c.change_id where bucket_id = r.bucket_id;
     return c.change_id;
 end $$;
 
 -- Checks a request, and returns its change without storing it. The caller sets the cut.
-create or replace function new_change(r change_request) returns bucket_change
+create or replace function new_change(r change_request, p_authors change_authors) returns bucket_change
 language plpgsql stable as $$
 declare
     c bucket_change;
@@ -65,11 +66,16 @@ begin
     c.below_key := case when r.single_key then r.prefix || chr(1) else after_prefix(r.prefix) end;
     c.source_id := r.source_id;
     c.source_at := case
-        when r.kind <> 'UNDELETE' or is_snapshot_name(r.source_at) then resolve_time(r.source_id, r.source_at)
-        -- The time of an undeletion may be before the beginning of the history.
+        when r.kind not in ('UNDELETE', 'UNDO') or is_snapshot_name(r.source_at)
+            then resolve_time(r.source_id, r.source_at)
+        -- The time of an undeletion or an undo may be before the beginning of the history.
         else require_reliable_time(r.source_id, coalesce(r.source_at::timestamptz, '-infinity')) end;
     c.overwrite := r.overwrite;
     c.restrictions := r.restrictions;
+    c.author := p_authors.author;
+    if r.kind = 'UNDO' then
+        c := new_undo(c, r.source_at, p_authors);
+    end if;
     return c;
 end $$;
 
@@ -132,7 +138,7 @@ begin
         state = c.state, phase = c.phase, from_key = c.from_key, published = c.published, paused_until = c.paused_until,
         added = c.added, replaced = c.replaced, deleted = c.deleted, bytes = c.bytes, conflicts = c.conflicts,
         more_bytes = c.more_bytes, more_objects = c.more_objects, metadata_bytes = c.metadata_bytes,
-        refusal = c.refusal, refusal_reason = c.refusal_reason
+        refusal = c.refusal, refusal_reason = c.refusal_reason, skipped = c.skipped, skipped_keys = c.skipped_keys
     where change_id = c.change_id;
 end $$;
 
@@ -140,6 +146,14 @@ create or replace function reported_conflicts() returns integer immutable parall
 
 create or replace function has_failed(c bucket_change) returns boolean language sql immutable parallel safe
 as $$ select c.conflicts <> '{}' or c.refusal is not null $$;
+
+-- Counts a conflict of an undo, which leaves the key as it is and continues.
+create or replace function skip_key(c bucket_change, p_key text) returns bucket_change language plpgsql immutable as $$
+begin
+    c.skipped := c.skipped + 1;
+    c.skipped_keys := (c.skipped_keys || p_key)[:reported_conflicts()];
+    return c;
+end $$;
 
 -- The phase STAGING: stages the differences among the next keys.
 create or replace function stage_change(c bucket_change, p_limit integer) returns bucket_change
@@ -164,14 +178,18 @@ begin
                 || '. A dry run lists them. Copy them from their branch or from BUCKET--at-POINT, which encrypts them'
                 ' anew, or choose to keep their encryption';
             exit;
+        elsif d.conflict and c.kind = 'UNDO' then
+            c := skip_key(c, d.key);
+            continue;
         elsif d.conflict then
             c.conflicts := (c.conflicts || d.key)[:reported_conflicts()];
             continue;
         end if;
         if d.kind = 'DELETED' then
-            staged := without_versioning(delete_marker_of(c.change_id, d.key, gen_random_uuid()));
+            staged := without_versioning(delete_marker_of(c.change_id, d.key, gen_random_uuid(), c.author));
         else
             staged := without_versioning(clone_version(d.wanted, c.change_id));
+            staged.author := c.author;
             staged.retention_mode := c.retention_mode;
             staged.retain_until := c.retain_until;
             blobs := blobs || blobs_of(staged);
@@ -251,7 +269,7 @@ end $$;
 
 -- Takes up to p_limit keys (null: all) that clients have written since the change began. A restore keeps their new
 -- state. An archive replaces it, as any later put would, and so does a merge that overwrites; in other merges it is a
--- conflict.
+-- conflict. An undo keeps the new state, and reports a conflict.
 create or replace function check_written_keys(c bucket_change, p_limit integer, p_reclaim_delay interval)
 returns bucket_change language plpgsql as $$
 declare
@@ -278,6 +296,8 @@ begin
         if c.kind = 'MERGE' then
             c.conflicts := (c.conflicts || keys[i])[:reported_conflicts()];
             continue;
+        elsif c.kind = 'UNDO' then
+            c := skip_key(c, keys[i]);
         end if;
         delete from object_version where bucket_id = c.change_id and key = keys[i] and latest returning * into staged;
         gone := gone || staged;
@@ -319,10 +339,13 @@ begin
         mass_deletion = case when c.kind in ('MERGE', 'EXTRACT') then mass_deletion end
     where bucket_id = c.bucket_id;
     update bucket set merged_at = c.source_at where bucket_id = c.source_id and c.kind = 'MERGE';
+    perform note_edits(
+        c.bucket_id, c.author, c.published, p_written => (c.added + c.replaced)::integer,
+        p_deleted => c.deleted::integer,
+        -- For note_mass_deletions, an archive is as many puts as it has files.
+        p_removed => case when c.kind = 'EXTRACT' then c.replaced::integer else 0 end);
     if c.kind = 'EXTRACT' then
         update bucket set expires = now() where bucket_id = c.source_id;
-        -- For note_mass_deletions, an archive is as many puts as it has files.
-        perform note_usage(c.bucket_id, p_changed => c.published, p_removed => c.replaced::integer);
     elsif restores_whole_bucket(c) then
         perform rewind_merges(c.bucket_id, c.source_at);
     end if;
@@ -386,7 +409,7 @@ begin
         order by key limit p_limit);
     -- The rows that this step applies count in the bucket from now on.
     c := reserve_staged_rows(c, keys[1], keys[cardinality(keys)], -1);
-    if b.versioning = versioning_off() and b.notifications is null then
+    if b.versioning = versioning_off() then
         perform apply_ordinary_rows(b, keys);
     end if;
     c.from_key := coalesce(keys[cardinality(keys)], c.from_key);
@@ -436,7 +459,10 @@ begin
     if staged.delete_marker and p_bucket.versioning = versioning_off() and p_bucket.base_id is null then
         delete from object_version where bucket_id = p_bucket.bucket_id and key = p_key and latest;
         if found then
-            perform add_to_history(present, p_bucket.published), add_event(present, true),
+            present.removed_by := staged.author;
+            perform add_deletion_event(present, cause_of_staged_rows(p_bucket), p_bucket.published)
+            where p_bucket.has_feed;
+            perform add_to_history(present, p_bucket.published),
                 note_usage(
                     p_bucket.bucket_id, p_objects => -1, p_versions => -1, p_bytes => -present.size,
                     p_metadata_bytes => -metadata_size(present));
@@ -457,14 +483,15 @@ begin
     perform place_version(versioning, present, staged, '{}', '{}', null);
 end $$;
 
--- Like apply_staged_row for many keys, if they are new objects of one blob in a bucket without versioning and events,
--- or replace such objects. The other keys stay as they are.
+-- Like apply_staged_row for many keys, if they are new objects of one blob in a bucket without versioning, or replace
+-- such objects. The other keys stay as they are.
 create or replace function apply_ordinary_rows(p_bucket bucket, p_keys text[]) returns void
 language plpgsql as $$
 declare
     staged object_version[];
     v object_version;
     moved object_version[] := '{}';
+    cause text := cause_of_staged_rows(p_bucket);
 begin
     with deleted as (
         delete from object_version s
@@ -479,7 +506,8 @@ begin
     if staged is null then
         return;
     end if;
-    perform remove_ordinary_rows(p_bucket.bucket_id, array(select key from unnest(staged)), p_bucket.published);
+    perform remove_ordinary_rows(
+        p_bucket.bucket_id, array(select key from unnest(staged)), p_bucket.published, staged[1].author);
     foreach v in array staged loop
         v.bucket_id := p_bucket.bucket_id;
         v.since := p_bucket.published;
@@ -487,6 +515,10 @@ begin
         moved := array_append(moved, v);
     end loop;
     insert into object_version select * from unnest(moved);
+    if p_bucket.has_feed then
+        perform add_events(p_bucket.bucket_id, array(
+            select new_event('COPY', cause, m, m, m.since, m.author) from unnest(moved) as m));
+    end if;
     perform note_usage(
         p_bucket.bucket_id, p_objects => count(*), p_versions => count(*), p_bytes => sum(m.size)::bigint,
         p_metadata_bytes => sum(metadata_size(m))::bigint)
@@ -494,10 +526,11 @@ begin
 end $$;
 
 -- Moves the rows of these keys to the history, for apply_ordinary_rows.
-create or replace function remove_ordinary_rows(p_bucket uuid, p_keys text[], p_until timestamptz) returns void
-language plpgsql as $$
+create or replace function remove_ordinary_rows(p_bucket uuid, p_keys text[], p_until timestamptz, p_author text)
+returns void language plpgsql as $$
 declare
     last_held timestamptz := last_held_time(p_bucket, p_until);
+    removal jsonb := jsonb_build_object('removed_by', p_author);
     total record;
 begin
     for total in
@@ -508,7 +541,7 @@ begin
         ), kept as (
             insert into object_history (bucket_id, since, until, held_at, key, version)
             select p_bucket, since_of(version), p_until,
-                case when held then last_held else '-infinity' end, key, version
+                case when held then last_held else '-infinity' end, key, jsonb_populate_record(version, removal)
             from gone
         )
         select held, count(*) as objects, sum(size)::bigint as bytes, sum(metadata_size(version))::bigint as metadata

@@ -13,6 +13,7 @@ import dev.anvil.cli.history.MergeCommand;
 import dev.anvil.cli.history.RestoreCommand;
 import dev.anvil.cli.history.SnapshotCommands;
 import dev.anvil.cli.history.UndeleteObjectsCommand;
+import dev.anvil.cli.history.UndoCommand;
 import dev.anvil.cli.local.DownCommand;
 import dev.anvil.cli.local.LogsCommand;
 import dev.anvil.cli.local.StatusCommand;
@@ -20,6 +21,8 @@ import dev.anvil.cli.manifest.ApplyCommand;
 import dev.anvil.cli.manifest.ExportCommand;
 import dev.anvil.cli.object.BucketCommands;
 import dev.anvil.cli.object.CopyCommand;
+import dev.anvil.cli.object.FindCommand;
+import dev.anvil.cli.object.FolderSizesCommand;
 import dev.anvil.cli.object.ListObjectsCommand;
 import dev.anvil.cli.object.MakeBucketCommand;
 import dev.anvil.cli.object.MoveCommand;
@@ -59,6 +62,8 @@ import picocli.CommandLine.HelpCommand;
         },
         subcommands = {
             ListObjectsCommand.class,
+            FindCommand.class,
+            FolderSizesCommand.class,
             CopyCommand.class,
             MoveCommand.class,
             SyncCommand.class,
@@ -67,6 +72,7 @@ import picocli.CommandLine.HelpCommand;
             MakeBucketCommand.class,
             RemoveBucketCommand.class,
             BucketHistoryCommand.class,
+            UndoCommand.class,
             UndeleteObjectsCommand.class,
             RestoreCommand.class,
             SnapshotCommands.class,

@@ -21,6 +21,7 @@ import dev.anvil.metadata.bucket.RegionalBucketRows;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.metadata.database.ServedDatabase;
+import dev.anvil.metadata.feed.FeedStore;
 import dev.anvil.metadata.history.HistoryExpiry;
 import dev.anvil.metadata.listing.GatewayListings;
 import dev.anvil.metadata.listing.ObjectLister;
@@ -31,6 +32,7 @@ import dev.anvil.metadata.object.ObjectVersionDeleter;
 import dev.anvil.metadata.object.ObjectVersionFinder;
 import dev.anvil.metadata.object.ObjectVersionUpdater;
 import dev.anvil.metadata.usage.RegionalUsageStore;
+import dev.anvil.model.Author;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.BucketId;
@@ -81,6 +83,7 @@ public final class RegionalCatalogue implements AutoCloseable {
     public final BlobPlacementStore blobs;
     public final RegionalUsageStore usage;
     public final HistoryExpiry expiry;
+    public final FeedStore feeds;
 
     public RegionalCatalogue() {
         this(RULES);
@@ -105,6 +108,7 @@ public final class RegionalCatalogue implements AutoCloseable {
         completions = new MultipartUploadCompleter(database, parameters);
         blobs = new BlobPlacementStore(database, rules);
         usage = new RegionalUsageStore(database);
+        feeds = new FeedStore(database);
         expiry = new HistoryExpiry(database, WITHOUT_HISTORY, rules);
     }
 
@@ -171,6 +175,19 @@ public final class RegionalCatalogue implements AutoCloseable {
                 null);
     }
 
+    public static ObjectCommit commitBy(@Nullable Author author, BucketId bucket, String key, long size) {
+        ObjectCommit plain = commit(bucket, key, size);
+        return new ObjectCommit(
+                bucket,
+                plain.key(),
+                plain.version(),
+                plain.content(),
+                plain.attributes(),
+                plain.preconditions(),
+                author,
+                null);
+    }
+
     public CommittedVersion put(BucketId bucket, String key, long size) {
         return commits.commit(commit(bucket, key, size));
     }
@@ -202,6 +219,11 @@ public final class RegionalCatalogue implements AutoCloseable {
     }
 
     public static ObjectCopyCommit copy(BucketId fromBucket, String from, BucketId toBucket, String to) {
+        return copyBy(null, fromBucket, from, toBucket, to);
+    }
+
+    public static ObjectCopyCommit copyBy(
+            @Nullable Author author, BucketId fromBucket, String from, BucketId toBucket, String to) {
         return new ObjectCopyCommit(
                 fromBucket,
                 new ObjectKey(from),
@@ -213,7 +235,7 @@ public final class RegionalCatalogue implements AutoCloseable {
                 null,
                 null,
                 WritePreconditions.NONE,
-                null);
+                author);
     }
 
     /**

@@ -23,8 +23,12 @@ import dev.anvil.api.v1.History;
 import dev.anvil.api.v1.HistoryServiceGrpc.HistoryServiceImplBase;
 import dev.anvil.api.v1.ListBranchesRequest;
 import dev.anvil.api.v1.ListBranchesResponse;
+import dev.anvil.api.v1.ListBurstsRequest;
+import dev.anvil.api.v1.ListBurstsResponse;
 import dev.anvil.api.v1.ListDeletedBucketsRequest;
 import dev.anvil.api.v1.ListDeletedBucketsResponse;
+import dev.anvil.api.v1.ListEditsRequest;
+import dev.anvil.api.v1.ListEditsResponse;
 import dev.anvil.api.v1.ListSnapshotsRequest;
 import dev.anvil.api.v1.ListSnapshotsResponse;
 import dev.anvil.api.v1.LockSnapshotRequest;
@@ -36,6 +40,7 @@ import dev.anvil.api.v1.RestoreRequest;
 import dev.anvil.api.v1.Snapshot;
 import dev.anvil.api.v1.UndeleteBucketRequest;
 import dev.anvil.api.v1.UndeleteRequest;
+import dev.anvil.api.v1.UndoRequest;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.metadata.audit.AuditLog;
 import dev.anvil.metadata.bucket.BucketStore;
@@ -50,11 +55,13 @@ import dev.anvil.metadata.history.ChangeRequest;
 import dev.anvil.metadata.history.HistoryExpiry;
 import dev.anvil.metadata.history.HistoryQuotaEnforcer;
 import dev.anvil.metadata.usage.RegionalUsageStore;
+import dev.anvil.model.Author;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.PointInTime;
 import dev.anvil.model.TenantId;
+import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
@@ -208,6 +215,55 @@ final class BucketHistoryService extends HistoryServiceImplBase {
     }
 
     @Override
+    public void undo(UndoRequest request, StreamObserver<ChangeResponse> observer) {
+        respond(observer, () -> {
+            Bucket bucket = bucket(request.getBucket(), request.getTenantId());
+            ChangeRequest.UndoFilter filter = new ChangeRequest.UndoFilter(
+                    request.getBy().isEmpty() ? null : read(request.getBy(), Author::requireFilter),
+                    pointInTime(request.getSince()),
+                    pointInTime(request.getUntil()));
+            if (filter.by() == null && filter.since() == null) {
+                throw ServiceFailure.invalid("an undo needs an author or a time: set by, since or both");
+            }
+            if (histories.describe(bucket.id()).retention().isZero()) {
+                throw RefusalReason.INVALID_BUCKET_STATE.failure(
+                        "the bucket '" + bucket.name() + "' keeps no history, so nothing can be undone");
+            }
+            ChangeRequest change =
+                    ChangeRequest.undo(bucket.id(), filter, prefix(request.getPrefix()), request.getSingleKey());
+            String detail = bucket.name() + "/" + change.prefix() + " " + filter;
+            if (request.getKeepNew()) {
+                change = change.with(List.of(ChangeRequest.Restriction.NO_DELETIONS));
+                detail += ", keeping new objects";
+            }
+            return execute(change, request.getOptions(), "bucket.undo", bucket, detail);
+        });
+    }
+
+    @Override
+    public void listBursts(ListBurstsRequest request, StreamObserver<ListBurstsResponse> observer) {
+        respond(observer, () -> {
+            Bucket bucket = bucket(request.getBucket(), request.getTenantId());
+            ListBurstsResponse.Builder response = ListBurstsResponse.newBuilder();
+            changes.inTurn(() -> histories.bursts(bucket.id()))
+                    .forEach(burst -> response.addBursts(HistoryProtoConverter.message(burst)));
+            return response.build();
+        });
+    }
+
+    @Override
+    public void listEdits(ListEditsRequest request, StreamObserver<ListEditsResponse> observer) {
+        respond(observer, () -> {
+            Bucket bucket = bucket(request.getBucket(), request.getTenantId());
+            ListEditsResponse.Builder response = ListEditsResponse.newBuilder();
+            histories
+                    .edits(bucket.id(), read(request.getKey(), ObjectKey::new))
+                    .forEach(edit -> response.addEdits(HistoryProtoConverter.message(edit)));
+            return response.build();
+        });
+    }
+
+    @Override
     public void merge(MergeRequest request, StreamObserver<ChangeResponse> observer) {
         respond(observer, () -> {
             Bucket branch = bucket(request.getBucket(), request.getTenantId());
@@ -220,7 +276,8 @@ final class BucketHistoryService extends HistoryServiceImplBase {
 
     private ChangeResponse execute(
             ChangeRequest request, ChangeOptions options, String action, Bucket target, String detail) {
-        ChangeRequest change = request.with(read(options, HistoryProtoConverter::restrictions));
+        ChangeRequest change = request.with(read(options, HistoryProtoConverter::restrictions))
+                .by(HistoryProtoConverter.author(options.getAuthor()));
         if (options.getDryRun()) {
             return ChangeResponse.newBuilder()
                     .setDryRun(preview(change, options.getPageToken()))
@@ -283,8 +340,12 @@ final class BucketHistoryService extends HistoryServiceImplBase {
         respond(observer, () -> {
             Bucket bucket = bucket(request.getBucket(), request.getTenantId());
             ObjectKey key = read(request.getKey(), ObjectKey::new);
+            Author author = HistoryProtoConverter.author(request.getAuthor());
             long versions = audit.attempt(
-                    "object.purge", bucket.name().value(), key.value(), () -> histories.purge(bucket.id(), key));
+                    "object.purge",
+                    bucket.name().value(),
+                    key.value(),
+                    () -> histories.purge(bucket.id(), key, author));
             List<BucketId> remaining = histories.branchesWithKey(bucket.id(), key);
             PurgeObjectResponse.Builder response = PurgeObjectResponse.newBuilder();
             histories.wipeDeadline().ifPresent(time -> response.setWipedBy(HistoryProtoConverter.message(time)));
@@ -306,6 +367,9 @@ final class BucketHistoryService extends HistoryServiceImplBase {
             Instant lock = request.hasLockedUntil() ? HistoryProtoConverter.instant(request.getLockedUntil()) : null;
             if (lock != null) {
                 requireLockAllowed(bucket, lock);
+            }
+            if (request.getWithCursor()) {
+                snapshots.startFeed(bucket.id());
             }
             String detail = lock == null ? name.value() : name + ", locked until " + lock;
             BucketSnapshotStore.Snapshot created = audit.attempt(

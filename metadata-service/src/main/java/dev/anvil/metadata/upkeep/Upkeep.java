@@ -2,6 +2,7 @@ package dev.anvil.metadata.upkeep;
 
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.SqlValues;
+import dev.anvil.metadata.feed.FeedUpkeep;
 import dev.anvil.metadata.usage.RegionalUsageStore;
 import dev.anvil.metadata.usage.ReportedUsageRows;
 import dev.anvil.runtime.membership.ClusterView;
@@ -17,14 +18,14 @@ import java.util.random.RandomGenerator;
 
 /** One round of upkeep of the regional catalogue. */
 public final class Upkeep {
+    /** A little longer than a mass deletion is reported. */
+    private static final Duration BURST_MEMORY = Duration.ofDays(8);
+
     private static final int ROWS_PER_BATCH = 5_000;
     private static final int MAX_BATCHES = 100;
 
     /** Replicas of versions that were deleted for good are refused for this long, also after a site was away. */
     private static final Duration DELETION_MEMORY = Duration.ofDays(30);
-
-    /** Events that no webhook accepts for this long are dropped. */
-    private static final Duration EVENT_RETENTION = Duration.ofDays(3);
 
     private final RegionalDatabase database;
     private final RegionalUsageStore usage;
@@ -47,12 +48,14 @@ public final class Upkeep {
     /** Executes all steps, also if one of them fails. Throws the first failure at the end. */
     public void run() {
         List<Runnable> steps = List.of(
+                new FeedUpkeep(database)::run,
                 usage::aggregate,
                 () -> database.call("select note_mass_deletions()"),
+                () -> repeat("forget_edit_counts", BURST_MEMORY),
                 () -> repeat("forget_commits", commitRetention),
                 () -> repeat("forget_deleted_versions", DELETION_MEMORY),
-                () -> repeat("drop_events", EVENT_RETENTION),
-                this::releaseKeptBlobs,
+                () -> repeat("forget_refusals"),
+                () -> repeat("release_kept_blobs"),
                 overdueReclaims::scheduleReclaims,
                 this::advanceEpoch,
                 () -> reported.ifPresent(rows -> rows.report(usage)));
@@ -86,9 +89,10 @@ public final class Upkeep {
         database.call("select note_drives_of_backups(?)", present);
     }
 
-    private void releaseKeptBlobs() {
+    /** Calls a function that handles a batch of rows, until it finds none. */
+    private void repeat(String function) {
         for (int batch = 0; batch < MAX_BATCHES; batch++) {
-            if (database.value(Integer.class, "select release_kept_blobs(?)", ROWS_PER_BATCH) == 0) {
+            if (database.value(Integer.class, "select " + function + "(?)", ROWS_PER_BATCH) == 0) {
                 return;
             }
         }

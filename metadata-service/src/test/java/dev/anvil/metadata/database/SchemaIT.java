@@ -58,7 +58,7 @@ class SchemaIT {
         String calls = """
                 abort_upload/4 abort_uploads/3 advance_epoch/0 begin_completion/3 close_bucket/1
                 complete_replication/4 describe_parts/5 fail_replication/6 find_version/3 fold_usage/1 forget_shards/3
-                garbage_shards/4 hold_object/8 lease_events/2 lease_unreplicated_versions/2 list_objects/6
+                garbage_shards/4 hold_object/8 lease_unreplicated_versions/2 list_objects/6
                 list_uploads/6 list_versions/6 lock_bucket_exclusively/1 merge_replica/8 note_broken_shards/3
                 note_damage/2 pack_blob/1 pack_parts/6 pause_replication/3 protection_of/1 put_object_acl/6
                 receives_replicas/1 set_versioning/2 start_replication/1 start_replication/2 swap_shard/7 tag_object/6
@@ -89,6 +89,7 @@ class SchemaIT {
                 "create_upload",
                 "delete_object",
                 "delete_objects",
+                "lease_events",
                 "lease_versions",
                 "replace_shards");
         names.forEach(name -> jdbc.sql("create function " + name + "() returns text return 'kept'")
@@ -305,6 +306,30 @@ class SchemaIT {
                 .hasSize(5);
         assertThat(texts(jdbc, "select phase from bucket_change order by prefix"))
                 .containsExactly("PUBLISHING", "APPLYING", "ENDED", "ENDED", "ENDED", "ENDED");
+    }
+
+    @Test
+    void unsentNotificationsOfAnEarlierSchemaBeginTheFeed() {
+        TestPostgres database = TestPostgres.empty();
+        assertThat(Schema.REGIONAL.createTables(database.dataSource(), "27")).isTrue();
+        JdbcClient jdbc = JdbcClient.create(database.dataSource());
+        jdbc.sql("""
+                insert into bucket (bucket_id, versioning, notifications)
+                values (gen_random_uuid(), 0, '<rules/>'), (gen_random_uuid(), 0, null)""").update();
+        String add = """
+                insert into event (bucket_id, type, key, version_id, size, etag, occurred)
+                select bucket_id, ?, 'key', bucket_id, 1, 'etag', now() from bucket""";
+        jdbc.sql(add).param("ObjectCreated:CompleteMultipartUpload").update();
+        jdbc.sql(add).param("ObjectRemoved:Delete").update();
+        jdbc.sql("update event set attempts = 1, due = now() where type like 'ObjectCreated:%'")
+                .update();
+
+        Schema.REGIONAL.migrate(database.dataSource());
+        jdbc.sql(add).param("ObjectCreated:Put").update();
+
+        assertThat(texts(jdbc, "select number_events(bucket_id, 10) from feed")).containsExactly("3");
+        assertThat(texts(jdbc, "select (event).type from feed_event order by position"))
+                .containsExactly("COMPLETE_UPLOAD", "DELETE", "PUT");
     }
 
     private static List<String> texts(JdbcClient jdbc, String query, Object... parameters) {

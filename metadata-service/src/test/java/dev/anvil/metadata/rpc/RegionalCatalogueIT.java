@@ -53,7 +53,6 @@ import dev.anvil.model.VersionId;
 import dev.anvil.runtime.message.UuidBytes;
 import io.grpc.ManagedChannel;
 import java.time.Instant;
-import java.util.UUID;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -289,7 +288,7 @@ class RegionalCatalogueIT {
                         .putUserMetadata("colour", "grün")
                         .addTags(Tag.newBuilder().setKey("k").setValue("v")))
                 .setBlob(blob(100))
-                .setWrittenBy(UUID.randomUUID().toString())
+                .setAuthor("1:writer:KEY")
                 .build();
     }
 

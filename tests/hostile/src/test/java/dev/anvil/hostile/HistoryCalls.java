@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 
-/** Sends calls of the history API at once: comparisons, restores, and JSON that is too long or nested too deeply. */
+/** Sends calls of the history API at once: comparisons, searches, restores, and JSON that is too long or deep. */
 final class HistoryCalls implements Attack {
     private static final int AT_ONCE = 60;
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -24,12 +24,20 @@ final class HistoryCalls implements Attack {
         List<String> requests = List.of(
                 request("/public", "CreateSnapshot", "{\"name\":\"attack\"}"),
                 request("/public", "Diff", "{\"at\":\"attack\"}"),
+                request("/public", "Find", "{\"at\":\"attack\",\"sumDepth\":2147483647}"),
+                request("/public", "Find", "{\"filter\":{\"deleted\":true,\"path\":\"" + "*?".repeat(127) + "\"}}"),
+                request("/public", "Find", "{\"filter\":{\"tags\":[{\"name\":\"\\u0000\"}]}}"),
+                request("/public", "Find", "{\"pageToken\":\"" + "A".repeat(16_000) + "\"}"),
                 request("/public", "Restore", "{\"at\":\"attack\",\"prefix\":\"none/\"}"),
                 request(
                         "/public",
                         "Diff",
                         "{\"pageToken\":\"" + random.nextLong() + "\\u0000\",\"prefix\":\"\\u0000\"}"),
                 request("/public", "Restore", "{\"options\":" + "[".repeat(8_000) + "]".repeat(8_000) + "}"),
+                request("/public", "Undo", "{\"by\":\"anonymous\",\"options\":{\"dryRun\":true}}"),
+                request("/public", "Undo", "{\"by\":\"\\u0000\",\"until\":\"attack\"}"),
+                request("/public", "ListBursts", "{}"),
+                request("/public", "ListEdits", "{\"key\":\"" + random.nextLong() + "\"}"),
                 request("/public", "CreateBranch", "{\"quotaBytes\":1e999999999}"),
                 request("/", "UndeleteBucket", "{\"bucket\":\"" + "a".repeat(100_000) + "\"}"),
                 request("/", "ListDeletedBuckets", ""));

@@ -16,11 +16,15 @@ import dev.anvil.runtime.failure.ServiceFailure;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Validates settings before they are stored, and hides their secrets from administrators. */
 final class SettingAdministration {
     private static final String HIDDEN = "(hidden)";
     private static final String URL = "url";
+
+    /** The addresses of a message broker, with commas between them. */
+    private static final String SERVERS = "servers";
 
     /** The fields with an address to which gateways connect. */
     private static final List<String> ADDRESSES = List.of(URL, "issuer");
@@ -57,6 +61,11 @@ final class SettingAdministration {
                 .filter(setting::containsFields)
                 .map(setting::getFieldsOrThrow)
                 .forEach(addresses::requirePermitted);
+        if (setting.containsFields(SERVERS)) {
+            Stream.of(setting.getFieldsOrThrow(SERVERS).split(",", -1))
+                    .map(String::strip)
+                    .forEach(addresses::requirePermitted);
+        }
         Setting result = backends.settings()
                 .putSetting(PutSettingRequest.newBuilder()
                         .setSetting(setting)

@@ -41,8 +41,12 @@ import dev.anvil.api.v1.HistoryServiceGrpc;
 import dev.anvil.api.v1.HistoryServiceGrpc.HistoryServiceBlockingStub;
 import dev.anvil.api.v1.ListBranchesRequest;
 import dev.anvil.api.v1.ListBranchesResponse;
+import dev.anvil.api.v1.ListBurstsRequest;
+import dev.anvil.api.v1.ListBurstsResponse;
 import dev.anvil.api.v1.ListDeletedBucketsRequest;
 import dev.anvil.api.v1.ListDeletedBucketsResponse;
+import dev.anvil.api.v1.ListEditsRequest;
+import dev.anvil.api.v1.ListEditsResponse;
 import dev.anvil.api.v1.ListSnapshotsRequest;
 import dev.anvil.api.v1.ListSnapshotsResponse;
 import dev.anvil.api.v1.LockSnapshotRequest;
@@ -55,6 +59,7 @@ import dev.anvil.api.v1.Snapshot;
 import dev.anvil.api.v1.SnapshotSchedule;
 import dev.anvil.api.v1.UndeleteBucketRequest;
 import dev.anvil.api.v1.UndeleteRequest;
+import dev.anvil.api.v1.UndoRequest;
 import dev.anvil.catalogue.attribute.RetentionMode;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.peer.CatalogueCallExecutor;
@@ -142,7 +147,8 @@ final class HistoryApi {
             Authorizer authorizer,
             InvalidationListeners listeners,
             BranchCredentialIssuer credentials,
-            InstantSource clock) {
+            InstantSource clock,
+            ObjectSearch search) {
         this.metadata = HistoryServiceGrpc.newBlockingStub(metadata);
         this.buckets = buckets;
         this.authorizer = authorizer;
@@ -153,10 +159,14 @@ final class HistoryApi {
         add(HistoryServiceGrpc.getPutHistorySettingsMethod(), this::putHistorySettings);
         add(HistoryServiceGrpc.getRestoreMethod(), this::restore);
         add(HistoryServiceGrpc.getUndeleteMethod(), this::undelete);
+        add(HistoryServiceGrpc.getUndoMethod(), this::undo);
+        add(HistoryServiceGrpc.getListBurstsMethod(), this::listBursts);
+        add(HistoryServiceGrpc.getListEditsMethod(), this::listEdits);
         add(HistoryServiceGrpc.getMergeMethod(), this::merge);
         add(HistoryServiceGrpc.getGetChangeMethod(), this::getChange);
         add(HistoryServiceGrpc.getCancelChangeMethod(), this::cancelChange);
         add(HistoryServiceGrpc.getDiffMethod(), this::diff);
+        add(HistoryServiceGrpc.getFindMethod(), search::find);
         add(HistoryServiceGrpc.getPurgeObjectMethod(), this::purgeObject);
         add(HistoryServiceGrpc.getCreateSnapshotMethod(), this::createSnapshot);
         add(HistoryServiceGrpc.getLockSnapshotMethod(), this::lockSnapshot);
@@ -241,6 +251,33 @@ final class HistoryApi {
                 stub -> stub.undelete(request.toBuilder().setOptions(options).build()));
     }
 
+    private ChangeResponse undo(ApiCaller caller, UndoRequest request) {
+        Bucket bucket = buckets.findOwn(caller, request.getBucket());
+        Selection selection = new Selection(request.getPrefix(), request.getSingleKey());
+        // The result names the keys with conflicts, so the undo itself needs this too.
+        require(caller, selection.toCompare(bucket));
+        if (!request.getOptions().getDryRun()) {
+            require(caller, selection.toBringBack(bucket, bucket));
+            requireFormerAcls(caller, bucket, selection);
+            require(caller, HistoryPermission.of(OBJECT_DELETE, selection.in(bucket)));
+        }
+        ChangeOptions options = options(caller, request.getOptions(), bucket);
+        return forward(
+                caller,
+                stub -> stub.undo(request.toBuilder().setOptions(options).build()));
+    }
+
+    private ListBurstsResponse listBursts(ApiCaller caller, ListBurstsRequest request) {
+        require(caller, toList(buckets.findOwn(caller, request.getBucket()), "", true));
+        return forward(caller, stub -> stub.listBursts(request));
+    }
+
+    private ListEditsResponse listEdits(ApiCaller caller, ListEditsRequest request) {
+        Bucket bucket = buckets.findOwn(caller, request.getBucket());
+        require(caller, new Selection(request.getKey(), true).toCompare(bucket));
+        return forward(caller, stub -> stub.listEdits(request));
+    }
+
     private ChangeResponse merge(ApiCaller caller, MergeRequest request) {
         Bucket branch = buckets.findOwn(caller, request.getBucket());
         require(caller, toList(branch, "", false));
@@ -317,7 +354,10 @@ final class HistoryApi {
         Bucket bucket = buckets.findOwn(caller, request.getBucket());
         require(caller, HistoryPermission.of(BUCKET_PURGE, new Resource.OfBucket(bucket)));
         require(caller, HistoryPermission.toDestroy(new Selection(request.getKey(), true).in(bucket)));
-        return forward(caller, stub -> stub.purgeObject(request));
+        String author = caller.user().author().id();
+        return forward(
+                caller,
+                stub -> stub.purgeObject(request.toBuilder().setAuthor(author).build()));
     }
 
     private Snapshot createSnapshot(ApiCaller caller, CreateSnapshotRequest request) {
@@ -456,7 +496,7 @@ final class HistoryApi {
         return new Resource.OfAllKeys(bucket, "");
     }
 
-    private static List<HistoryPermission> toList(Bucket bucket, String prefix, boolean past) {
+    static List<HistoryPermission> toList(Bucket bucket, String prefix, boolean past) {
         List<HistoryPermission> needed =
                 new ArrayList<>(HistoryPermission.of(OBJECT_LIST, new Resource.OfPrefix(bucket, prefix)));
         if (past) {
@@ -529,7 +569,8 @@ final class HistoryApi {
     /** Adds what the settings of the target demand of new objects, because only gateways interpret these settings. */
     private ChangeOptions options(ApiCaller caller, ChangeOptions requested, Bucket target) {
         requireOnlyOptionsOfClients(requested);
-        ChangeOptions.Builder options = requested.toBuilder();
+        ChangeOptions.Builder options =
+                requested.toBuilder().setAuthor(caller.user().author().id());
         if (requested.getKeepEncryption()) {
             // Such a caller could also remove the setting for the time of the change.
             require(caller, HistoryPermission.of(SET_ENCRYPTION, new Resource.OfBucket(target)));
