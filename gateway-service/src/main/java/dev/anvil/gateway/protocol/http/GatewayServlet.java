@@ -123,6 +123,8 @@ final class GatewayServlet extends HttpServlet {
             if (response.isCommitted()) {
                 if (error.code() == S3ErrorCode.REQUEST_TIMEOUT) {
                     state.markClientDisconnected();
+                } else if (error.code().status() < 500 || error.code() == S3ErrorCode.SLOW_DOWN) {
+                    state.keepStatusOfWatcher(response.getStatus());
                 }
                 // A part of the response has been sent. The client can only detect the truncation if the connection is
                 // closed.

@@ -48,7 +48,7 @@ final class HttpRequestState implements AutoCloseable {
     private List<Header> responseHeaders = List.of();
     private boolean healthCheck;
     private boolean s3Control;
-    private boolean clientDisconnected;
+    private @Nullable Integer loggedStatus;
 
     HttpRequestState(String id, String client, long startNanos, SlowTransferDetector transfer) {
         this.id = id;
@@ -290,12 +290,19 @@ final class HttpRequestState implements AutoCloseable {
 
     /** Records that the client disconnected before the end of the response. */
     void markClientDisconnected() {
-        clientDisconnected = true;
+        loggedStatus = CLIENT_CLOSED_REQUEST;
+    }
+
+    /** A stream of events ends with its bucket, its rights or the gateway, which is not a failure of the server. */
+    void keepStatusOfWatcher(int sentStatus) {
+        if (watcher != null) {
+            loggedStatus = sentStatus;
+        }
     }
 
     /** Returns the status for the log. Tomcat reports 500 if it cannot write to the client. */
     int loggedStatus(int status) {
-        return clientDisconnected ? CLIENT_CLOSED_REQUEST : status;
+        return loggedStatus == null ? status : loggedStatus;
     }
 
     boolean isAdmitted() {
