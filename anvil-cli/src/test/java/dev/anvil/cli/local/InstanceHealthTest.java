@@ -24,20 +24,20 @@ class InstanceHealthTest {
     @Test
     void listsBackgroundTasksAndWarnsOfThoseThatFail() {
         InstanceHealth health = InstanceHealth.parse("""
-                {"components":{"backgroundTasks":{"details":{"change-feed":"fails: refused by \\"x\\"",\
-                "warning":"the background task change-feed fails: refused by \\"x\\""}},\
+                {"components":{"backgroundTasks":{"details":{"events":"fails: refused by \\"x\\"",\
+                "warning":"the background task events fails: refused by \\"x\\""}},\
                 "services":{"details":{"metadata":"UP",\
                 "metadata.backgroundTasks.warning":"the background task upkeep fails: {no connection}",\
                 "storage-node":"DOWN","backgroundTasks":{\
-                "gateway":{"change-feed":"fails: refused by \\"x\\"","warning":"the background task change-feed fails"},\
+                "gateway":{"events":"fails: refused by \\"x\\"","warning":"the background task events fails"},\
                 "metadata":{"outbox-relay":"every 1.0 s"}}}}}}""", "");
         assertThat(health.tasks())
                 .isEqualTo(List.of(
-                        new InstanceStatus.BackgroundTaskStatus("gateway", "change-feed", "fails: refused by \"x\""),
+                        new InstanceStatus.BackgroundTaskStatus("gateway", "events", "fails: refused by \"x\""),
                         new InstanceStatus.BackgroundTaskStatus("metadata", "outbox-relay", "every 1.0 s")));
         assertThat(health.warnings())
                 .isEqualTo(List.of(
-                        "the background task change-feed fails: refused by \"x\"",
+                        "the background task events fails: refused by \"x\"",
                         "the background task upkeep fails: {no connection}"));
         assertThat(health.services()).isEqualTo(Map.of("metadata", "up", "storage-node", "down"));
     }

@@ -36,7 +36,7 @@ final class InvalidationWatcher {
         this.listeners = List.copyOf(listeners);
     }
 
-    /** Returns when the feed has ended, with the delay until it should be opened again. */
+    /** Returns when the stream has ended, with the delay until it should be opened again. */
     Duration watch() throws InterruptedException {
         ChangeObserver observer = new ChangeObserver();
         try (Context.CancellableContext context = Context.current().withCancellation()) {
@@ -87,7 +87,7 @@ final class InvalidationWatcher {
     }
 
     @Bean
-    BackgroundTask changeFeed() {
-        return new BackgroundTask("change-feed", this::watch);
+    BackgroundTask invalidationTask() {
+        return new BackgroundTask("invalidations", this::watch);
     }
 }

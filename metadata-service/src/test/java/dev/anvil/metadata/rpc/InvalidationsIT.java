@@ -131,7 +131,7 @@ class InvalidationsIT {
     }
 
     @Test
-    void interruptedFeedReportsAChangeOfEverything() throws InterruptedException {
+    void interruptedStreamReportsAChangeOfEverything() throws InterruptedException {
         Watcher watcher = new Watcher(one);
         watcher.next(EVERYTHING);
         one.database(Schema.GLOBAL).sql("""
@@ -143,7 +143,7 @@ class InvalidationsIT {
     }
 
     @Test
-    void stoppingReplicaEndsItsFeeds() throws Exception {
+    void stoppingReplicaEndsItsStreams() throws Exception {
         RunningService ending = RunningService.start(global, regional);
         Watcher watcher = new Watcher(ending);
         watcher.next(EVERYTHING);
