@@ -106,7 +106,8 @@ class SharedPollsTest {
         Future<FeedPage> watcher = watch(0, "");
         answer(() -> page(0));
         polls.onApplicationEvent(new ContextClosedEvent(new StaticApplicationContext()));
-        assertThatThrownBy(watcher::get).hasMessageContaining("stopping");
+        // After a minute, the failure of the unanswered read would wake it too.
+        assertThatThrownBy(() -> watcher.get(40, TimeUnit.SECONDS)).hasMessageContaining("stopping");
     }
 
     @Test
