@@ -332,6 +332,19 @@ class SchemaIT {
                 .containsExactly("COMPLETE_UPLOAD", "DELETE", "PUT");
     }
 
+    @Test
+    void rulesThatAreSetDuringTheMigrationSwitchTheFeedOn() {
+        TestPostgres database = TestPostgres.empty();
+        assertThat(Schema.REGIONAL.createTables(database.dataSource(), "30")).isTrue();
+        JdbcClient jdbc = JdbcClient.create(database.dataSource());
+        jdbc.sql("insert into bucket (bucket_id, versioning, notifications) values (gen_random_uuid(), 0, '<rules/>')")
+                .update();
+
+        Schema.REGIONAL.migrate(database.dataSource());
+
+        assertThat(texts(jdbc, "select feed_end(bucket_id) from bucket")).containsExactly("0");
+    }
+
     private static List<String> texts(JdbcClient jdbc, String query, Object... parameters) {
         return jdbc.sql(query)
                 .params(parameters)
