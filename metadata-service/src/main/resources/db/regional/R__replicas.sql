@@ -153,6 +153,7 @@ begin
         -- check_replica has found that the present version with this id is older.
         older := find_version(p_replica.bucket_id, p_replica.key, null_version());
         if older.key is not null and not is_held(older, false) then
+            older.removed_by := p_replica.author;
             perform remove_version(older, last_cut, p_by_client => false);
             p_current := find_version(p_replica.bucket_id, p_replica.key, null);
         end if;

@@ -153,6 +153,24 @@ class UndoIT {
                 .hasMessageContaining("older than the history");
     }
 
+    @Test
+    void aNullVersionThatAReplicaHasReplacedComesBack() {
+        BucketId bucket = HISTORY.bucket(Versioning.OFF);
+        HISTORY.put(bucket, "k", 1, ALICE);
+        CATALOGUE.buckets.setVersioning(bucket, Versioning.ENABLED);
+        CATALOGUE.database.call("""
+                select commit_objects(array[jsonb_populate_record(null::put, jsonb_build_object(
+                    'bucket_id', ?::uuid, 'key', 'k', 'commit_id', gen_random_uuid(), 'size', 0, 'etag', 'empty',
+                    'extras', jsonb_build_object(
+                        'author', ?::text, 'version_id', null_version(), 'modified', now() + '1s')))], '1h', '30s')
+                """, bucket.value(), JOB.id());
+        assertThat(HISTORY.sizes(bucket)).isEqualTo(Map.of("k", 0L));
+
+        HISTORY.run(undo(bucket, "job", null));
+
+        assertThat(HISTORY.sizes(bucket)).isEqualTo(Map.of("k", 1L));
+    }
+
     private static ChangeRequest undo(BucketId bucket, String by, @Nullable PointInTime since) {
         return ChangeRequest.undo(bucket, new ChangeRequest.UndoFilter(by, since, null), "", false)
                 .by(ALICE);
