@@ -84,8 +84,13 @@ public final class SubscriptionStore {
             events = feeds.readAfter(lease.bucket(), leased.position(), EVENTS_PER_DELIVERY)
                     .events();
         }
-        return new EventDelivery(
-                lease, leased.bucket(), leased.notifications(), leased.sequencerBase(), leased.failures(), events);
+        // The rules of the lease are older than the events, and would skip those that a new rule asks for.
+        String rules = database.value(
+                String.class,
+                "select coalesce((select notifications from bucket where bucket_id = ?), ?)",
+                lease.bucket().value(),
+                leased.notifications());
+        return new EventDelivery(lease, leased.bucket(), rules, leased.sequencerBase(), leased.failures(), events);
     }
 
     public void report(EventDelivery.Report report) {
