@@ -215,6 +215,8 @@ final class SharedPolls implements ApplicationListener<ContextClosedEvent> {
                     }
                 }
             } catch (RuntimeException e) {
+                // After a restore, these pages could lead a watcher with an expired cursor into the next poll.
+                pages.asMap().keySet().removeIf(start -> start.bucket().equals(bucket));
                 // A waiter may have a later cursor, so each finds out by itself whether its own has expired.
                 failure = e instanceof ServiceFailure refusal && refusal.is(RefusalReason.CURSOR_EXPIRED) ? null : e;
             } finally {
