@@ -134,11 +134,17 @@ public final class UndoCommand implements Callable<Integer> {
     }
 
     private int undo(HistoryServiceBlockingStub server, ObjectSelection objects) {
-        PointInTime first = beginning(server);
+        History state = server.getHistory(
+                GetHistoryRequest.newBuilder().setBucket(location.bucket()).build());
+        PointInTime first = beginning(state);
+        // An undo for all authors must not take back what they do while the question waits for its answer.
+        PointInTime last = until == null && by == null && !confirmed
+                ? new PointInTime.Time(MessageTimes.instant(state.getNow()))
+                : until;
         PlannedChange planned = change.withOptions(PlannedChange.undo(
                 server,
                 objects.undo(by == null ? "" : by, first.toString())
-                        .setUntil(until == null ? "" : until.toString())
+                        .setUntil(last == null ? "" : last.toString())
                         .setKeepNew(keepNew)
                         .build()));
         String subject = "the changes by " + (by == null ? "all authors" : by) + " in " + objects + " since "
@@ -167,9 +173,7 @@ public final class UndoCommand implements Callable<Integer> {
     }
 
     /** Returns the time since which changes are undone, and says so if the history is shorter than requested. */
-    private PointInTime beginning(HistoryServiceBlockingStub server) {
-        History state = server.getHistory(
-                GetHistoryRequest.newBuilder().setBucket(location.bucket()).build());
+    private PointInTime beginning(History state) {
         Instant earliest = MessageTimes.instant(state.getEarliest());
         PointInTime requested = since != null
                 ? since
