@@ -160,7 +160,7 @@ class UndoIT {
         CATALOGUE.buckets.setVersioning(bucket, Versioning.ENABLED);
         CATALOGUE.database.call("""
                 select commit_objects(array[jsonb_populate_record(null::put, jsonb_build_object(
-                    'bucket_id', ?::uuid, 'key', 'k', 'commit_id', gen_random_uuid(), 'size', 0, 'etag', 'empty',
+                    'bucket_id', ?::uuid, 'key', 'k', 'commit_id', gen_random_uuid(), 'size', 0, 'etag', md5(''),
                     'extras', jsonb_build_object(
                         'author', ?::text, 'version_id', null_version(), 'modified', now() + '1s')))], '1h', '30s')
                 """, bucket.value(), JOB.id());
