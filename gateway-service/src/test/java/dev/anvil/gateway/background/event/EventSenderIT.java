@@ -117,6 +117,15 @@ class EventSenderIT {
     }
 
     @Test
+    void noEventOvertakesWhileOtherKeysAreTried() throws Exception {
+        statusByKey.putAll(Map.of("a", 500, "b", 500));
+
+        send("first", DeliveryAttempt.FAILURES_BEFORE_REFUSAL - 1, RULE, puts("a", "b", "a", "b"));
+
+        assertThat(received).map(EventSenderIT::key).containsExactly("a", "b");
+    }
+
+    @Test
     void aRefusedEventIsSetAside() throws Exception {
         statusByKey.put("a", 422);
 
