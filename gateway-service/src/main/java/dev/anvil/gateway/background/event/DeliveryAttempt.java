@@ -4,6 +4,7 @@ import dev.anvil.catalogue.feed.FeedEvent;
 import dev.anvil.catalogue.queue.EventDelivery;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.model.ObjectKey;
+import dev.anvil.s3.error.S3ErrorException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -40,7 +41,7 @@ final class DeliveryAttempt {
     private static final Duration DEADLINE = EventDelivery.LEASE.minusSeconds(15);
 
     private final EventDelivery delivery;
-    private final Map<FeedEvent, NotificationRule> wanted;
+    private final Map<FeedEvent, NotificationRule> wanted = new LinkedHashMap<>();
     private final Sender sender;
     private final long begun = System.nanoTime();
     private final Set<FeedEvent> accepted = ConcurrentHashMap.newKeySet();
@@ -55,27 +56,33 @@ final class DeliveryAttempt {
 
     DeliveryAttempt(EventDelivery delivery, Sender sender) {
         this.delivery = delivery;
-        this.wanted = wanted(delivery);
         this.sender = sender;
     }
 
     /** A target gets one message, even if several of its rules match. */
-    private static Map<FeedEvent, NotificationRule> wanted(EventDelivery delivery) {
+    private void matchRules() {
         List<NotificationRule> rules =
                 NotificationRules.parse(delivery.notifications().getBytes(StandardCharsets.UTF_8)).rules().stream()
                         .filter(rule -> rule.target().equals(delivery.lease().target()))
                         .toList();
-        Map<FeedEvent, NotificationRule> wanted = new LinkedHashMap<>();
         for (FeedEvent event : delivery.events()) {
             rules.stream()
                     .filter(rule -> rule.matches(rule.nameOf(event), event.key().value()))
                     .findFirst()
                     .ifPresent(rule -> wanted.put(event, rule));
         }
-        return wanted;
     }
 
     EventDelivery.Report run() throws InterruptedException {
+        try {
+            matchRules();
+        } catch (S3ErrorException _) {
+            // Without a report, the bucket would keep one of the few leases that all buckets of the target share.
+            return new EventDelivery.Report(
+                    delivery.lease(),
+                    List.of(),
+                    "the notification rules of the bucket '" + delivery.bucket() + "' cannot be read: set them again");
+        }
         List<FeedEvent> events = List.copyOf(wanted.keySet());
         if (delivery.failures() == 0 || events.isEmpty()) {
             send(events);

@@ -43,7 +43,9 @@ public final class EventTargets {
         return sources.stream().flatMap(source -> source.get().stream());
     }
 
+    /** Refuses new rules whose events could not be sent. */
     public void requireAll(NotificationRules rules) {
+        rules.requireWithinLimits();
         for (NotificationRule rule : rules.rules()) {
             if (find(rule.target()).isEmpty()) {
                 List<String> arns = stream().map(EventTargets::arn).distinct().toList();

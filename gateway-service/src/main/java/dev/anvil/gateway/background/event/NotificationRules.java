@@ -5,6 +5,7 @@ import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.xml.XmlElement;
 import dev.anvil.s3.xml.XmlReader;
 import dev.anvil.s3.xml.XmlWriter;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -14,6 +15,9 @@ import java.util.UUID;
 /** The notification configuration of a bucket. */
 public record NotificationRules(List<NotificationRule> rules) {
     private static final int MAX_RULES = 100;
+
+    /** Every message contains the id of its rule. */
+    private static final int MAX_ID_CHARS = 255;
 
     /** The elements of rules, and the elements with their ARNs. */
     private static final Map<String, String> ARN_ELEMENTS = Map.of(
@@ -113,6 +117,18 @@ public record NotificationRules(List<NotificationRule> rules) {
 
     private static S3ErrorException invalid(String message) {
         return new S3ErrorException(S3ErrorCode.INVALID_ARGUMENT, message);
+    }
+
+    /** The stored document has added ids and escapes, with which it can exceed the limits of the XML reader. */
+    void requireWithinLimits() {
+        if (rules.stream().anyMatch(rule -> rule.id().length() > MAX_ID_CHARS)) {
+            throw invalid("The Id of a notification configuration can have at most " + MAX_ID_CHARS + " characters.");
+        }
+        try {
+            var _ = parse(XmlWriter.document(this::writeTo).getBytes(StandardCharsets.UTF_8));
+        } catch (S3ErrorException _) {
+            throw invalid("The notification configuration is too large. Please use fewer events or shorter filters.");
+        }
     }
 
     public void writeTo(XmlWriter xml) {

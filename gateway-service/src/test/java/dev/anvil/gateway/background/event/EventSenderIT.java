@@ -170,6 +170,14 @@ class EventSenderIT {
                 .hasSize(1);
     }
 
+    @Test
+    void unreadableRulesEndTheirLease() throws Exception {
+        Report report = send("first", 0, RULE.repeat(2_000), puts("a"));
+
+        assertThat(report.settled()).isEmpty();
+        assertThat(report.problem()).contains("'photos' cannot be read");
+    }
+
     private static String key(JsonNode event) {
         return event.at("/s3/object/key").asString();
     }

@@ -74,6 +74,17 @@ final class NotificationRulesTest {
         assertThatThrownBy(() -> webhooks.requireAll(parse(RULE))).isInstanceOf(S3ErrorException.class);
     }
 
+    @Test
+    void refusesLongIdsAndRulesThatCouldNotBeReadAgain() {
+        NotificationRules longId = parse(RULE.replace("images", "i".repeat(256)));
+        NotificationRules fullWithoutId = parse("<NotificationConfiguration><QueueConfiguration><Queue>shop</Queue>"
+                + "<Event>s3:ObjectAcl:Put</Event>".repeat(4_093)
+                + "</QueueConfiguration></NotificationConfiguration>");
+
+        assertThatThrownBy(longId::requireWithinLimits).hasMessageContaining("at most 255");
+        assertThatThrownBy(fullWithoutId::requireWithinLimits).hasMessageContaining("too large");
+    }
+
     private static NotificationRules parse(String document) {
         return NotificationRules.parse(document.getBytes(StandardCharsets.UTF_8));
     }
