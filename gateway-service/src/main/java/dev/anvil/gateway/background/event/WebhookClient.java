@@ -50,7 +50,8 @@ final class WebhookClient implements AutoCloseable {
         if (REFUSALS.contains(status)) {
             throw new Publisher.RefusedException(answer);
         }
-        if (status == HttpStatus.SC_INTERNAL_SERVER_ERROR) {
+        // Firewalls answer with 403 if a key looks like an attack.
+        if (status == HttpStatus.SC_INTERNAL_SERVER_ERROR || status == HttpStatus.SC_FORBIDDEN) {
             throw new Publisher.ProcessingException(answer);
         }
         if (status >= HttpStatus.SC_REDIRECTION) {

@@ -107,7 +107,7 @@ class EventSenderIT {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {302, 401, 404, 429, 500, 503})
+    @ValueSource(ints = {302, 401, 403, 404, 429, 500, 503})
     void noEventOvertakesOrIsSkippedWhileAWebhookFails(int status) throws Exception {
         statusByKey.putAll(Map.of("a", status, "b", status));
 
@@ -133,14 +133,15 @@ class EventSenderIT {
                 .containsExactly(new Settled(1, "the webhook answered with status 422"), new Settled(2, ""));
     }
 
-    @Test
-    void anEventThatAlwaysFailsIsSetAsideIfOthersAreAccepted() throws Exception {
-        statusByKey.put("a", 500);
+    @ParameterizedTest
+    @ValueSource(ints = {403, 500})
+    void anEventThatAlwaysFailsIsSetAsideIfOthersAreAccepted(int status) throws Exception {
+        statusByKey.put("a", status);
 
         assertThat(send("first", 1, RULE, puts("a", "b")).settled()).isEmpty();
         assertThat(send("first", DeliveryAttempt.FAILURES_BEFORE_REFUSAL - 1, RULE, puts("a", "b"))
                         .settled())
-                .containsExactly(new Settled(1, "the webhook answered with status 500"), new Settled(2, ""));
+                .containsExactly(new Settled(1, "the webhook answered with status " + status), new Settled(2, ""));
     }
 
     @ParameterizedTest
