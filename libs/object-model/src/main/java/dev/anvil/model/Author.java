@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param accountId the account of the user or role; empty for anonymous clients and for parts of Anvil
  * @param name the name of the user, or {@code ROLE/SESSION}
- * @param accessKeyId the permanent access key that signed the request or started its session; empty for roles
+ * @param accessKeyId the permanent access key that signed the request or started its session, if there is one
  */
 public record Author(String accountId, String name, String accessKeyId) {
     public static final Author ANONYMOUS = new Author("", "anonymous", "");

@@ -92,6 +92,7 @@ public final class BranchCredentialIssuer {
                         parent.tags(),
                         parent.transitiveTags(),
                         parent.startedBy(),
+                        parent.startingKey(),
                         parent.sourceIdentity(),
                         parent.provider(),
                         parent.claims(),

@@ -86,7 +86,7 @@ public sealed interface Caller {
             String key = accessKeyId;
             if (session != null) {
                 StsSession.Parent parent = session.parent();
-                key = parent == null ? "" : parent.accessKeyId();
+                key = parent == null ? session.startingKey() : parent.accessKeyId();
             }
             return new Author(tenant.accountId(), name, key);
         }

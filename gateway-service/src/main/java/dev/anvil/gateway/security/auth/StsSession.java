@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param transitiveTags the keys of tags that sessions of further roles inherit
  * @param startedBy the user or the person at an identity provider that started the session of a role, also through
  * sessions of other roles; otherwise empty
+ * @param startingKey the permanent access key with which that user started it; otherwise empty
  * @param sourceIdentity the person or program behind the session, which sessions of further roles inherit
  * @param provider the identity provider whose token started the session, or empty
  * @param claims the values of that token for conditions, such as {@code example.org:sub}
@@ -38,6 +39,7 @@ public record StsSession(
         List<Tag> tags,
         List<String> transitiveTags,
         String startedBy,
+        String startingKey,
         String sourceIdentity,
         String provider,
         List<Tag> claims,
@@ -61,6 +63,7 @@ public record StsSession(
         tags = List.copyOf(Objects.requireNonNullElse(tags, List.of()));
         transitiveTags = List.copyOf(Objects.requireNonNullElse(transitiveTags, List.of()));
         startedBy = Objects.requireNonNullElse(startedBy, "");
+        startingKey = Objects.requireNonNullElse(startingKey, "");
         sourceIdentity = Objects.requireNonNullElse(sourceIdentity, "");
         provider = Objects.requireNonNullElse(provider, "");
         claims = List.copyOf(Objects.requireNonNullElse(claims, List.of()));
@@ -86,6 +89,7 @@ public record StsSession(
                 policies,
                 List.of(),
                 List.of(),
+                "",
                 "",
                 "",
                 "",

@@ -54,6 +54,7 @@ class TemporaryCredentialsTest {
                 "",
                 "",
                 "",
+                "",
                 List.of(),
                 adminRole);
         return new SessionTokenCodec(List.of("0123456789abcdef"), InstantSource.system(), LargeMemory.account())

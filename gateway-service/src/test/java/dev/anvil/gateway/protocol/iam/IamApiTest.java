@@ -193,6 +193,7 @@ class IamApiTest {
                 "",
                 "",
                 "",
+                "",
                 List.of(),
                 AdminRole.NONE);
         Caller caller = new AccessKeyResolver(_ -> Optional.of(credential), _ -> Optional.empty(), tokens)
@@ -391,6 +392,7 @@ class IamApiTest {
                 List.of(),
                 List.of(),
                 ARN + "user/carol",
+                "",
                 "",
                 "",
                 List.of(),

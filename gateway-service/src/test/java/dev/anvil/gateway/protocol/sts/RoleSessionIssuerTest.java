@@ -134,7 +134,7 @@ class RoleSessionIssuerTest {
         assertRefused("AccessDenied", () -> assume(eve, "partner", "ExternalId", "43"));
         Caller.User session = assume(eve, "partner", "ExternalId", "42");
         assertThat(session.arn()).isEqualTo("arn:aws:sts::" + ACCOUNT + ":assumed-role/partner/eve");
-        assertThat(session.author().id()).isEqualTo(ACCOUNT + ":partner/eve:");
+        assertThat(session.author().id()).isEqualTo(ACCOUNT + ":partner/eve:" + eve.accessKeyId());
         assertThat(session.userId()).isEqualTo("partner:eve");
     }
 
@@ -199,6 +199,7 @@ class RoleSessionIssuerTest {
         Caller.User tagged = assume(eve, "tagged", tags);
         assertThat(new CallerConditionKeys(tagged).of("aws:PrincipalTag/team")).containsExactly("red");
         Caller.User next = assume(tagged, "next");
+        assertThat(next.author().accessKeyId()).isEqualTo(eve.accessKeyId());
         assertThat(new CallerConditionKeys(next).of("aws:PrincipalTag/team")).containsExactly("blue");
         assertThat(new CallerConditionKeys(next).of("aws:PrincipalTag/shift")).containsExactly("night");
         assertRefused(

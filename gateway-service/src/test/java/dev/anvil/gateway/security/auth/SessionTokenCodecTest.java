@@ -48,6 +48,7 @@ class SessionTokenCodecTest {
                 "",
                 "",
                 "",
+                "",
                 List.of(),
                 AdminRole.NONE);
     }
