@@ -4,7 +4,8 @@
 -- or the whole id. An unknown author matches no filter.
 create or replace function is_by(p_author text, p_by text) returns boolean language sql immutable parallel safe as $$
     select coalesce(
-        starts_with(p_author || ':', p_by || ':') or starts_with(p_author, p_by || '/') or p_by in (
+        strpos(p_by, ':') > 0 and starts_with(p_author || ':', p_by || ':')
+        or starts_with(p_author, p_by || '/') or p_by in (
             split_part(p_author, ':', 2), split_part(split_part(p_author, ':', 2), '/', 1),
             split_part(p_author, ':', 3)),
         false)

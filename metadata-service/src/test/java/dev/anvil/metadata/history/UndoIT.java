@@ -171,6 +171,17 @@ class UndoIT {
         assertThat(HISTORY.sizes(bucket)).isEqualTo(Map.of("k", 1L));
     }
 
+    @Test
+    void aUserThatIsNamedLikeAnAccountDoesNotStandForItsUsers() {
+        BucketId bucket = HISTORY.bucket(Versioning.OFF);
+        HISTORY.put(bucket, "good", 1, ALICE);
+        HISTORY.put(bucket, "bad", 1, new Author("2", ALICE.accountId(), "KEY"));
+
+        HISTORY.run(undo(bucket, ALICE.accountId(), null));
+
+        assertThat(HISTORY.sizes(bucket)).containsOnlyKeys("good");
+    }
+
     private static ChangeRequest undo(BucketId bucket, String by, @Nullable PointInTime since) {
         return ChangeRequest.undo(bucket, new ChangeRequest.UndoFilter(by, since, null), "", false)
                 .by(ALICE);
