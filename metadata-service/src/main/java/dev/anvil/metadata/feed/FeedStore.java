@@ -25,6 +25,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.jdbc.core.ResultSetExtractor;
@@ -39,11 +41,15 @@ public final class FeedStore implements FeedCatalogue {
     /** Readers of a bucket wait for each other in the database, and must leave most connections to other calls. */
     private static final int MAX_CONNECTIONS = 4;
 
+    /** Buckets share these queues by their hash. Each gets half of the connections, so no bucket delays all others. */
+    private static final int QUEUES = 256;
+
     private static final Duration CONNECTION_TIMEOUT = Duration.ofSeconds(5);
 
     private final RegionalDatabase database;
     private final FeedPoller poller;
     private final Semaphore connections = new Semaphore(MAX_CONNECTIONS, true);
+    private final List<Semaphore> queues = Stream.generate(() -> new Semaphore(MAX_CONNECTIONS / 2, true)).limit(QUEUES).toList();
 
     public FeedStore(RegionalDatabase database) {
         this.database = database;
@@ -65,7 +71,7 @@ public final class FeedStore implements FeedCatalogue {
             return Optional.empty();
         }
         numberAllEvents(bucket);
-        return statement(jdbc -> jdbc.sql("""
+        return statement(bucket, jdbc -> jdbc.sql("""
                         select feed_position, stamp_at(bucket_id, feed_position) as stamp, complete_since
                         from feed f, position_at(f, ?::timestamptz) as feed_position where bucket_id = ?""")
                 .param(SqlValues.timestamp(since))
@@ -121,7 +127,7 @@ public final class FeedStore implements FeedCatalogue {
     }
 
     private int numberEvents(BucketId bucket) {
-        return statement(jdbc -> jdbc.sql("select number_events(?, ?)")
+        return statement(bucket, jdbc -> jdbc.sql("select number_events(?, ?)")
                 .params(bucket.value(), EVENTS_PER_STEP)
                 .query(Integer.class)
                 .single());
@@ -129,7 +135,7 @@ public final class FeedStore implements FeedCatalogue {
 
     /** Returns whether the feed is on. */
     private boolean noteReader(BucketId bucket, boolean switchOn) {
-        return statement(jdbc -> jdbc.sql("select open_feed(?, ?)")
+        return statement(bucket, jdbc -> jdbc.sql("select open_feed(?, ?)")
                 .params(bucket.value(), switchOn)
                 .query(Boolean.class)
                 .single());
@@ -137,7 +143,7 @@ public final class FeedStore implements FeedCatalogue {
 
     private FeedPage page(
             BucketId bucket, long position, @Nullable Long stamp, String prefix, int limit, boolean backwards) {
-        return statement(jdbc -> jdbc.sql("""
+        return statement(bucket, jdbc -> jdbc.sql("""
                         select feed_position, stamp, more, complete_since, (event).*
                         from read_feed(?, ?, ?::bigint, ?, ?, ?)""")
                 .params(bucket.value(), position)
@@ -146,9 +152,14 @@ public final class FeedStore implements FeedCatalogue {
                 .query((ResultSetExtractor<FeedPage>) FeedStore::pageOf));
     }
 
-    private <T> T statement(Function<JdbcClient, T> work) {
+    private <T> T statement(BucketId bucket, Function<JdbcClient, T> work) {
+        Semaphore queue = queues.get(Math.floorMod(bucket.hashCode(), QUEUES));
+        return withPermit(queue, () -> withPermit(connections, () -> database.statement(work)));
+    }
+
+    private static <T> T withPermit(Semaphore permits, Supplier<T> work) {
         try {
-            if (!connections.tryAcquire(CONNECTION_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)) {
+            if (!permits.tryAcquire(CONNECTION_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)) {
                 throw new CannotAcquireLockException("timed out waiting for other readers of change feeds");
             }
         } catch (InterruptedException _) {
@@ -156,9 +167,9 @@ public final class FeedStore implements FeedCatalogue {
             throw new CancellationException("interrupted while waiting for other readers of change feeds");
         }
         try {
-            return database.statement(work);
+            return work.get();
         } finally {
-            connections.release();
+            permits.release();
         }
     }
 
