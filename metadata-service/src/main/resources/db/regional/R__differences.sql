@@ -160,12 +160,18 @@ declare
     former object_version;
     allowed object_version;
     run record;
+    -- The author chooses how many edits its keys have, so a number of keys alone does not limit the time of an undo.
+    effort_left bigint := 100::bigint * p_limit;
 begin
     if c.kind = 'UNDELETE' then
         source_bucket.unreliable_times := unreliable_times_of(c.source_id);
     end if;
     for i in 1 .. cardinality(keys) loop
         key := keys[i];
+        if effort_left < 0 then
+            candidates.next := key;
+            exit;
+        end if;
         present := in_target[i];
         if c.kind <> 'UNDELETE' then
             wanted := in_source[i];
@@ -177,6 +183,7 @@ begin
         former := in_base[i];
         if c.kind = 'UNDO' then
             run := last_run(c, source_bucket, key, wanted);
+            effort_left := effort_left - run.effort;
             wanted := run.before;
             former := run.after;
         end if;

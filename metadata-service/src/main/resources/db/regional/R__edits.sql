@@ -59,21 +59,27 @@ end $$;
 
 -- Finds the last run of edits of a key that an undo selects, and returns the rows of the key before and after it. Both
 -- are null if there is no such run. p_first is the row at the time since which the undo looks. Edits that left the key
--- as it was, such as a second delete marker, neither begin nor interrupt a run.
+-- as it was, such as a second delete marker, neither begin nor interrupt a run. `effort` estimates the rows read.
 create or replace function last_run(
-    c bucket_change, b bucket, p_key text, p_first object_version, out before object_version, out after object_version
+    c bucket_change, b bucket, p_key text, p_first object_version,
+    out before object_version, out after object_version, out effort bigint
 ) language plpgsql stable as $$
 declare
+    comparison_effort constant integer := 25;
     comparisons_left integer := 100;
     in_run boolean := false;
     edit record;
     result object_version;
 begin
+    effort := 0;
     for edit in
-        select e.at, e.at <= c.undo_until and (c.undo_by is null or is_by(e.author, c.undo_by)) as selected
-        from edits_of(b, p_key, c.source_at, null) e where e.at <= c.cut and not e.noncurrent
+        select e.at, e.at <= c.undo_until and (c.undo_by is null or is_by(e.author, c.undo_by)) as selected,
+            e.at > c.cut or e.noncurrent as ignored, count(*) over () as edits
+        from edits_of(b, p_key, c.source_at, null) e
     loop
-        continue when edit.selected = in_run;
+        effort := greatest(effort, edit.edits);
+        continue when edit.ignored or edit.selected = in_run;
+        effort := effort + comparison_effort + edit.edits;
         result := version_in(layers_of(b.bucket_id, edit.at), p_key);
         comparisons_left := comparisons_left - 1;
         if comparisons_left > 0 then

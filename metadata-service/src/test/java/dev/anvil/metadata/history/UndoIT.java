@@ -182,6 +182,22 @@ class UndoIT {
         assertThat(HISTORY.sizes(bucket)).containsOnlyKeys("good");
     }
 
+    @Test
+    void keysWithManyEditsShortenTheStepsOfAnUndo() {
+        BucketId bucket = HISTORY.bucket(Versioning.ENABLED);
+        for (String key : List.of("a", "b", "c")) {
+            HISTORY.put(bucket, key, 1, ALICE);
+            IntStream.range(0, 30).forEach(_ -> HISTORY.delete(bucket, key, null, JOB));
+        }
+        UUID change = HISTORY.changes.start(undo(bucket, "job", null), null);
+
+        HISTORY.changes.advance(change, 10, Duration.ofMinutes(1));
+        assertThat(HISTORY.changes.list(bucket).getFirst().added()).isEqualTo(1);
+
+        HISTORY.changes.await(bucket, change, Duration.ofMinutes(1));
+        assertThat(HISTORY.sizes(bucket)).containsOnlyKeys("a", "b", "c");
+    }
+
     private static ChangeRequest undo(BucketId bucket, String by, @Nullable PointInTime since) {
         return ChangeRequest.undo(bucket, new ChangeRequest.UndoFilter(by, since, null), "", false)
                 .by(ALICE);
