@@ -108,14 +108,14 @@ public final class GatewayClient implements CredentialCheck, UserNameLookup, Aut
                 .getEditsList());
     }
 
-    /** The pages of folders and files also work during an upgrade from a release that knows no authors. */
+    /** The pages of folders and files also work without authors: during an upgrade, or if the catalogue is busy. */
     private static <T> List<T> ifOffered(Supplier<List<T>> call) {
         try {
             return EmptyIfAccessDenied.get(call).orElse(List.of());
         } catch (StatusRuntimeException e) {
             // A gateway reports a method that its metadata service lacks as an invalid request.
             Status.Code code = e.getStatus().getCode();
-            if (code == Status.Code.UNIMPLEMENTED || code == Status.Code.INVALID_ARGUMENT) {
+            if (code == Status.Code.UNIMPLEMENTED || code == Status.Code.INVALID_ARGUMENT || code == Status.Code.ABORTED) {
                 return List.of();
             }
             throw e;

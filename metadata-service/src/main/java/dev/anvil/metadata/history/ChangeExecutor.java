@@ -52,6 +52,7 @@ public final class ChangeExecutor {
     private final Semaphore steps = new Semaphore(2, true);
 
     private final Semaphore previews = new Semaphore(2, true);
+    private final Semaphore summaries = new Semaphore(2, true);
 
     public ChangeExecutor(RegionalDatabase database, ShardAgeSettings settings, Optional<HistoryQuotaEnforcer> quotas) {
         this.quotas = quotas;
@@ -250,9 +251,9 @@ public final class ChangeExecutor {
                         }));
     }
 
-    /** Executes a costly query in turn with the previews, so that such queries occupy only a few connections. */
+    /** Executes a costly query on one of a few connections. Folder pages need it, so it waits for no preview. */
     public <T> T inTurn(Supplier<T> query) {
-        return inTurn(previews, query);
+        return inTurn(summaries, query);
     }
 
     private <T> T inTurn(Semaphore turns, Function<JdbcClient, T> statement) {
