@@ -115,7 +115,9 @@ public final class GatewayClient implements CredentialCheck, UserNameLookup, Aut
         } catch (StatusRuntimeException e) {
             // A gateway reports a method that its metadata service lacks as an invalid request.
             Status.Code code = e.getStatus().getCode();
-            if (code == Status.Code.UNIMPLEMENTED || code == Status.Code.INVALID_ARGUMENT || code == Status.Code.ABORTED) {
+            if (code == Status.Code.UNIMPLEMENTED
+                    || code == Status.Code.INVALID_ARGUMENT
+                    || code == Status.Code.ABORTED) {
                 return List.of();
             }
             throw e;

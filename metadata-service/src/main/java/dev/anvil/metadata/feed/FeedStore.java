@@ -49,7 +49,9 @@ public final class FeedStore implements FeedCatalogue {
     private final RegionalDatabase database;
     private final FeedPoller poller;
     private final Semaphore connections = new Semaphore(MAX_CONNECTIONS, true);
-    private final List<Semaphore> queues = Stream.generate(() -> new Semaphore(MAX_CONNECTIONS / 2, true)).limit(QUEUES).toList();
+    private final List<Semaphore> queues = Stream.generate(() -> new Semaphore(MAX_CONNECTIONS / 2, true))
+            .limit(QUEUES)
+            .toList();
 
     public FeedStore(RegionalDatabase database) {
         this.database = database;
@@ -71,13 +73,15 @@ public final class FeedStore implements FeedCatalogue {
             return Optional.empty();
         }
         numberAllEvents(bucket);
-        return statement(bucket, jdbc -> jdbc.sql("""
+        return statement(
+                bucket,
+                jdbc -> jdbc.sql("""
                         select feed_position, stamp_at(bucket_id, feed_position) as stamp, complete_since
                         from feed f, position_at(f, ?::timestamptz) as feed_position where bucket_id = ?""")
-                .param(SqlValues.timestamp(since))
-                .param(bucket.value())
-                .query((row, _) -> new FeedStart(cursor(row), SqlValues.instant(row, "complete_since")))
-                .optional());
+                        .param(SqlValues.timestamp(since))
+                        .param(bucket.value())
+                        .query((row, _) -> new FeedStart(cursor(row), SqlValues.instant(row, "complete_since")))
+                        .optional());
     }
 
     @Override
@@ -127,29 +131,35 @@ public final class FeedStore implements FeedCatalogue {
     }
 
     private int numberEvents(BucketId bucket) {
-        return statement(bucket, jdbc -> jdbc.sql("select number_events(?, ?)")
-                .params(bucket.value(), EVENTS_PER_STEP)
-                .query(Integer.class)
-                .single());
+        return statement(
+                bucket,
+                jdbc -> jdbc.sql("select number_events(?, ?)")
+                        .params(bucket.value(), EVENTS_PER_STEP)
+                        .query(Integer.class)
+                        .single());
     }
 
     /** Returns whether the feed is on. */
     private boolean noteReader(BucketId bucket, boolean switchOn) {
-        return statement(bucket, jdbc -> jdbc.sql("select open_feed(?, ?)")
-                .params(bucket.value(), switchOn)
-                .query(Boolean.class)
-                .single());
+        return statement(
+                bucket,
+                jdbc -> jdbc.sql("select open_feed(?, ?)")
+                        .params(bucket.value(), switchOn)
+                        .query(Boolean.class)
+                        .single());
     }
 
     private FeedPage page(
             BucketId bucket, long position, @Nullable Long stamp, String prefix, int limit, boolean backwards) {
-        return statement(bucket, jdbc -> jdbc.sql("""
+        return statement(
+                bucket,
+                jdbc -> jdbc.sql("""
                         select feed_position, stamp, more, complete_since, (event).*
                         from read_feed(?, ?, ?::bigint, ?, ?, ?)""")
-                .params(bucket.value(), position)
-                .param(stamp)
-                .params(prefix, Math.clamp(limit, 1, MAX_EVENTS), backwards)
-                .query((ResultSetExtractor<FeedPage>) FeedStore::pageOf));
+                        .params(bucket.value(), position)
+                        .param(stamp)
+                        .params(prefix, Math.clamp(limit, 1, MAX_EVENTS), backwards)
+                        .query((ResultSetExtractor<FeedPage>) FeedStore::pageOf));
     }
 
     private <T> T statement(BucketId bucket, Function<JdbcClient, T> work) {
