@@ -153,6 +153,51 @@ class UndoIT {
                 .hasMessageContaining("older than the history");
     }
 
+    @Test
+    void aNullVersionThatAReplicaHasReplacedComesBack() {
+        BucketId bucket = HISTORY.bucket(Versioning.OFF);
+        HISTORY.put(bucket, "k", 1, ALICE);
+        CATALOGUE.buckets.setVersioning(bucket, Versioning.ENABLED);
+        CATALOGUE.database.call("""
+                select commit_objects(array[jsonb_populate_record(null::put, jsonb_build_object(
+                    'bucket_id', ?::uuid, 'key', 'k', 'commit_id', gen_random_uuid(), 'size', 0, 'etag', md5(''),
+                    'extras', jsonb_build_object(
+                        'author', ?::text, 'version_id', null_version(), 'modified', now() + '1s')))], '1h', '30s')
+                """, bucket.value(), JOB.id());
+        assertThat(HISTORY.sizes(bucket)).isEqualTo(Map.of("k", 0L));
+
+        HISTORY.run(undo(bucket, "job", null));
+
+        assertThat(HISTORY.sizes(bucket)).isEqualTo(Map.of("k", 1L));
+    }
+
+    @Test
+    void aUserThatIsNamedLikeAnAccountDoesNotStandForItsUsers() {
+        BucketId bucket = HISTORY.bucket(Versioning.OFF);
+        HISTORY.put(bucket, "good", 1, ALICE);
+        HISTORY.put(bucket, "bad", 1, new Author("2", ALICE.accountId(), "KEY"));
+
+        HISTORY.run(undo(bucket, ALICE.accountId(), null));
+
+        assertThat(HISTORY.sizes(bucket)).containsOnlyKeys("good");
+    }
+
+    @Test
+    void keysWithManyEditsShortenTheStepsOfAnUndo() {
+        BucketId bucket = HISTORY.bucket(Versioning.ENABLED);
+        for (String key : List.of("a", "b", "c")) {
+            HISTORY.put(bucket, key, 1, ALICE);
+            IntStream.range(0, 30).forEach(_ -> HISTORY.delete(bucket, key, null, JOB));
+        }
+        UUID change = HISTORY.changes.start(undo(bucket, "job", null), null);
+
+        HISTORY.changes.advance(change, 10, Duration.ofMinutes(1));
+        assertThat(HISTORY.changes.list(bucket).getFirst().added()).isEqualTo(1);
+
+        HISTORY.changes.await(bucket, change, Duration.ofMinutes(1));
+        assertThat(HISTORY.sizes(bucket)).containsOnlyKeys("a", "b", "c");
+    }
+
     private static ChangeRequest undo(BucketId bucket, String by, @Nullable PointInTime since) {
         return ChangeRequest.undo(bucket, new ChangeRequest.UndoFilter(by, since, null), "", false)
                 .by(ALICE);

@@ -107,13 +107,22 @@ class EventSenderIT {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {302, 401, 404, 429, 500, 503})
+    @ValueSource(ints = {302, 401, 403, 404, 429, 500, 503})
     void noEventOvertakesOrIsSkippedWhileAWebhookFails(int status) throws Exception {
         statusByKey.putAll(Map.of("a", status, "b", status));
 
         assertThat(send("first", 0, RULE, puts("a", "a")).problem()).contains("status " + status);
         assertThat(received).hasSize(1);
         assertThat(send("first", 100, RULE, puts("a", "b")).settled()).isEmpty();
+    }
+
+    @Test
+    void noEventOvertakesWhileOtherKeysAreTried() throws Exception {
+        statusByKey.putAll(Map.of("a", 500, "b", 500));
+
+        send("first", DeliveryAttempt.FAILURES_BEFORE_REFUSAL - 1, RULE, puts("a", "b", "a", "b"));
+
+        assertThat(received).map(EventSenderIT::key).containsExactly("a", "b");
     }
 
     @Test
@@ -124,14 +133,15 @@ class EventSenderIT {
                 .containsExactly(new Settled(1, "the webhook answered with status 422"), new Settled(2, ""));
     }
 
-    @Test
-    void anEventThatAlwaysFailsIsSetAsideIfOthersAreAccepted() throws Exception {
-        statusByKey.put("a", 500);
+    @ParameterizedTest
+    @ValueSource(ints = {403, 500})
+    void anEventThatAlwaysFailsIsSetAsideIfOthersAreAccepted(int status) throws Exception {
+        statusByKey.put("a", status);
 
         assertThat(send("first", 1, RULE, puts("a", "b")).settled()).isEmpty();
         assertThat(send("first", DeliveryAttempt.FAILURES_BEFORE_REFUSAL - 1, RULE, puts("a", "b"))
                         .settled())
-                .containsExactly(new Settled(1, "the webhook answered with status 500"), new Settled(2, ""));
+                .containsExactly(new Settled(1, "the webhook answered with status " + status), new Settled(2, ""));
     }
 
     @ParameterizedTest
@@ -159,6 +169,14 @@ class EventSenderIT {
         allowedHosts.add("127.0.0.1");
         assertThat(send("stored", 1, rule("stored", "ObjectCreated"), puts("a")).settled())
                 .hasSize(1);
+    }
+
+    @Test
+    void unreadableRulesEndTheirLease() throws Exception {
+        Report report = send("first", 0, RULE.repeat(2_000), puts("a"));
+
+        assertThat(report.settled()).isEmpty();
+        assertThat(report.problem()).contains("'photos' cannot be read");
     }
 
     private static String key(JsonNode event) {
