@@ -261,6 +261,16 @@ tests:
         exp_samples:
           - labels: 'ALERTS{alertname="AnvilReplicationDelayed",alertstate="firing",severity="warning"}'
             value: 1
+  - name: AnvilNotificationsDelayed
+    interval: 1m
+    input_series:
+      - { series: 'anvil_events_lag_seconds{target="webhook/search"}', values: "0+60x60" }
+    promql_expr_test:
+      - expr: ALERTS{alertname="AnvilNotificationsDelayed",alertstate="firing"}
+        eval_time: 30m
+        exp_samples:
+          - labels: 'ALERTS{alertname="AnvilNotificationsDelayed",alertstate="firing",severity="warning",target="webhook/search"}'
+            value: 1
   - name: AnvilMassDeletion
     interval: 1m
     input_series:

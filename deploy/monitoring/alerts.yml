@@ -187,6 +187,14 @@ groups:
           summary: "The replication to another site is {{ $value | humanizeDuration }} behind"
           description: "If this site was lost now, the other one would not have the latest versions."
           runbook: docs/operations/monitoring.md#anvilreplicationdelayed
+      - alert: AnvilNotificationsDelayed
+        expr: max by (target) (anvil_events_lag_seconds) > 900
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "The notifications for {{ $labels.target }} are {{ $value | humanizeDuration }} behind"
+          description: "Events that leave the change feed before they are sent are lost for this target."
+          runbook: docs/operations/monitoring.md#anvilnotificationsdelayed
       - alert: AnvilMassDeletion
         expr: max by (tenant, bucket, undo_at, author) (anvil_bucket_mass_deletion_objects) > 0
         labels: { severity: warning }

@@ -80,18 +80,17 @@ public final class ObjectScanner {
     public Page scan(Query query, int maxKeys, int maxRows) {
         return database.statement(
                 jdbc -> jdbc.sql("select * from search_objects(?, ?, ?, ?, ?::jsonb, ?, ?, ?, ?, ?, ?)")
-                        .params(
-                                query.bucket().value(),
-                                SqlValues.pointInTime(query.bucket().at()),
-                                query.prefix(),
-                                query.from(),
-                                query.filter().toJson(),
-                                query.sumDepth(),
-                                query.eachObject(),
-                                query.withTags(),
-                                maxKeys,
-                                maxRows,
-                                MAX_KEY_BYTES)
+                        .param(query.bucket().value())
+                        .param(SqlValues.pointInTime(query.bucket().at()))
+                        .param(query.prefix())
+                        .param(query.from())
+                        .param(query.filter().toJson())
+                        .param(query.sumDepth())
+                        .param(query.eachObject())
+                        .param(query.withTags())
+                        .param(maxKeys)
+                        .param(maxRows)
+                        .param(MAX_KEY_BYTES)
                         .query(ObjectScanner::page));
     }
 
