@@ -131,7 +131,8 @@ It downloads a JDK 25 and Maven into $tools if they are missing.
   rotate     Replace a secret on all nodes.
   test       Build and run the tests. With --help it describes their levels.
   package    Build the files of a release.
-  ls, find, du, cp, mv, sync, rm, share, mb, rb, undo, undelete, restore, snapshot, branch, merge, user, status, admin
+  ls, find, du, cp, mv, sync, rm, share, mb, rb, bucket watch,
+  undo, undelete, restore, snapshot, branch, merge, user, status, admin
              Use and manage a running instance.
 
 After the build, --help describes each command and its options. Until then, see

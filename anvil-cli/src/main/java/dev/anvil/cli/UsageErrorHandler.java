@@ -79,9 +79,20 @@ public final class UsageErrorHandler implements IParameterExceptionHandler {
         Optional<String> meant = SYNONYMS.getOrDefault(word, List.of()).stream()
                 .filter(names::contains)
                 .findFirst()
-                .or(() -> closest(word, names));
+                .or(() -> closest(word, names))
+                .or(() -> inOneGroup(command, word));
         return Optional.of("unknown command '" + word + "'"
                 + question(meant.map(name -> "`" + command.qualifiedName() + " " + name + "`")));
+    }
+
+    /** Finds {@code bucket watch} for {@code watch}, unless several groups have such a command. */
+    private static Optional<String> inOneGroup(CommandSpec command, String word) {
+        List<String> found = command.subcommands().values().stream()
+                .filter(group -> group.getSubcommands().containsKey(word))
+                .map(group -> group.getCommandName() + " " + word)
+                .distinct()
+                .toList();
+        return found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty();
     }
 
     private static String question(Optional<String> meant) {

@@ -102,6 +102,8 @@ class CommandLineTest {
                     buckt list             | anvil: unknown command 'buckt'. Did you mean `anvil bucket`?
                     object upload a b      | anvil object: unknown command 'upload'. Did you mean `anvil object put`?
                     snyc a b               | anvil: unknown command 'snyc'. Did you mean `anvil sync`?
+                    watch photos           | anvil: unknown command 'watch'. Did you mean `anvil bucket watch`?
+                    events status          | anvil: unknown command 'events'. Did you mean `anvil admin events`?
                     upp                    | anvil: unknown command 'upp'. Did you mean `anvil up`?
                     admin tenants destroy  | anvil admin tenants: unknown command 'destroy'
                     """)
