@@ -48,7 +48,7 @@ final class HistoryCommandMixin {
 
     /** Prints lines before the result. */
     void print(String text) {
-        text.lines().forEach(output::line);
+        output.lines(text);
     }
 
     /** Returns the command that sends this request. */

@@ -45,6 +45,13 @@ public final class CommandOutputMixin {
         writer.flush();
     }
 
+    /** Like {@link #line}, but keeps the lines and the colours of a table. */
+    public void lines(String text) {
+        PrintWriter writer = json ? commandLine().getErr() : commandLine().getOut();
+        writer.println(HumanReadableText.escapedLines(text, StandardStream.OUT.hasColours()));
+        writer.flush();
+    }
+
     /** Prints a remark to standard error, so that it is not part of the result. */
     public void remark(String text) {
         commandLine().getErr().println(TextStyle.FAINT.on(StandardStream.ERR, HumanReadableText.escaped(text)));
