@@ -99,6 +99,9 @@ final class WatchCommand implements Callable<Integer> {
             if (!noFollow) {
                 output.remark("Watching " + objects + ". Press Ctrl+C to stop.");
                 request.setWaitSeconds(WAIT_SECONDS);
+            } else if (start.since == null && start.cursor == null) {
+                output.remark("The feed ends at the cursor " + page.getCursor()
+                        + ". Add --since or --cursor to see earlier changes.");
             }
             Retry retry = retry();
             while (print(page) && (page.getMore() || !noFollow)) {
