@@ -5,7 +5,8 @@ import picocli.CommandLine.Command;
 /** The command group for administrators. */
 @Command(
         name = "admin",
-        description = "Manage nodes, drives, tenants, quotas, replications, notifications, regions and background tasks.",
+        description =
+                "Manage nodes, drives, tenants, quotas, replications, notifications, regions and background tasks.",
         mixinStandardHelpOptions = true,
         modelTransformer = SubcommandOrder.class,
         footer = {
