@@ -10,8 +10,8 @@ ARG BASE=docker.io/library/debian:13-slim
 
 FROM ${BASE} AS system-files
 COPY deploy/images/copy-programs /copy-programs
-# PostgreSQL needs a user with a name. Data is written only to volumes and to /tmp, so the root file system can be
-# read-only. A new volume gets the owner of the folder that it is mounted on, so the folders are created here.
+# Data is written only to volumes and to /tmp, so the root file system can be read-only.
+# A new volume gets the owner of the folder that it is mounted on, so the folders are created here.
 RUN bash /copy-programs /system libc.so.6 libdl.so.2 libm.so.6 libpthread.so.0 librt.so.1 libstdc++.so.6 libz.so.1 \
     && cd /system \
     && mkdir -p etc tmp data drives/1 usr/bin usr/lib/locale \
@@ -60,11 +60,14 @@ ENTRYPOINT ["java", "@/app/jvm-options", "--add-modules=jdk.incubator.vector", "
 
 FROM ${BASE} AS tool-files
 COPY deploy/images/copy-programs /copy-programs
-RUN command -v curl > /dev/null || { apt-get update && apt-get install -y --no-install-recommends curl; }
+RUN apt-get update && apt-get install -y --no-install-recommends curl libnss-unknown
 # The programs that Anvil and PostgreSQL start, curl for health checks that were written for MinIO's image, and a few for
 # `docker exec`.
 RUN bash /copy-programs /tools sh bash du getconf locale setsid tail timeout true unshare curl \
     cat chmod chown cp df dirname env grep head id ls mkdir mv rm sed seq sleep tar tr wc
+# PostgreSQL needs a user with a name. Docker and containerd give none to an id that the operator chooses.
+RUN bash /copy-programs /tools libnss_unknown.so.2 \
+    && mkdir -p /tools/etc && printf '%s\n' 'hosts: files dns' 'passwd: files unknown' > /tools/etc/nsswitch.conf
 
 FROM shared AS all
 ARG RELEASE

@@ -26,6 +26,9 @@ class ImagesIT {
     private static final String CONTAINER = "anvil-images-it";
     private static final String NETWORK = "anvil-images-it";
 
+    /** The libraries for Kafka, NATS and AMQP. */
+    private static final int BROKER_CLIENTS_MEGABYTES = 32;
+
     private static final List<String> SERVICES =
             List.of("membership", "metadata", "storage-node", "gateway", "gc-worker", "console");
 
@@ -105,10 +108,12 @@ class ImagesIT {
     @Test
     void imagesAreSmallAndShareTheirLowerLayers() throws Exception {
         List<String> shared = layers(IMAGE).subList(0, 2);
-        assertThat(megabytes(IMAGE)).isLessThan(700);
+        assertThat(megabytes(IMAGE)).isLessThan(700 + BROKER_CLIENTS_MEGABYTES);
         for (String service : SERVICES) {
             assertThat(layers(imageOf(service))).as(service).hasSize(3).startsWith(shared.toArray(String[]::new));
-            assertThat(megabytes(imageOf(service))).as(service).isLessThan(350);
+            assertThat(megabytes(imageOf(service)))
+                    .as(service)
+                    .isLessThan(service.equals("gateway") ? 350 + BROKER_CLIENTS_MEGABYTES : 350);
         }
     }
 
@@ -170,7 +175,7 @@ class ImagesIT {
         }
     }
 
-    /** Follows what drives.md, https.md, settings.md and apply.md say about containers. */
+    /** Follows what drives.md, https.md, settings.md and apply.md say about containers, with another user id. */
     @Test
     void containerUsesDisksHttpsSettingsAndAManifest(@TempDir Path host) throws Exception {
         Files.writeString(
@@ -182,7 +187,7 @@ class ImagesIT {
                 mkdir data mnt tls
                 openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=anvil -addext subjectAltName=DNS:localhost \
                     -keyout tls/privkey.pem -out tls/fullchain.pem
-                chown -R 10001 data tls anvil.yml
+                chown -R 4711 data tls anvil.yml
                 mount --bind --make-shared mnt mnt""");
         try {
             for (int disk = 1; disk <= 6; disk++) {
@@ -192,6 +197,7 @@ class ImagesIT {
                     "run",
                     "--rm",
                     "--net=none",
+                    "--user=4711",
                     data,
                     IMAGE,
                     "config",
@@ -201,6 +207,9 @@ class ImagesIT {
                     CONTAINER,
                     "--net=none",
                     "--init",
+                    "--user=4711",
+                    // Unlike Docker, podman would add the user to /etc/passwd.
+                    "--passwd=false",
                     data,
                     "--volume=" + host + "/mnt:/mnt:rslave",
                     "--volume=" + host + "/tls:/tls:ro",
@@ -229,7 +238,7 @@ class ImagesIT {
     }
 
     private static void mountDisk(Path host, int number) throws IOException, InterruptedException {
-        onHost(host, "mount --mkdir -t tmpfs -o size=2g,mode=755,uid=10001 disk mnt/d" + number);
+        onHost(host, "mount --mkdir -t tmpfs -o size=2g,mode=755,uid=4711 disk mnt/d" + number);
     }
 
     private static void onHost(Path folder, String script) throws IOException, InterruptedException {
