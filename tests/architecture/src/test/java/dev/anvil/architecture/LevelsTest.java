@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 /** Every test belongs to a level that runs it. */
 @RunsIn(Level.CI)
 class LevelsTest {
-    /** Besides the benchmarks: one creates the images for the documents, and one needs a Kubernetes cluster. */
-    private static final Set<String> TOOLS = Set.of("ScreenshotsIT", "PodsIT");
+    /** Besides the benchmarks: one creates the images for the documents, and two need a Kubernetes cluster. */
+    private static final Set<String> TOOLS = Set.of("ScreenshotsIT", "PodsIT", "ThreePodsIT");
 
     private static final Pattern CITED_TEST = Pattern.compile("`(\\w+(?:Test|IT))[`#]");
     private static final Path ROOT = Checkout.root();
