@@ -200,7 +200,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $value }} objects of the bucket {{ $labels.bucket }} were deleted or overwritten in a short time"
-          description: "To undo this: anvil undo {{ $labels.bucket }}{{ with $labels.author }} --by {{ . }}{{ end }} --since {{ $labels.undo_at }} --keep-new"
+          description: "To undo this: {{ if $labels.author }}anvil undo {{ $labels.bucket }} --by {{ $labels.author }} --since {{ $labels.undo_at }} --keep-new{{ else }}run the command that is printed by anvil history {{ $labels.bucket }}{{ end }}"
           runbook: docs/operations/monitoring.md#anvilmassdeletion
       - alert: AnvilOutboxStuck
         expr: max(anvil_outbox_entries) > 10000

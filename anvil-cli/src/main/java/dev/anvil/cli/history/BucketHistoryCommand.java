@@ -169,6 +169,7 @@ public final class BucketHistoryCommand implements Callable<Integer> {
     private String massDeletion(MassDeletion deletion) {
         String undo = history.undoCommand(ObjectSelection.wholeBucket(bucket)
                 .undo(deletion.getAuthor().getId(), deletion.getUndoAt())
+                .setUntil(deletion.getUndoUntil())
                 .setKeepNew(true)
                 .build());
         return "\nwarning: " + HumanReadableText.count(deletion.getObjects(), "object")

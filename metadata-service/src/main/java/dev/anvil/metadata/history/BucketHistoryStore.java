@@ -9,6 +9,7 @@ import dev.anvil.metadata.database.VersionUuidConverter;
 import dev.anvil.model.Author;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
+import dev.anvil.model.PointInTime;
 import dev.anvil.model.VersionId;
 import dev.anvil.model.WipeSchedule;
 import dev.anvil.runtime.failure.RefusalReason;
@@ -36,7 +37,7 @@ public final class BucketHistoryStore {
     private static final String REMOVED_OBJECTS = """
             (select sum(objects) from removal_count r
             where r.bucket_id = b.bucket_id and r.minute >= date_trunc('minute', b.mass_deletion)) as removed,
-            mass_deletion_author(b) as author""";
+            mass_deletion_author(b) as author, mass_deletion_end(b) as ended""";
 
     /**
      * The extent of the history of a bucket.
@@ -55,8 +56,14 @@ public final class BucketHistoryStore {
     public record MassDeletion(
             BucketId bucket,
             Instant started,
+            @Nullable Instant ended,
             long objects,
-            @Nullable Author author) {}
+            @Nullable Author author) {
+        /** Returns the end of an undo for all authors. It is empty for one author, whose later edits are undone too. */
+        public String undoUntil() {
+            return author != null || ended == null ? "" : new PointInTime.Time(ended).toString();
+        }
+    }
 
     /** The edits of one author without a pause of more than a minute. */
     public record Burst(@Nullable Author author, Instant started, Instant ended, long written, long deleted) {}
@@ -170,6 +177,7 @@ public final class BucketHistoryStore {
         return new MassDeletion(
                 new BucketId(row.getObject("bucket_id", UUID.class)),
                 SqlValues.instant(row, "mass_deletion"),
+                SqlValues.instantOrNull(row, "ended"),
                 row.getLong("removed"),
                 Author.parse(row.getString("author")));
     }

@@ -129,11 +129,32 @@ class UndoIT {
         var deletion = Objects.requireNonNull(HISTORY.histories.describe(bucket).massDeletion());
         assertThat(deletion.author()).isEqualTo(JOB);
         assertThat(deletion.objects()).isEqualTo(150);
+        assertThat(deletion.undoUntil()).isEmpty();
         HISTORY.run(undo(bucket, JOB.id(), PointInTime.Time.justBefore(deletion.started())));
         CATALOGUE.database.call("select note_mass_deletions()");
 
         assertThat(HISTORY.sizes(bucket)).hasSize(140).doesNotContainKey("k15");
         assertThat(HISTORY.histories.describe(bucket).massDeletion()).isNull();
+    }
+
+    @Test
+    void theUndoOfAMassDeletionBySeveralAuthorsKeepsLaterOverwrites() {
+        BucketId bucket = HISTORY.bucket(Versioning.OFF);
+        IntStream.rangeClosed(0, 150).forEach(i -> HISTORY.put(bucket, "k" + i, 1, JOB));
+        IntStream.range(0, 150).forEach(i -> HISTORY.delete(bucket, "k" + i, null, i % 2 == 0 ? ALICE : JOB));
+        CATALOGUE.usage.aggregate();
+        CATALOGUE.database.call("select note_mass_deletions()");
+        HISTORY.put(bucket, "k150", 2, ALICE);
+        int _ = CATALOGUE.database.transaction(jdbc -> jdbc.sql("""
+                        update usage_delta
+                        set first_changed = first_changed + interval '5 minutes', changed = changed + interval '5 minutes'
+                        where bucket_id = ?""").param(bucket.value()).update());
+        CATALOGUE.usage.aggregate();
+
+        var deletion = Objects.requireNonNull(HISTORY.histories.describe(bucket).massDeletion());
+        HISTORY.run(UNDO);
+
+        assertThat(HISTORY.sizes(bucket)).hasSize(151).containsEntry("k150", 2L);
     }
 
     @Test

@@ -10,8 +10,8 @@ import java.util.List;
 
 /** What other services know about the region. Each method throws {@code ServiceFailure} if they do not answer. */
 public interface StoreFacts {
-    /** An undo since {@code undoAt} takes the deletion back. The author is an id, or empty if none stands out. */
-    record MassDeletion(String tenant, String bucket, String undoAt, long objects, String author) {}
+    /** Has the arguments of its undo. The author is an id. Either it or {@code undoUntil} is empty. */
+    record MassDeletion(String tenant, String bucket, String undoAt, String undoUntil, long objects, String author) {}
 
     ClusterView cluster();
 

@@ -72,10 +72,18 @@ class FindingCollectorTest implements StoreFacts, CatalogueAvailability {
                 .setState(TaskState.TASK_STATE_DEAD_LETTER)
                 .setCount(1)
                 .build());
-        deletions.add(new StoreFacts.MassDeletion("default", "photos", "THEN", 450, "1:job:KEY"));
+        deletions.add(new StoreFacts.MassDeletion("default", "photos", "THEN", "", 450, "1:job:KEY"));
         assertThat(kinds()).containsExactly(Kind.REDUNDANCY_UNKNOWN, Kind.MASS_DELETION, Kind.TASKS_FAILED);
         redundancy = RedundancyReport.unknown(null, "The store does not answer.");
         assertThat(kinds()).containsExactly(Kind.REDUNDANCY_UNKNOWN);
+    }
+
+    @Test
+    void theUndoOfAMassDeletionWithoutAnAuthorHasAnEnd() {
+        deletions.add(new StoreFacts.MassDeletion("default", "photos", "THEN", "END", 450, ""));
+        assertThat(collector.collect())
+                .map(Finding::text)
+                .anyMatch(text -> text.contains("`anvil undo photos --since THEN --until END --keep-new`"));
     }
 
     @Test
@@ -170,7 +178,7 @@ class FindingCollectorTest implements StoreFacts, CatalogueAvailability {
 
     @Test
     void aMutedProblemIsANoticeUntilTheMuteEnds() {
-        deletions.add(new StoreFacts.MassDeletion("default", "photos", "THEN", 450, "1:job:KEY"));
+        deletions.add(new StoreFacts.MassDeletion("default", "photos", "THEN", "", 450, "1:job:KEY"));
         mutes.add(new Mute(Kind.MASS_DELETION, now.plusSeconds(1)));
         assertThat(collector.collect()).hasSize(1).noneMatch(Finding::isProblem);
         now = now.plusSeconds(1);
