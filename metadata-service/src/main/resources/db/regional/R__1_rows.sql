@@ -64,7 +64,7 @@ begin
     on conflict (bucket_id, key) where latest do update set
         version_id = excluded.version_id, commit_id = excluded.commit_id, origin = excluded.origin,
         ordinal = excluded.ordinal, modified = excluded.modified, since = excluded.since,
-        author = excluded.author, removed_by = excluded.removed_by,
+        author = excluded.author, removed_by = excluded.removed_by, by_form = excluded.by_form,
         written_by = excluded.written_by, delete_marker = excluded.delete_marker, copied = excluded.copied,
         blob_id = excluded.blob_id, part_count = excluded.part_count, size = excluded.size, etag = excluded.etag,
         checksums = excluded.checksums, encryption = excluded.encryption, attributes = excluded.attributes,

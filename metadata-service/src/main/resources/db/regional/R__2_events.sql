@@ -53,6 +53,7 @@ begin
             when p_fresh.delete_marker then 'DELETE_MARKER'
             when p_fresh.copied then 'COPY'
             when p_fresh.part_count > 0 then 'COMPLETE_UPLOAD'
+            when p_fresh.by_form then 'POST'
             else 'PUT' end,
         case when p_staged then cause_of_staged_rows(b) when p_replica then 'REPLICATION' end,
         p_fresh, shown, p_fresh.since, p_fresh.author)]);

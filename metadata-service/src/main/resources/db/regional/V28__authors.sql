@@ -16,6 +16,8 @@ begin
 end $$;
 
 alter table object_version
+    -- True if an HTML form has uploaded the content, otherwise null. It only decides the type of the event.
+    add column by_form boolean,
     -- The author that wrote the version or the delete marker, or that started the change that brought it.
     add column author text collate "C",
     -- Only in the history and on the way there: the author that deleted or replaced the row, or changed its settings.

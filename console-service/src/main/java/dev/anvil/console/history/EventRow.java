@@ -6,7 +6,7 @@ import dev.anvil.api.v1.Event;
 public record EventRow(Event event) {
     public String action() {
         return switch (event.getType()) {
-            case PUT, COPY, COMPLETE_UPLOAD -> "Written";
+            case PUT, POST, COPY, COMPLETE_UPLOAD -> "Written";
             case DELETE -> event.hasCurrent() ? "Version deleted" : "Deleted";
             case DELETE_MARKER -> "Deleted";
             case PUT_TAGS -> "Tagged";

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * A version to be made visible. The gateway chooses the version id, which makes the commit idempotent.
  *
  * @param original null if the version is not a replica
+ * @param byForm whether an HTML form has uploaded it, which its event says
  */
 public record ObjectCommit(
         BucketId bucket,
@@ -20,4 +21,9 @@ public record ObjectCommit(
         ObjectAttributes attributes,
         WritePreconditions preconditions,
         @Nullable Author author,
-        @Nullable Original original) {}
+        @Nullable Original original,
+        boolean byForm) {
+    public ObjectCommit(BucketId bucket, ObjectKey key, VersionId version, UncommittedContent content, ObjectAttributes attributes, WritePreconditions preconditions, @Nullable Author author, @Nullable Original original) {
+        this(bucket, key, version, content, attributes, preconditions, author, original, false);
+    }
+}

@@ -73,7 +73,7 @@ public final class ObjectVersionCommitter {
         return PutRecords.withContent(put, commit.content())
                 .with("attributes", ObjectMetadataJsonCodec.of(commit.attributes()))
                 .with("tags", ObjectMetadataJsonCodec.ofTags(commit.attributes().tags()))
-                .with("extras", ProtectionJsonCodec.toJson(commit.attributes(), commit.original(), commit.author()));
+                .with("extras", ProtectionJsonCodec.toJson(commit));
     }
 
     /**

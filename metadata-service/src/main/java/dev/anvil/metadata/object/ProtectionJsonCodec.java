@@ -1,5 +1,6 @@
 package dev.anvil.metadata.object;
 
+import dev.anvil.catalogue.ObjectCommit;
 import dev.anvil.catalogue.Original;
 import dev.anvil.catalogue.attribute.AttributeChangeTimes;
 import dev.anvil.catalogue.attribute.Encryption;
@@ -28,6 +29,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ProtectionJsonCodec {
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final String AUTHOR = "author";
+    private static final String BY_FORM = "by_form";
     private static final String LEGAL_HOLD = "legal_hold";
     private static final String RETENTION_MODE = "retention_mode";
     private static final String RETAIN_UNTIL = "retain_until";
@@ -60,7 +62,18 @@ public final class ProtectionJsonCodec {
      */
     public static @Nullable String toJson(
             ObjectAttributes attributes, @Nullable Original original, @Nullable Author author) {
+        return toJson(JSON.createObjectNode(), attributes, original, author);
+    }
+
+    static @Nullable String toJson(ObjectCommit commit) {
         ObjectNode node = JSON.createObjectNode();
+        if (commit.byForm()) {
+            node.put(BY_FORM, true);
+        }
+        return toJson(node, commit.attributes(), commit.original(), commit.author());
+    }
+
+    private static @Nullable String toJson(ObjectNode node, ObjectAttributes attributes, @Nullable Original original, @Nullable Author author) {
         if (original != null) {
             node.put(VERSION_ID, VersionUuidConverter.toUuid(original.id()).toString());
             put(node, MODIFIED, original.modified());

@@ -193,7 +193,7 @@ public final class ObjectPut {
                         admitted.attributes(),
                         object.conditions(),
                         admitted.author(),
-                        admitted.original())));
+                        admitted.original(), content.byForm())));
         return new Stored(committed, admitted.encryption());
     }
 

@@ -31,6 +31,7 @@ final class NotificationRulesTest {
     @ParameterizedTest
     @CsvSource({
         "ObjectCreated:Put,                  in/cat.jpg,  true",
+        "ObjectCreated:Post,                 in/cat.jpg,  true",
         "ObjectCreated:Copy,                 in/cat.jpg,  true",
         "ObjectCreated:PutRetention,         in/cat.jpg,  false",
         "ObjectRemoved:Delete,               in/cat.jpg,  true",
@@ -56,6 +57,9 @@ final class NotificationRulesTest {
     @ParameterizedTest
     @CsvSource({
         "s3:ObjectCreated:*, s3:ObjectRestore:Post",
+        "s3:ObjectCreated:*, s3:Replication:*",
+        "s3:ObjectCreated:*, s3:Replication:OperationFailedReplication",
+        "s3:ObjectCreated:*, s3:TestEvent",
         "<Queue>arn:minio:sqs::thumbnails:webhook</Queue>, ''",
         "QueueConfiguration, EventBridgeConfiguration",
         "prefix, infix"

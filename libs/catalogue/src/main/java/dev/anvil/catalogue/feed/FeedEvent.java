@@ -31,6 +31,8 @@ public record FeedEvent(
     /** What happened to the version. The names are stored in the database. */
     public enum Type {
         PUT,
+        /** An upload by an HTML form. */
+        POST,
         /** Also an object that a restore or a merge has brought. */
         COPY,
         COMPLETE_UPLOAD,
@@ -61,6 +63,7 @@ public record FeedEvent(
         String removal = cause == Cause.LIFECYCLE ? "LifecycleExpiration" : "ObjectRemoved";
         return switch (type) {
             case PUT -> "ObjectCreated:Put";
+            case POST -> "ObjectCreated:Post";
             case COPY -> "ObjectCreated:Copy";
             case COMPLETE_UPLOAD -> "ObjectCreated:CompleteMultipartUpload";
             case DELETE -> removal + ":Delete";
