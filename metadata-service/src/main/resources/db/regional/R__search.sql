@@ -39,6 +39,70 @@ begin
     return objects;
 end $$;
 
+-- The objects of a page that the index of listings cannot answer, and the key that continues it.
+create or replace function layered_page(
+    p_bucket bucket, p_layers layer[], p_deleted boolean, p_start text, p_beyond text, p_scan integer,
+    out versions object_version[], out next_key text
+) language plpgsql stable as $$
+declare
+    -- A key costs much more if it has to be looked up in layers or in the history.
+    layered_scan constant integer := greatest(p_scan / 10, 1);
+    -- The candidates of the earliest time include all keys of the history.
+    earliest layer := (p_bucket.bucket_id, '-infinity', false, null)::layer;
+    candidates record;
+begin
+    candidates := candidate_keys(
+        '{}', case when p_deleted then p_layers || earliest else p_layers end, p_start, p_beyond, layered_scan);
+    versions := case when p_deleted then deleted_objects(p_bucket, p_layers, candidates.keys)
+        else versions_in(p_layers, candidates.keys) end;
+    next_key := candidates.next;
+end $$;
+
+-- The conditions of a filter, parsed once for a page. Null stands for no condition.
+create or replace function search_filter(
+    p_filter jsonb, out name_pattern text, out path_pattern text, out type_pattern text, out other_case text,
+    out lower_case text, out larger_than bigint, out smaller_than bigint, out newer_than timestamptz,
+    out older_than timestamptz, out tags jsonb, out metadata_names text[], out metadata_values jsonb, out author text
+) language plpgsql stable as $$
+begin
+    name_pattern := p_filter ->> 'name';
+    path_pattern := p_filter ->> 'path';
+    type_pattern := p_filter ->> 'contentType';
+    other_case := p_filter ->> 'otherCase';
+    lower_case := p_filter ->> 'lowerCase';
+    larger_than := (p_filter ->> 'largerThan')::bigint;
+    smaller_than := (p_filter ->> 'smallerThan')::bigint;
+    newer_than := (p_filter ->> 'newerThan')::timestamptz;
+    older_than := (p_filter ->> 'olderThan')::timestamptz;
+    tags := p_filter -> 'tags';
+    metadata_names := nullif(array(select jsonb_array_elements_text(p_filter -> 'metadataNames')), '{}');
+    metadata_values := p_filter -> 'metadataValues';
+    author := p_filter ->> 'author';
+end $$;
+
+-- The next three functions run for each row. They are plain SQL without subqueries, so that the planner inlines them.
+create or replace function is_between(p_value anyelement, p_above anyelement, p_below anyelement) returns boolean
+language sql stable parallel safe as $$
+    select (p_above is null or p_value > p_above) and (p_below is null or p_value < p_below)
+$$;
+
+create or replace function key_matches(p_key text, p_name text, p_path text, p_other_case text, p_lower_case text)
+returns boolean language sql stable parallel safe as $$
+    select (p_name is null or translate(split_part(p_key, '/', -1), p_other_case, p_lower_case) like p_name)
+        and (p_path is null or translate(p_key, p_other_case, p_lower_case) like p_path)
+$$;
+
+create or replace function attributes_match(
+    p_attributes jsonb, p_encryption jsonb, p_type text, p_names text[], p_values jsonb
+) returns boolean language sql stable parallel safe as $$
+    -- HeadObject shows the attributes of such an object only to a client that has its key.
+    select (p_type is null and p_names is null or p_encryption ->> 'by' is distinct from 'customer')
+        and (p_type is null or lower(rtrim(split_part(
+            left(coalesce(p_attributes ->> 'contentType', 'binary/octet-stream'), 255), ';', 1)) collate "C")
+            like p_type)
+        and (p_names is null or (p_attributes -> 'user') ?& p_names and (p_attributes -> 'user') @> p_values)
+$$;
+
 -- A page of a search: a row for each match, or with p_depth for consecutive matches of one folder. With p_each, every
 -- object has a row of its own, so that the end of the page does not depend on what matches. Only the last row has
 -- `searched`; its key is the p_from that continues, or null. SearchFilter writes p_filter.
@@ -51,28 +115,13 @@ create or replace function search_objects(
 set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off set enable_sort = on
 set jit = off as $$
 declare
-    -- A key costs much more if it has to be looked up in layers or in the history.
-    layered_scan constant integer := greatest(p_scan / 10, 1);
-    name_pattern text := p_filter ->> 'name';
-    path_pattern text := p_filter ->> 'path';
-    type_pattern text := p_filter ->> 'contentType';
-    other_case text := p_filter ->> 'otherCase';
-    lower_case text := p_filter ->> 'lowerCase';
-    larger_than bigint := (p_filter ->> 'largerThan')::bigint;
-    smaller_than bigint := (p_filter ->> 'smallerThan')::bigint;
-    newer_than timestamptz := (p_filter ->> 'newerThan')::timestamptz;
-    older_than timestamptz := (p_filter ->> 'olderThan')::timestamptz;
-    wanted_tags jsonb := p_filter -> 'tags';
-    metadata_names text[] := nullif(array(select jsonb_array_elements_text(p_filter -> 'metadataNames')), '{}');
-    metadata_values jsonb := p_filter -> 'metadataValues';
-    wanted_author text := p_filter ->> 'author';
+    f record := search_filter(p_filter);
     deleted boolean := (p_filter ->> 'deleted')::boolean;
     b bucket := (select o from bucket o where o.bucket_id = p_bucket);
     layers layer[] := layers_of(p_bucket, resolve_time(p_bucket, p_at));
     is_plain boolean := p_at is null and cardinality(layers) = 1 and not deleted;
     start text collate "C" := greatest(p_from collate "C", p_prefix);
     beyond text collate "C" := after_prefix(p_prefix);
-    candidates record;
     versions object_version[];
     v record;
     folder text;
@@ -86,35 +135,16 @@ begin
     if b.closed then
         perform refuse('NO_SUCH_BUCKET');
     elsif not is_plain then
-        -- The candidates of the earliest time include all keys of the history.
-        candidates := candidate_keys(
-            '{}', case when deleted then layers || (p_bucket, '-infinity', false, null)::layer else layers end,
-            start, beyond, layered_scan);
-        versions := case when deleted then deleted_objects(b, layers, candidates.keys)
-            else versions_in(layers, candidates.keys) end;
-        next_key := candidates.next;
+        select * into versions, next_key from layered_page(b, layers, deleted, start, beyond, p_scan);
     end if;
     -- A sort would read all keys with the prefix. The functions above need sorts, and the setting ends with this one.
     perform set_config('enable_sort', 'off', true);
     for v in
         select o.key, o.size, o.modified, o.delete_marker, case when p_with_tags then o.tags end as tags,
-            ((larger_than is null or o.size > larger_than)
-                and (smaller_than is null or o.size < smaller_than)
-                and (newer_than is null or o.modified > newer_than)
-                and (older_than is null or o.modified < older_than)
-                and (wanted_author is null or is_by(o.author, wanted_author))
-                and (wanted_tags is null or o.tags @> wanted_tags)
-                and (name_pattern is null
-                    or translate(split_part(o.key, '/', -1), other_case, lower_case) like name_pattern)
-                and (path_pattern is null or translate(o.key, other_case, lower_case) like path_pattern)
-                -- HeadObject shows the attributes of such an object only to a client that has its key.
-                and (type_pattern is null and metadata_names is null
-                    or o.encryption ->> 'by' is distinct from 'customer')
-                and (type_pattern is null or lower(rtrim(split_part(
-                    left(coalesce(o.attributes ->> 'contentType', 'binary/octet-stream'), 255), ';', 1)) collate "C")
-                    like type_pattern)
-                and (metadata_names is null
-                    or (o.attributes -> 'user') ?& metadata_names and (o.attributes -> 'user') @> metadata_values)
+            (is_between(o.size, f.larger_than, f.smaller_than) and is_between(o.modified, f.newer_than, f.older_than)
+                and (f.author is null or is_by(o.author, f.author)) and (f.tags is null or o.tags @> f.tags)
+                and key_matches(o.key, f.name_pattern, f.path_pattern, f.other_case, f.lower_case)
+                and attributes_match(o.attributes, o.encryption, f.type_pattern, f.metadata_names, f.metadata_values)
             ) is true as is_match
         from (
             (select n.key, n.size, n.modified, n.delete_marker, n.author, n.tags, n.attributes, n.encryption
