@@ -23,7 +23,15 @@ public record ObjectCommit(
         @Nullable Author author,
         @Nullable Original original,
         boolean byForm) {
-    public ObjectCommit(BucketId bucket, ObjectKey key, VersionId version, UncommittedContent content, ObjectAttributes attributes, WritePreconditions preconditions, @Nullable Author author, @Nullable Original original) {
+    public ObjectCommit(
+            BucketId bucket,
+            ObjectKey key,
+            VersionId version,
+            UncommittedContent content,
+            ObjectAttributes attributes,
+            WritePreconditions preconditions,
+            @Nullable Author author,
+            @Nullable Original original) {
         this(bucket, key, version, content, attributes, preconditions, author, original, false);
     }
 }

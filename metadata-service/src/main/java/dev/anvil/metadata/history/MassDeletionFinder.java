@@ -23,7 +23,8 @@ public final class MassDeletionFinder {
     private final BucketStore buckets;
 
     /** Has the arguments of its undo. The author is an id. Either it or {@code undoUntil} is empty. */
-    public record Deletion(String tenant, String bucket, String undoAt, String undoUntil, long objects, String author) {}
+    public record Deletion(
+            String tenant, String bucket, String undoAt, String undoUntil, long objects, String author) {}
 
     MassDeletionFinder(BucketHistoryStore histories, BucketStore buckets) {
         this.histories = histories;
@@ -39,7 +40,13 @@ public final class MassDeletionFinder {
                     String undoAt =
                             PointInTime.Time.justBefore(deletion.started()).toString();
                     String author = Objects.requireNonNullElse(Author.idOf(deletion.author()), "");
-                    return new Deletion(bucket.tenantName(), bucket.name().value(), undoAt, deletion.undoUntil(), deletion.objects(), author);
+                    return new Deletion(
+                            bucket.tenantName(),
+                            bucket.name().value(),
+                            undoAt,
+                            deletion.undoUntil(),
+                            deletion.objects(),
+                            author);
                 })
                 .toList();
     }

@@ -73,7 +73,8 @@ public final class ProtectionJsonCodec {
         return toJson(node, commit.attributes(), commit.original(), commit.author());
     }
 
-    private static @Nullable String toJson(ObjectNode node, ObjectAttributes attributes, @Nullable Original original, @Nullable Author author) {
+    private static @Nullable String toJson(
+            ObjectNode node, ObjectAttributes attributes, @Nullable Original original, @Nullable Author author) {
         if (original != null) {
             node.put(VERSION_ID, VersionUuidConverter.toUuid(original.id()).toString());
             put(node, MODIFIED, original.modified());

@@ -63,7 +63,8 @@ final class AlertCatalogueService extends AlertCatalogueImplBase {
                 response.addDeletionsBuilder()
                         .setTenant(deletion.tenant())
                         .setBucket(deletion.bucket())
-                        .setUndoAt(deletion.undoAt()).setUndoUntil(deletion.undoUntil())
+                        .setUndoAt(deletion.undoAt())
+                        .setUndoUntil(deletion.undoUntil())
                         .setAuthor(deletion.author())
                         .setObjects(deletion.objects());
             }

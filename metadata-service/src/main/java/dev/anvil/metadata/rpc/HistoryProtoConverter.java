@@ -54,7 +54,8 @@ final class HistoryProtoConverter {
         if (deletion != null) {
             message.setMassDeletion(MassDeletion.newBuilder()
                     .setUndoAt(PointInTime.Time.justBefore(deletion.started()).toString())
-                    .setUndoUntil(deletion.undoUntil()).setStarted(message(deletion.started()))
+                    .setUndoUntil(deletion.undoUntil())
+                    .setStarted(message(deletion.started()))
                     .setObjects(deletion.objects()));
             setAuthor(deletion.author(), message.getMassDeletionBuilder()::setAuthor);
         }

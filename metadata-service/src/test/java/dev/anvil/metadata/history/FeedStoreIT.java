@@ -15,7 +15,6 @@ import dev.anvil.catalogue.feed.FeedCursor;
 import dev.anvil.catalogue.feed.FeedEvent;
 import dev.anvil.catalogue.feed.FeedPage;
 import dev.anvil.catalogue.peer.FeedProtoConverter;
-import dev.anvil.catalogue.peer.ObjectProtoConverter;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.metadata.blob.DeletionHalt;
 import dev.anvil.metadata.feed.FeedStore;
@@ -96,8 +95,17 @@ class FeedStoreIT {
     void onlyAnUploadByAFormIsAPost() {
         Follower follower = Follower.of(HISTORY, bucket);
         ObjectCommit put = RegionalCatalogue.commit(bucket, "a", 1);
-        ObjectCommit post = new ObjectCommit(bucket, put.key(), put.version(), put.content(), put.attributes(), put.preconditions(), null, null, true);
-        CATALOGUE.commits.commit(ObjectProtoConverter.commit(ObjectProtoConverter.message(post)));
+        ObjectCommit post = new ObjectCommit(
+                bucket,
+                put.key(),
+                put.version(),
+                put.content(),
+                put.attributes(),
+                put.preconditions(),
+                null,
+                null,
+                true);
+        CATALOGUE.commits.commit(post);
         BucketId past = HISTORY.now(bucket);
         CATALOGUE.put(bucket, "a", 2);
         HISTORY.run(ChangeRequest.restore(bucket, past, "", false));

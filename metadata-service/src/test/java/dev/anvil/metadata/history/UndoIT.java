@@ -145,14 +145,17 @@ class UndoIT {
         CATALOGUE.usage.aggregate();
         CATALOGUE.database.call("select note_mass_deletions()");
         HISTORY.put(bucket, "k150", 2, ALICE);
-        int _ = CATALOGUE.database.transaction(jdbc -> jdbc.sql("""
-                        update usage_delta
-                        set first_changed = first_changed + interval '5 minutes', changed = changed + interval '5 minutes'
-                        where bucket_id = ?""").param(bucket.value()).update());
-        CATALOGUE.usage.aggregate();
+        // Counts that overwrite as if five minutes had passed.
+        int _ = CATALOGUE.database.transaction(
+                jdbc -> jdbc.sql("""
+                insert into edit_count (bucket_id, minute, author, first_change, last_change, written, deleted, removed)
+                select ?, date_trunc('minute', later), '', later, later, 1, 0, 1
+                from (select now() + interval '5 minutes' as later) as clock""").param(bucket.value()).update());
 
         var deletion = Objects.requireNonNull(HISTORY.histories.describe(bucket).massDeletion());
-        HISTORY.run(UNDO);
+        var period = new ChangeRequest.UndoFilter(
+                null, PointInTime.Time.justBefore(deletion.started()), PointInTime.parse(deletion.undoUntil()));
+        HISTORY.run(ChangeRequest.undo(bucket, period, "", false));
 
         assertThat(HISTORY.sizes(bucket)).hasSize(151).containsEntry("k150", 2L);
     }

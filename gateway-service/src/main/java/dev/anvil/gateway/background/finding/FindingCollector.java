@@ -232,7 +232,11 @@ public final class FindingCollector {
                         + (author == null ? "" : ", and was done by " + author.name())
                         + ". To undo it, run `anvil undo " + deletion.bucket()
                         + (author == null ? "" : " --by " + author.id()) + " --since " + deletion.undoAt()
-                        + (deletion.undoUntil().isEmpty() ? " --keep-new`." : " --until " + deletion.undoUntil() + " --keep-new`. If it has continued since, `anvil history " + deletion.bucket() + "` prints the later end."),
+                        + (deletion.undoUntil().isEmpty()
+                                ? " --keep-new`."
+                                : " --until " + deletion.undoUntil()
+                                        + " --keep-new`. If it has continued since, `anvil history " + deletion.bucket()
+                                        + "` prints the later end."),
                 "/buckets/" + deletion.bucket());
     }
 }

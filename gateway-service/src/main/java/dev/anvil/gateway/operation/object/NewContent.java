@@ -19,7 +19,8 @@ import java.util.function.Function;
  * @param opener opens the bytes so that the given checksums are computed; called after all checks have passed
  * @param byForm whether they are the file of an HTML form
  */
-public record NewContent(OptionalLong length, Set<Algorithm> checksums, Function<Set<Algorithm>, BodyStream> opener, boolean byForm) {
+public record NewContent(
+        OptionalLong length, Set<Algorithm> checksums, Function<Set<Algorithm>, BodyStream> opener, boolean byForm) {
     /** The checksum that S3 computes if the client has chosen none. */
     public static final Algorithm DEFAULT_CHECKSUM = Algorithm.CRC64NVME;
 
@@ -29,7 +30,10 @@ public record NewContent(OptionalLong length, Set<Algorithm> checksums, Function
 
     public static NewContent of(RequestBody body) {
         return new NewContent(
-                body.length(), body.declaredChecksum().map(Set::of).orElse(Set.of()), body::open, body instanceof FormUploadBody);
+                body.length(),
+                body.declaredChecksum().map(Set::of).orElse(Set.of()),
+                body::open,
+                body instanceof FormUploadBody);
     }
 
     /** Computes the digests in parallel, with buffers of the pool. */
@@ -40,7 +44,10 @@ public record NewContent(OptionalLong length, Set<Algorithm> checksums, Function
     /** Computes the digests on the calling thread. */
     public static NewContent of(InputStream bytes, long length) {
         return new NewContent(
-                OptionalLong.of(length), Set.of(), digests -> BodyStreamFactory.openOnCallingThread(bytes, digests), false);
+                OptionalLong.of(length),
+                Set.of(),
+                digests -> BodyStreamFactory.openOnCallingThread(bytes, digests),
+                false);
     }
 
     NewContent withChecksums(Set<Algorithm> other) {

@@ -193,7 +193,8 @@ public final class ObjectPut {
                         admitted.attributes(),
                         object.conditions(),
                         admitted.author(),
-                        admitted.original(), content.byForm())));
+                        admitted.original(),
+                        content.byForm())));
         return new Stored(committed, admitted.encryption());
     }
 

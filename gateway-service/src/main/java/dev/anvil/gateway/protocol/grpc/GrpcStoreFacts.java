@@ -81,7 +81,12 @@ final class GrpcStoreFacts implements StoreFacts {
         return callIfImplemented(() -> alerts.listMassDeletions(ListMassDeletionsRequest.getDefaultInstance())).stream()
                 .flatMap(response -> response.getDeletionsList().stream())
                 .map(each -> new StoreFacts.MassDeletion(
-                        each.getTenant(), each.getBucket(), each.getUndoAt(), each.getUndoUntil(), each.getObjects(), each.getAuthor()))
+                        each.getTenant(),
+                        each.getBucket(),
+                        each.getUndoAt(),
+                        each.getUndoUntil(),
+                        each.getObjects(),
+                        each.getAuthor()))
                 .toList();
     }
 

@@ -51,7 +51,8 @@ public final class ObjectProtoConverter {
                 .setEtag(content.etag().value())
                 .addAllChecksums(ChecksumProtoConverter.messages(content.checksums()))
                 .setAttributes(AttributeProtoConverter.message(commit.attributes()))
-                .setPreconditions(AttributeProtoConverter.message(commit.preconditions())).setByForm(commit.byForm());
+                .setPreconditions(AttributeProtoConverter.message(commit.preconditions()))
+                .setByForm(commit.byForm());
         ifPresent(content.blob(), blob -> message.setBlob(BlobProtoConverter.message(blob)));
         ifPresent(content.sha256(), sha256 -> message.setSha256(ByteString.copyFrom(sha256.bytes())));
         ifPresent(commit.author(), author -> message.setAuthor(author.id()));
@@ -90,7 +91,8 @@ public final class ObjectProtoConverter {
                 AttributeProtoConverter.attributes(message.getAttributes()),
                 AttributeProtoConverter.preconditions(message.getPreconditions()),
                 Author.parse(message.getAuthor()),
-                message.hasOriginal() ? original(message.getOriginal()) : null, message.getByForm());
+                message.hasOriginal() ? original(message.getOriginal()) : null,
+                message.getByForm());
     }
 
     public static CommitObjectResponse message(CommittedVersion committed) {

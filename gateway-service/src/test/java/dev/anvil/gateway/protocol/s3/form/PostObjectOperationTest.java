@@ -10,6 +10,8 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -51,6 +53,24 @@ final class PostObjectOperationTest {
         // Interrupted threads end a moment later.
         AtomicInteger dumps = new AtomicInteger();
         await().until(() -> digestThreads("after" + dumps.incrementAndGet()) <= before);
+    }
+
+    @Test
+    void onlyTheCommitOfAFormSaysSo() {
+        try (MemoryGateway gateway = new MemoryGateway()) {
+            gateway.send("PUT", "/drop", "x-amz-acl", "public-read-write");
+            List<Boolean> byForm = new ArrayList<>();
+            gateway.objects.beforeCommit(commit -> byForm.add(commit.byForm()));
+            gateway.send("PUT", "/drop/put", "abc");
+            gateway.send(
+                    "POST",
+                    "/drop",
+                    TRUNCATED_FORM + "\r\n--b--\r\n",
+                    "content-type",
+                    "multipart/form-data; boundary=b");
+
+            assertThat(byForm).containsExactly(false, true);
+        }
     }
 
     /** Only a thread dump contains virtual threads. */
