@@ -1,6 +1,5 @@
 package dev.anvil.standalone.output;
 
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.LoggerContext;

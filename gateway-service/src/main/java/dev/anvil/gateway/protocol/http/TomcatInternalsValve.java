@@ -23,6 +23,7 @@ import org.apache.tomcat.util.http.MimeHeaders;
  */
 final class TomcatInternalsValve extends ConnectionActivityValve {
     private static final String RESPONSE_ATTRIBUTE = TomcatInternalsValve.class.getName();
+    private static final String DIRECT_BYTES_ATTRIBUTE = RESPONSE_ATTRIBUTE + ".directBytes";
 
     @Override
     public void invoke(Request request, Response response) throws IOException, ServletException {
@@ -52,8 +53,7 @@ final class TomcatInternalsValve extends ConnectionActivityValve {
      * status 400 and ignores what the servlet writes.
      */
     static void allowResponseAfterFailedRead(HttpServletRequest request) {
-        Response response =
-                ((Request) coyoteResponse(request).getRequest().getNote(CoyoteAdapter.ADAPTER_NOTES)).getResponse();
+        Response response = servletResponse(request);
         if (response.isSuspended() && !response.isCommitted()) {
             response.setSuspended(false);
             response.resetError();
@@ -67,17 +67,29 @@ final class TomcatInternalsValve extends ConnectionActivityValve {
 
     /** Writes directly to the socket. Tomcat's buffers must be empty. */
     static void write(HttpServletRequest request, ByteBuffer bytes) throws IOException {
+        int length = bytes.remaining();
         try {
             coyoteResponse(request).doWrite(bytes);
+            request.setAttribute(DIRECT_BYTES_ATTRIBUTE, directBytes(request) + length);
             coyoteResponse(request).action(ActionCode.CLIENT_FLUSH, null);
         } catch (IOException e) {
             throw new ClientAbortException(e);
         }
     }
 
-    /** Returns the number of bytes of the body. */
+    /** Returns the number of bytes of the body, including those that are still in a buffer. */
     static long sentBytes(HttpServletRequest request) {
-        return coyoteResponse(request).getContentWritten();
+        return "HEAD".equals(request.getMethod())
+                ? 0
+                : servletResponse(request).getContentWritten() + directBytes(request);
+    }
+
+    private static long directBytes(HttpServletRequest request) {
+        return request.getAttribute(DIRECT_BYTES_ATTRIBUTE) instanceof Long bytes ? bytes : 0;
+    }
+
+    private static Response servletResponse(HttpServletRequest request) {
+        return ((Request) coyoteResponse(request).getRequest().getNote(CoyoteAdapter.ADAPTER_NOTES)).getResponse();
     }
 
     /** Returns when the head of the response was sent, by {@link System#nanoTime}, or empty if it is still buffered. */

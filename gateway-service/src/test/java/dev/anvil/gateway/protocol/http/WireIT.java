@@ -75,6 +75,37 @@ class WireIT {
     }
 
     @Test
+    void sentBytesIncludeThoseThatWereStillBuffered() throws IOException {
+        try (TestGateway own = TestGateway.start();
+                RawClient client = new RawClient(own.s3Port())) {
+            own.store()
+                    .addBucket(
+                            "sizes",
+                            own.store().addUser(KEY, SECRET, "*|*").tenant().id());
+            int total = 0;
+            for (int size : new int[] {100, 1_988_895, (2 << 20) + 100}) {
+                client.send(RawClient.signed(
+                        "PUT", "127.0.0.1", "/sizes/a", KEY, SECRET, "Content-Length: " + size + "\r\n"));
+                client.send(new byte[size]);
+                assertThat(client.receive(false).status()).isEqualTo(200);
+                assertThat(client.exchange(RawClient.signed("GET", "127.0.0.1", "/sizes/a", KEY, SECRET, ""))
+                                .body())
+                        .hasSize(size);
+                total += size;
+            }
+            // The server answers the next request on the connection after it has recorded the previous one.
+            assertThat(client.exchange(get("/ready")).status()).isEqualTo(200);
+
+            assertThat(own.meters()
+                            .get("anvil.s3.sent")
+                            .tag("operation", "GetObject")
+                            .counter()
+                            .count())
+                    .isEqualTo(total);
+        }
+    }
+
+    @Test
     void answersTheLivenessCheck() throws IOException {
         try (RawClient client = client()) {
             assertThat(client.exchange(get("/"))).satisfies(response -> {
