@@ -1423,7 +1423,7 @@ class ConsoleIT {
     private void assertNoChanges() {
         Locator changes = page.locator("main summary:not(.as-json *), main button:not([data-copy], [data-act=download],"
                 + " [data-link], [data-act=link], [data-act=path], [data-menu], [data-view], [data-whole],"
-                + " [data-dialog=share], [data-dialog=choose-time], dialog *)");
+                + " [data-dialog=share], [data-dialog=choose-time], [data-dialog=filters], dialog *)");
         assertThat(changes.evaluateAll("buttons => buttons.map(button => button.outerHTML)"))
                 .as("buttons on %s", page.url())
                 .isEqualTo(List.of());
