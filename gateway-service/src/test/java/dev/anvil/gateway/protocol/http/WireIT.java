@@ -93,6 +93,9 @@ class WireIT {
                         .hasSize(size);
                 total += size;
             }
+            total += client.exchange(RawClient.signed("GET", "127.0.0.1", "/sizes/missing", KEY, SECRET, ""))
+                    .body()
+                    .length();
             // The server answers the next request on the connection after it has recorded the previous one.
             assertThat(client.exchange(get("/ready")).status()).isEqualTo(200);
 
