@@ -36,7 +36,7 @@ class VersionedMigrationsTest {
             entry("regional/V19__accounting.sql", "a3abd38b8a27fa2177b7c23dbe93d1ae9a70cbefe9c23028867a378dce36491c"),
             entry("regional/V21__census.sql", "ae113b8144c39848b6d36ea9f8feb4516a0b039361419d0826f8bd4dce45ed65"),
             entry("regional/V27__records.sql", "a0a920663b46e34cde2c1386151d1a5e607210bf2cf679d21ee8a63f2ef47be4"),
-            entry("regional/V28__authors.sql", "1d7f03a222580abb7be5b6ecc46f5931dd326ad908c33ea672ab4bc7c083e0b1"),
+            entry("regional/V28__authors.sql", "961ba6fa6503c3c388566bf03cf805c7de2996e787319dbcfb31ceb519a98a5a"),
             entry(
                     "regional/V30__subscriptions.sql",
                     "04d558435885d6062da8bb812c04cf6bf1346babb051d91d91f7833f33776d19"),

@@ -37,12 +37,12 @@ import software.amazon.awssdk.services.s3.S3Client;
 /** Isolated, because the tests count the watchers and the places of the instance. */
 @Isolated
 @ExtendWith(SharedInstance.class)
+@RunsIn(Level.CI)
 class WatchersIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String LISTEN = "events=s3%3AObjectCreated%3A%2A";
 
     @ParameterizedTest
-    @RunsIn(Level.CI)
     @CsvSource({
         "revoked-watcher, user revoke revoked-watcher --read revoked-watcher/own/",
         "disabled-watcher, user update disabled-watcher --disable",
@@ -98,7 +98,6 @@ class WatchersIT {
     }
 
     @Test
-    @RunsIn(Level.CI)
     void watchersHaveNoPlacesAndEndWhenTheyAreCancelled(Instance up) throws Exception {
         SigV4 user = new SigV4(up.s3Endpoint(), up.keys().id(), up.keys().secret(), up.region());
         try (S3Client s3 = up.client();
