@@ -375,7 +375,8 @@ class HistoryCommandsIT {
         assertThat(output).contains("warning: 120 objects were deleted or overwritten");
         put("emptied", "k1", "encrypted by an attacker");
         put("emptied", "new", "of a colleague");
-        undo(output);
+        // An undo asks first, and the test has no terminal.
+        undo(output.replace("--keep-new", "--keep-new --yes"));
 
         assertThat(content("emptied")).containsAllEntriesOf(objects).containsEntry("new", "of a colleague");
         assertThat(anvil("history emptied")).doesNotContain("warning");
