@@ -130,6 +130,7 @@ It downloads a JDK 25 and Maven into $tools if they are missing.
   recover    Rebuild a lost data folder from its drives.
   rotate     Replace a secret on all nodes.
   test       Build and run the tests. With --help it describes their levels.
+  docs       Build the documentation site. With serve, it also serves it.
   package    Build the files of a release.
   ls, find, du, cp, mv, sync, rm, share, mb, rb, bucket watch,
   undo, undelete, restore, snapshot, branch, merge, user, status, admin

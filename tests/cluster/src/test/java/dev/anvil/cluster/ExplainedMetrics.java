@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The metrics that docs/operations/monitoring.md describes. */
+/** The metrics that docs/reference/metrics.md describes. */
 final class ExplainedMetrics {
     /** The suffixes that Prometheus adds to the names of timers and histograms. */
     private static final Pattern SUFFIX = Pattern.compile("_(count|sum|bucket|max)$");
@@ -18,7 +18,7 @@ final class ExplainedMetrics {
 
     /** Returns those of Anvil's metrics among the names that the document does not describe. */
     static Set<String> missing(Stream<String> names) throws IOException {
-        String document = Files.readString(Checkout.root().resolve("docs/operations/monitoring.md"));
+        String document = Files.readString(Checkout.root().resolve("docs/reference/metrics.md"));
         return names.filter(name -> name.startsWith("anvil_"))
                 .map(name -> SUFFIX.matcher(name).replaceAll(""))
                 .filter(name -> !document.contains("| `" + name + "` |"))

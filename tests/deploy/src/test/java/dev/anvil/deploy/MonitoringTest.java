@@ -29,8 +29,10 @@ class MonitoringTest {
     private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
     private static final Path FOLDER = DeployFolder.root().resolve("monitoring");
     private static final Path DOCUMENT = DeployFolder.root().resolveSibling("docs/operations/monitoring.md");
+    private static final Path REFERENCE = DeployFolder.root().resolveSibling("docs/reference/metrics.md");
     private static final Pattern METRIC =
             Pattern.compile("\\b(anvil|hikaricp|jvm|process|grpc)_[a-z_0-9]+|\\bup\\b(?=\\{)");
+    private static final Pattern LISTED = Pattern.compile("\n\\| `(anvil_\\w+)`");
     private static final Pattern LABELS = Pattern.compile("\\{[^}]*}|by ?\\([^)]*\\)");
     /** The name of a metric in the code. Names of settings in annotations are excluded. */
     private static final Pattern MADE = Pattern.compile("(?<!@\\w{1,40}\\()\"(anvil(?:\\.[a-z0-9]+)+)\"");
@@ -39,7 +41,7 @@ class MonitoringTest {
 
     @Test
     void everyUsedMetricIsDocumented() throws IOException {
-        String document = DeployFolder.read(DOCUMENT);
+        String document = DeployFolder.read(REFERENCE);
         Set<String> unexplained = new TreeSet<>();
         for (String expression : expressions()) {
             Matcher metric = METRIC.matcher(
@@ -56,8 +58,8 @@ class MonitoringTest {
 
     /** Uses the names in the code, to which Prometheus adds the unit and {@code _total}. */
     @Test
-    void everyCreatedMetricIsDocumented() throws IOException {
-        String document = DeployFolder.read(DOCUMENT);
+    void referenceListsExactlyTheCreatedMetrics() throws IOException {
+        String document = DeployFolder.read(REFERENCE);
         Set<String> made = new TreeSet<>();
         try (Stream<Path> files = Files.walk(DeployFolder.root().getParent(), 20)) {
             files.filter(file -> file.toString().contains("/src/main/java/"))
@@ -70,6 +72,10 @@ class MonitoringTest {
         assertThat(made)
                 .allSatisfy(name -> assertThat(document)
                         .containsPattern("\n\\| `" + name.replace('.', '_') + "(_bytes|_seconds)?(_total)?` \\|"));
+        // The metrics of the console are not created with Micrometer. ConsoleMetricsTest checks them.
+        String names = "(" + String.join("|", made).replace('.', '_') + ")(_bytes|_seconds)?(_total)?";
+        assertThat(LISTED.matcher(document).results().map(row -> row.group(1)))
+                .allMatch(name -> name.matches(names) || name.startsWith("anvil_console_"));
     }
 
     @Test
