@@ -106,6 +106,7 @@ jobs:
       id-token: write
       attestations: write
     steps:
+      - uses: actions/checkout@v4
       - uses: actions/download-artifact@v4
         with:
           pattern: release-*
@@ -129,7 +130,9 @@ jobs:
         env:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}
-        run: gh release create "$VERSION" release/* --title "Anvil ${VERSION#v}" --generate-notes --verify-tag
+        run: |
+          deploy/release/notes "$GITHUB_REPOSITORY" "${VERSION#v}" > notes.md
+          gh release create "$VERSION" release/* --title "Anvil ${VERSION#v}" --notes-file notes.md --verify-tag
 
   maven-central:
     needs: publish

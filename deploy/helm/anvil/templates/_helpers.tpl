@@ -23,7 +23,7 @@ helm.sh/chart: {{ .root.Chart.Name }}-{{ .root.Chart.Version }}
 {{- define "anvil.image" -}}
 {{- with .root.Values.image -}}
 {{- if not .registry }}
-{{- fail "image.registry is empty: set it to ghcr.io/OWNER for the images of a release. Or build and push them with `deploy/images/build REGISTRY/anvil`, then set image.registry=REGISTRY (localhost for images that were built on the nodes)" }}
+{{- fail "image.registry is empty: use the chart of a release, which names its images. Or build and push them with `deploy/images/build REGISTRY/anvil`, then set image.registry=REGISTRY (localhost for images that were built on the nodes)" }}
 {{- end -}}
 {{ .registry }}/{{ .repository }}{{ with $.service }}/{{ . }}{{ end }}:{{ .tag | default $.root.Chart.AppVersion }}
 {{- end -}}
