@@ -1,7 +1,9 @@
 package dev.anvil.benchmarks.s3;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
+import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,29 +12,41 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalDouble;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** An instance of Anvil, which was running before or is started for the comparison. */
 final class AnvilProcess implements StoreProcess {
-    private static final int DRIVES = 6;
+    private static final int STANDBYS = 3;
+    private static final Duration STANDBY_TIMEOUT = Duration.ofMinutes(3);
+    private static final Duration METRICS_TIMEOUT = Duration.ofSeconds(20);
     private static final int FIRST_NODE_PORT = 19_100;
     private static final Duration ELECTION_TIMEOUT = Duration.ofMinutes(5);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+    private static final Pattern EPHEMERAL_FOLDER = Pattern.compile("anvil in (/.+)");
     private static final Pattern TOKEN = Pattern.compile("anvil join (\\S+)");
     private static final Pattern PRIMARY_OF_THREE =
             Pattern.compile("primary \\S+:([0-9]+), members \\[[^,\\]]+(, [^,\\]]+){2}]");
 
     private final Path folder;
     private final S3BenchmarkCommand.Target target;
-    private final OptionalDouble secondsUntilReady;
     /** The command {@code anvil}, or empty if the instance was running before. */
     private final String command;
 
-    private AnvilProcess(Path folder, OptionalDouble secondsUntilReady, String command) throws IOException {
+    private final List<Path> separateDrives;
+    /** An ephemeral instance deletes its folder itself. */
+    private final boolean ephemeral;
+
+    private AnvilProcess(Path folder, String command) throws IOException {
+        this(folder, command, List.of(), false);
+    }
+
+    private AnvilProcess(Path folder, String command, List<Path> separateDrives, boolean ephemeral) throws IOException {
+        this.separateDrives = separateDrives;
+        this.ephemeral = ephemeral;
         this.folder = folder;
-        this.secondsUntilReady = secondsUntilReady;
         this.command = command;
         Map<String, String> variables = InstanceEnvFileReader.of(folder);
         this.target = new S3BenchmarkCommand.Target(
@@ -45,22 +59,29 @@ final class AnvilProcess implements StoreProcess {
     }
 
     static AnvilProcess running(Path folder) throws IOException {
-        return new AnvilProcess(folder, OptionalDouble.empty(), "");
-    }
-
-    /** Starts twice, because the first start may include the build and the training run of the JVM. */
-    static AnvilProcess start(String command, Path folder) throws IOException, InterruptedException {
-        up(command, folder, DRIVES, Map.of());
-        down(command, folder);
-        StoreProcess.deleteFolder(folder);
-        return start(command, folder, DRIVES, Map.of());
+        return new AnvilProcess(folder, "");
     }
 
     static AnvilProcess start(String command, Path folder, int drives, Map<String, String> settings)
             throws IOException, InterruptedException {
-        long began = System.nanoTime();
-        up(command, folder, drives, settings);
-        return new AnvilProcess(folder, OptionalDouble.of((System.nanoTime() - began) / 1e9), command);
+        up(command, settings, "--data", folder.toString(), "--drives", String.valueOf(drives));
+        return new AnvilProcess(folder, command);
+    }
+
+    /** @param drives their folders, or none for six drives in the data folder */
+    static AnvilProcess start(String command, Path folder, List<Path> drives, Map<String, String> settings)
+            throws IOException, InterruptedException {
+        String paths = drives.stream().map(Path::toString).collect(Collectors.joining(","));
+        up(command, settings, "--data", folder.toString(), "--drives", paths.isEmpty() ? String.valueOf(DRIVES) : paths);
+        return new AnvilProcess(folder, command, drives, false);
+    }
+
+    static AnvilProcess startEphemeral(String command) throws IOException, InterruptedException {
+        Matcher folder = EPHEMERAL_FOLDER.matcher(up(command, Map.of(), "--ephemeral"));
+        if (!folder.find()) {
+            throw new IOException("`anvil up --ephemeral` has not printed its folder; stop it with `anvil down`");
+        }
+        return new AnvilProcess(Path.of(folder.group(1)), command, List.of(), true);
     }
 
     /** Joins three nodes as an operator does. The first node of the result has the primary of the catalogue. */
@@ -81,7 +102,7 @@ final class AnvilProcess implements StoreProcess {
                     "--management=127.0.0.1:0",
                     "--console=off"));
             run(Map.of(), start.toArray(String[]::new));
-            nodes.add(new AnvilProcess(data, OptionalDouble.empty(), command));
+            nodes.add(new AnvilProcess(data, command));
         }
         Collections.rotate(nodes, FIRST_NODE_PORT - awaitPrimaryPort(first.resolve("anvil.log")));
         return new StoreCluster(nodes);
@@ -117,27 +138,18 @@ final class AnvilProcess implements StoreProcess {
         throw new IOException("the nodes have elected no primary within " + ELECTION_TIMEOUT.toMinutes() + " minutes");
     }
 
-    private static void up(String command, Path folder, int drives, Map<String, String> settings)
+    private static String up(String command, Map<String, String> settings, String... options)
             throws IOException, InterruptedException {
-        run(
-                settings,
+        Stream<String> onFreePorts = Stream.of(
                 command,
                 "up",
                 "--detach",
-                "--data",
-                folder.toString(),
-                "--drives",
-                String.valueOf(drives),
-                "--s3",
-                "127.0.0.1:0",
-                "--api",
-                "127.0.0.1:0",
-                "--management",
-                "127.0.0.1:0",
-                "--console",
-                "127.0.0.1:0",
-                "--cluster",
-                "/ip4/127.0.0.1/udp/0/quic-v1");
+                "--s3=127.0.0.1:0",
+                "--api=127.0.0.1:0",
+                "--management=127.0.0.1:0",
+                "--console=127.0.0.1:0",
+                "--cluster=/ip4/127.0.0.1/udp/0/quic-v1");
+        return run(settings, Stream.concat(onFreePorts, Stream.of(options)).toArray(String[]::new));
     }
 
     private static void down(String command, Path folder) throws IOException, InterruptedException {
@@ -147,6 +159,8 @@ final class AnvilProcess implements StoreProcess {
     private static String run(Map<String, String> settings, String... command)
             throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(command);
+        // A training run in the background would disturb the measurements.
+        builder.environment().putIfAbsent("ANVIL_TRAINING_RUN", "wait");
         builder.environment().putAll(settings);
         Process process = builder.redirectError(ProcessBuilder.Redirect.INHERIT).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -162,22 +176,53 @@ final class AnvilProcess implements StoreProcess {
     }
 
     @Override
-    public OptionalDouble secondsUntilReady() {
-        return secondsUntilReady;
+    public void stop() throws IOException, InterruptedException {
+        down(command, folder);
     }
 
-    /** Returns the JVM and PostgreSQL, which is not its child. */
+    /** Returns the sum of all time series of a metric. */
+    double metric(String name) throws IOException {
+        URI metrics = URI.create(InstanceEnvFileReader.of(folder).get("ANVIL_MANAGEMENT")
+                + "/actuator/prometheus?includedNames=" + name);
+        URLConnection connection = metrics.toURL().openConnection();
+        connection.setReadTimeout((int) METRICS_TIMEOUT.toMillis());
+        try (InputStream body = connection.getInputStream()) {
+            return Pattern.compile("^" + name + "(?:_total)?(?:\\{.*})? (\\S+)", Pattern.MULTILINE)
+                    .matcher(new String(body.readAllBytes(), StandardCharsets.UTF_8))
+                    .results()
+                    .mapToDouble(line -> Double.parseDouble(line.group(1)))
+                    .reduce(Double::sum)
+                    .orElseThrow(() -> new IOException(metrics + " does not report " + name));
+        }
+    }
+
+    void awaitStandbys() throws IOException, InterruptedException {
+        long end = System.nanoTime() + STANDBY_TIMEOUT.toNanos();
+        while (metric("anvil_catalogue_standbys") != STANDBYS) {
+            if (System.nanoTime() - end > 0) {
+                throw new IOException("the catalogue has fewer than " + STANDBYS + " standbys: the drives must be on"
+                        + " separate disks, and not on the disk of " + folder);
+            }
+            Thread.sleep(POLL_INTERVAL);
+        }
+    }
+
+    /** Returns the JVM, its supervisor and the servers of PostgreSQL, which are not its children. */
     @Override
     public List<ProcessHandle> processes() {
         List<ProcessHandle> processes = new ArrayList<>();
-        for (String file : List.of("anvil.pid", "postgres/data/postmaster.pid")) {
+        List<Path> pidFiles = Stream.concat(
+                        Stream.of("anvil.supervisor", "anvil.pid", "postgres/data/postmaster.pid").map(folder::resolve),
+                        separateDrives.stream().map(drive -> drive.resolve("catalogue/data/postmaster.pid")))
+                .toList();
+        for (Path file : pidFiles) {
             try {
-                String pid = Files.readAllLines(folder.resolve(file)).getFirst();
+                String pid = Files.readAllLines(file).getFirst();
                 ProcessHandle.of(Long.parseLong(pid.strip()))
                         .map(StoreProcess::withDescendants)
                         .ifPresent(processes::addAll);
             } catch (IOException _) {
-                // A node without its own PostgreSQL has no such file.
+                // Not every node or drive has a server of PostgreSQL.
                 continue;
             }
         }
@@ -197,7 +242,9 @@ final class AnvilProcess implements StoreProcess {
     public void close() throws IOException, InterruptedException {
         if (!command.isEmpty()) {
             down(command, folder);
-            StoreProcess.deleteFolder(folder);
+            if (!ephemeral) {
+                StoreProcess.deleteFolder(folder);
+            }
         }
     }
 }

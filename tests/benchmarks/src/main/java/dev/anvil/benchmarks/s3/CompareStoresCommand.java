@@ -6,23 +6,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.SequencedMap;
+import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code anvil bench compare}: loads Anvil and other stores in turn and prints the medians. */
+/** {@code anvil bench compare}: measures Anvil and other stores in turn. ADR 60 explains the method. */
 @Command(
         name = "compare",
         mixinStandardHelpOptions = true,
@@ -30,51 +29,42 @@ import picocli.CommandLine.Spec;
             "Compares Anvil with other S3 stores on this machine.",
             "",
             "Starts Anvil and those of minio, weed (SeaweedFS), rustfs and garage that are on the PATH, each with six"
-                    + " folders as drives. Measures their first minute, warms them up, loads all in turn, several"
-                    + " times, and prints the medians and the ratios. Takes about five minutes for each store."
+                    + " folders as drives. Measures starts, memory, rates, response times and a steady state, and"
+                    + " prints Markdown tables. Takes about 17 minutes for each store."
         },
-        footer = {"", "Examples:", "  anvil bench compare --workload put,get", "  anvil bench compare --cluster"})
+        footer = {
+            "",
+            "Examples:",
+            "  anvil bench compare --quick --chart comparison.svg",
+            "  anvil bench compare --part steady --steady-state 30m --rivals weed",
+            "  anvil bench compare --part load --disks /mnt/d{1..6}",
+            "  anvil bench compare --cluster --workload put,get"
+        })
 public final class CompareStoresCommand implements Callable<Integer> {
     static final String BUCKET = "anvil-bench";
 
-    /** Some stores fail now and then when a copied object is overwritten at the same time. */
-    private static final int MIN_REQUESTS_PER_FAILURE = 100;
-
-    /** After the last load, the stores still delete objects in the background. */
-    private static final long IDLE_AFTER_MILLIS = 30_000;
-
-    private static final long IDLE_MILLIS = 30_000;
     private static final Duration NODE_LOSS_TIME = Duration.ofSeconds(30);
-    private static final Pattern PROPORTIONAL_SIZE = Pattern.compile("^Pss: +([0-9]+) kB", Pattern.MULTILINE);
+    private static final Duration IDLE_TIME = Duration.ofSeconds(60);
+    private static final Duration QUICK_IDLE_TIME = Duration.ofSeconds(30);
+    private static final LoadComparison.Plan FULL =
+            new LoadComparison.Plan(List.of(Workload.values()), Duration.ofSeconds(5), 3, 6, 2_000);
+    private static final LoadComparison.Plan QUICK = new LoadComparison.Plan(
+            List.of(Workload.put, Workload.get, Workload.head, Workload.list, Workload.copy, Workload.delete),
+            Duration.ofSeconds(2),
+            1,
+            0,
+            1_000);
 
-    /** Workloads that use the same objects. */
-    private record Group(String size, int clients, int keys, List<Workload> workloads) {
-        String describe(Workload workload) {
-            return workload + " " + size + ", " + clients + " clients";
-        }
+    private enum Part {
+        start,
+        load,
+        steady
     }
-
-    private static final Group FIRST_PUTS = new Group("4KiB", 16, 2_000, List.of(Workload.put));
-
-    private static final Group SMALL_OBJECTS = new Group(
-            "4KiB",
-            32,
-            2_000,
-            List.of(Workload.put, Workload.get, Workload.head, Workload.list, Workload.copy, Workload.delete));
-
-    /** A store is warm when a pass over the small objects is within this factor of the fastest one before. */
-    private static final double WARM_FACTOR = 1.05;
-
-    private static final List<Group> GROUPS = List.of(
-            SMALL_OBJECTS,
-            new Group("1MiB", 16, 64, List.of(Workload.mixed)),
-            new Group("64MiB", 4, 8, List.of(Workload.put, Workload.get, Workload.multipart)),
-            new Group("50MiB", 8, 8, List.of(Workload.getpart)));
 
     private final String path;
     private final String anvil;
-    /** The results of each store by the description of the row. */
-    private final Map<String, Map<String, List<Double>>> results = new LinkedHashMap<>();
+    private final ComparisonChart chart = new ComparisonChart();
+    private boolean complete = true;
 
     @Spec
     private @Nullable CommandSpec spec;
@@ -88,25 +78,54 @@ public final class CompareStoresCommand implements Callable<Integer> {
     private List<Path> instances = new ArrayList<>();
 
     @Option(
-            names = "--workload",
+            names = "--quick",
+            description = "Take about five minutes with three rivals: one short round of the main workloads, without"
+                    + " a warm-up or the steady state.")
+    private boolean quick;
+
+    @Option(
+            names = "--part",
             split = ",",
-            defaultValue = "put,get,head,list,copy,delete,mixed,multipart,getpart",
-            description = "Of ${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}.")
+            description = "Of ${COMPLETION-CANDIDATES}. Default: all; with --data or --cluster, only load.")
+    private List<Part> parts = new ArrayList<>();
+
+    @Option(names = "--rivals", split = ",", description = "Of minio, weed, rustfs, garage. Default: all on the PATH.")
+    private List<String> rivals = new ArrayList<>();
+
+    @Option(names = "--workload", split = ",", description = "Of ${COMPLETION-CANDIDATES}. Default: all.")
     private List<Workload> workloads = new ArrayList<>();
 
-    @Option(names = "--rounds", defaultValue = "3", description = "Rounds over all stores. Default: ${DEFAULT-VALUE}.")
-    private int rounds = 3;
+    @Option(names = "--rounds", description = "How often starts and workloads are measured. Default: 3.")
+    private @Nullable Integer rounds;
 
-    @Option(names = "--duration", defaultValue = "5s", description = "Of each workload. Default: ${DEFAULT-VALUE}.")
-    private String duration = "5s";
+    @Option(names = "--duration", converter = DurationConverter.class, description = "Of each workload. Default: 5s.")
+    private @Nullable Duration duration;
 
     @Option(
             names = "--warm-up",
-            defaultValue = "6",
-            description =
-                    "The maximum number of passes over the small objects before the rounds. The first one is shown as"
-                            + " the first minute. Default: ${DEFAULT-VALUE}.")
-    private int warmUpPasses = 6;
+            description = "The maximum number of passes over the small objects before the rounds. The first one is"
+                    + " shown as the first minute. Default: 6.")
+    private @Nullable Integer warmUpPasses;
+
+    @Option(
+            names = "--steady-state",
+            paramLabel = "TIME",
+            converter = DurationConverter.class,
+            description = "Length of the steady state of each store. Anvil's history lasts a tenth of it, and space is"
+                    + " reclaimed 30 seconds later. Default: 10m.")
+    private Duration steadyLength = Duration.ofMinutes(10);
+
+    @Option(
+            names = "--disks",
+            paramLabel = "DIR",
+            arity = "1..*",
+            split = ",",
+            description = "Six folders on separate disks, for the drives of all stores. Anvil then keeps three standbys"
+                    + " of its catalogue, as it does in production.")
+    private List<Path> disks = new ArrayList<>();
+
+    @Option(names = "--chart", paramLabel = "FILE", description = "Also draw rates, starts and memory as an SVG image.")
+    private @Nullable Path chartFile;
 
     @Option(
             names = "--cluster",
@@ -128,83 +147,223 @@ public final class CompareStoresCommand implements Callable<Integer> {
         this.anvil = anvil;
     }
 
-    @Override
-    public Integer call() throws IOException, InterruptedException {
-        if (cluster && !instances.isEmpty()) {
-            throw new ParameterException(commandLine(), "--cluster kills a node, so it starts its own: omit --data");
-        }
-        Map<String, StoreProcess> stores = new LinkedHashMap<>();
-        Path folder = Files.createTempDirectory(
-                (instances.isEmpty() ? Path.of("anvil-data") : instances.getFirst())
-                        .toAbsolutePath()
-                        .getParent(),
-                "anvil-bench-");
-        // Also after Ctrl-C, because the new instance of Anvil runs in the background.
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> close(stores, folder)));
-        try {
-            for (Path instance : instances) {
-                stores.put(instance.getFileName().toString(), running(instance));
-            }
-            if (instances.isEmpty()) {
-                printProgress("starting anvil");
-                stores.put(
-                        "anvil",
-                        cluster
-                                ? AnvilProcess.startCluster(anvil, folder.resolve("anvil"))
-                                : AnvilProcess.start(anvil, folder.resolve("anvil")));
-                measureStart("anvil", stores.get("anvil"));
-            }
-            for (String program : cluster ? RivalStoreProcess.CLUSTER_PROGRAMS : RivalStoreProcess.PROGRAMS) {
-                if (RivalStoreProcess.isOnPath(program, path)) {
-                    printProgress("starting " + program);
-                    stores.put(
-                            program,
-                            cluster
-                                    ? RivalStoreProcess.startCluster(program, path, folder.resolve(program))
-                                    : RivalStoreProcess.start(program, path, folder.resolve(program)));
-                    measureStart(program, stores.get(program));
-                }
-            }
-            for (Map.Entry<String, StoreProcess> store : stores.entrySet()) {
-                warmUp(store.getKey(), store.getValue());
-            }
-            measureLoad(stores, false);
-            measureIdle(stores);
-            print("requests per second", List.copyOf(stores.keySet()));
-            if (cluster) {
-                results.clear();
-                measureNodeLoss(stores);
-                measureLoad(stores, true);
-                print("with one of three nodes dead", List.copyOf(stores.keySet()));
-            }
-            return 0;
-        } finally {
-            close(stores, folder);
+    static final class DurationConverter implements CommandLine.ITypeConverter<Duration> {
+        @Override
+        public Duration convert(String text) {
+            return QuantityParser.duration(text);
         }
     }
 
-    /** Ends all stores. Does nothing if it was called before. */
-    private synchronized void close(Map<String, StoreProcess> stores, Path folder) {
-        if (!Files.exists(folder)) {
-            return;
-        }
-        stores.forEach((name, store) -> {
-            try {
-                store.close();
-            } catch (IOException e) {
-                printProgress(name + " cannot be stopped: " + e.getMessage());
-            } catch (InterruptedException _) {
-                Thread.currentThread().interrupt();
-            }
-        });
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        checkOptions();
+        long began = System.nanoTime();
+        Path data = instances.isEmpty() ? Path.of("anvil-data") : instances.getFirst();
+        StoreLauncher launcher = new StoreLauncher(
+                anvil,
+                path,
+                rivals.isEmpty() ? knownRivals() : rivals,
+                Objects.requireNonNull(data.toAbsolutePath().getParent()),
+                disks);
+        // Also after Ctrl-C, because the new instance of Anvil runs in the background.
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> launcher.close(this::printProgress)));
         try {
-            AnvilProcess.stopAll(anvil, folder.resolve("anvil"));
-            StoreProcess.deleteFolder(folder);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        } catch (IOException e) {
-            printProgress("cannot delete " + folder + ": " + e.getMessage());
+            List<String> names = new ArrayList<>();
+            instances.forEach(instance -> names.add(instance.getFileName().toString()));
+            if (instances.isEmpty()) {
+                names.add(StoreLauncher.ANVIL);
+                printProgress("preparing Anvil");
+                launcher.prepareAnvil();
+            }
+            names.addAll(launcher.rivals());
+            if (includes(Part.start) || includes(Part.load)) {
+                compare(launcher, names);
+            }
+            if (includes(Part.steady)) {
+                compareSteadyStates(launcher, names);
+            }
+        } finally {
+            launcher.close(this::printProgress);
         }
+        printProgress("finished after " + Duration.ofNanos(System.nanoTime() - began).toSeconds() + " seconds");
+        return complete ? 0 : 1;
+    }
+
+    private void checkOptions() {
+        require(!cluster || instances.isEmpty(), "--cluster kills a node, so it starts its own: omit --data");
+        require(
+                startsSingleNodes() || (disks.isEmpty() && !includes(Part.start) && !includes(Part.steady)),
+                "--disks and the parts start and steady need new, single nodes: omit --data and --cluster");
+        require(
+                disks.isEmpty()
+                        || (disks.size() == StoreProcess.DRIVES && disks.stream().allMatch(Files::isDirectory)),
+                "--disks takes six existing folders, not " + disks);
+        require(plan().rounds() > 0, "--rounds must be at least 1");
+        require(
+                chartFile == null || includes(Part.start) || includes(Part.load),
+                "--chart needs the part start or load");
+        for (String rival : rivals) {
+            require(knownRivals().contains(rival), "--rivals takes some of " + knownRivals() + ", not " + rival);
+            require(RivalStoreProcess.isOnPath(rival, path), rival + " is not on the PATH");
+        }
+    }
+
+    private void require(boolean condition, String message) {
+        if (!condition) {
+            throw new ParameterException(commandLine(), message);
+        }
+    }
+
+    private List<String> knownRivals() {
+        return cluster ? RivalStoreProcess.CLUSTER_PROGRAMS : RivalStoreProcess.PROGRAMS;
+    }
+
+    private boolean startsSingleNodes() {
+        return !cluster && instances.isEmpty();
+    }
+
+    private boolean includes(Part part) {
+        if (!parts.isEmpty()) {
+            return parts.contains(part);
+        }
+        return switch (part) {
+            case start -> startsSingleNodes();
+            case load -> true;
+            case steady -> startsSingleNodes() && !quick;
+        };
+    }
+
+    private LoadComparison.Plan plan() {
+        LoadComparison.Plan defaults = quick ? QUICK : FULL;
+        return new LoadComparison.Plan(
+                workloads.isEmpty() ? defaults.workloads() : workloads,
+                Objects.requireNonNullElse(duration, defaults.duration()),
+                Objects.requireNonNullElse(rounds, defaults.rounds()),
+                Objects.requireNonNullElse(warmUpPasses, defaults.warmUpPasses()),
+                defaults.smallObjects());
+    }
+
+    private void compare(StoreLauncher launcher, List<String> names) throws IOException, InterruptedException {
+        ResultTable costs = new ResultTable("Start and memory", names);
+        StartTimer timer = new StartTimer(launcher, costs);
+        Duration idleTime = quick ? QUICK_IDLE_TIME : IDLE_TIME;
+        Map<String, StoreProcess> stores = startAll(launcher, timer);
+        try {
+            if (includes(Part.start)) {
+                printProgress("leaving the stores idle for " + idleTime.toSeconds() + " seconds");
+                Thread.sleep(idleTime);
+                stores.forEach((name, store) ->
+                        costs.add(ResourceUsage.MEMORY_AFTER_START, name, ResourceUsage.memory(store)));
+            }
+            if (includes(Part.load)) {
+                compareLoad(stores);
+                if (stores.values().stream().anyMatch(store -> !store.processes().isEmpty())) {
+                    printProgress("leaving the stores idle for " + idleTime.toSeconds() + " seconds");
+                    ResourceUsage.measureIdle(stores, idleTime, costs);
+                }
+            }
+            if (cluster) {
+                compareNodeLoss(stores);
+            }
+            for (Map.Entry<String, StoreProcess> store : stores.entrySet()) {
+                if (includes(Part.start)) {
+                    repeatStarts(timer, store.getKey(), store.getValue());
+                }
+                launcher.remove(store.getKey());
+            }
+        } finally {
+            // A failure near the end must not lose the results of many minutes.
+            print(costs.markdown());
+            Set<String> drawn =
+                    Set.of(StartTimer.NEW_FOLDER, ResourceUsage.MEMORY_AFTER_START, ResourceUsage.MEMORY_AFTER_LOAD);
+            chart.add(costs.title() + " (less is better)", costs, drawn::contains);
+            if (chartFile != null) {
+                Files.writeString(chartFile, chart.svg());
+            }
+        }
+    }
+
+    /** Anvil starts last, because its JVM would still be compiling during the starts of the others. */
+    private Map<String, StoreProcess> startAll(StoreLauncher launcher, StartTimer timer)
+            throws IOException, InterruptedException {
+        SequencedMap<String, StoreProcess> stores = new LinkedHashMap<>();
+        for (Path instance : instances) {
+            stores.put(instance.getFileName().toString(), running(instance));
+        }
+        for (String name : launcher.rivals()) {
+            stores.put(name, start(launcher, timer, name));
+        }
+        if (instances.isEmpty()) {
+            stores.putFirst(StoreLauncher.ANVIL, start(launcher, timer, StoreLauncher.ANVIL));
+        }
+        return stores;
+    }
+
+    private StoreProcess start(StoreLauncher launcher, StartTimer timer, String name)
+            throws IOException, InterruptedException {
+        printProgress("starting " + name);
+        StoreProcess store = cluster ? launcher.startCluster(name) : timer.startNew(name);
+        launcher.awaitRedundancy(store);
+        return store;
+    }
+
+    private void repeatStarts(StartTimer timer, String name, StoreProcess running)
+            throws IOException, InterruptedException {
+        printProgress("restarting " + name);
+        StoreProcess store = running;
+        for (int round = 1; round <= plan().rounds(); round++) {
+            store = timer.restart(name, store);
+        }
+        timer.launcher().remove(name);
+        for (int round = 1; round <= plan().rounds(); round++) {
+            // The first start with a new folder was the one before the load.
+            if (round > 1) {
+                timer.startNew(name);
+                timer.launcher().remove(name);
+            }
+            if (name.equals(StoreLauncher.ANVIL)) {
+                timer.startEphemeral();
+            }
+        }
+    }
+
+    private void compareLoad(Map<String, StoreProcess> stores) throws IOException, InterruptedException {
+        String title = "Requests per second" + (disks.isEmpty() ? "" : ", six disks")
+                + (plan().warmUpPasses() == 0 ? ", without a warm-up" : "");
+        LoadComparison load = new LoadComparison(title, plan(), stores, this::printProgress);
+        load.warmUp(startsSingleNodes());
+        complete &= load.measure();
+        print(load.markdown());
+        load.addTo(chart);
+    }
+
+    private void compareNodeLoss(Map<String, StoreProcess> stores) throws IOException, InterruptedException {
+        ResultTable losses = new ResultTable("One of three nodes is killed", List.copyOf(stores.keySet()));
+        for (Map.Entry<String, StoreProcess> store : stores.entrySet()) {
+            printProgress("killing a node of " + store.getKey());
+            NodeLoss loss = NodeLoss.measure(store.getValue(), NODE_LOSS_TIME);
+            losses.add("longest pause, seconds", store.getKey(), loss.longestPause().toMillis() / 1e3);
+            losses.add("failed requests of one client", store.getKey(), loss.failedRequests());
+        }
+        LoadComparison load =
+                new LoadComparison("Requests per second, one node dead", plan(), stores, this::printProgress);
+        // Here, a store that fails is a result.
+        load.measure();
+        print(losses.markdown() + load.markdown());
+    }
+
+    /** Only one store runs at a time, so that each pays for its own background work. */
+    private void compareSteadyStates(StoreLauncher launcher, List<String> names) throws InterruptedException {
+        SteadyState steady = new SteadyState(names, steadyLength, this::printProgress);
+        for (String name : names) {
+            try {
+                print(steady.measure(launcher, name).markdown());
+            } catch (IOException e) {
+                printProgress(name + " cannot be measured: " + e.getMessage());
+                complete = false;
+            }
+        }
+        print(steady.markdown());
     }
 
     private StoreProcess running(Path instance) throws IOException {
@@ -215,197 +374,10 @@ public final class CompareStoresCommand implements Callable<Integer> {
         }
     }
 
-    private void add(String row, String store, double value) {
-        results.computeIfAbsent(row, _ -> new LinkedHashMap<>())
-                .computeIfAbsent(store, _ -> new ArrayList<>())
-                .add(value);
-    }
-
-    /** Loads the store directly after its start. Some stores refuse requests for some seconds. */
-    private void measureStart(String name, StoreProcess store) throws InterruptedException {
-        store.secondsUntilReady().ifPresent(seconds -> add("seconds until ready, new folder", name, seconds));
-        try {
-            for (WorkloadResult result : run(store.target(), FIRST_PUTS)) {
-                add(FIRST_PUTS.describe(result.workload()) + ", first " + duration, name, result.perSecond());
-            }
-        } catch (IOException e) {
-            printProgress(name + " cannot be measured directly after the start: " + e.getMessage());
-        }
-    }
-
-    /** Loads the store until its speed does not change any more. */
-    private void warmUp(String name, StoreProcess store) throws IOException, InterruptedException {
-        double previous = 0;
-        for (int pass = 1; pass <= warmUpPasses; pass++) {
-            printProgress("warming up: " + name + ", pass " + pass);
-            List<WorkloadResult> measured = run(store.target(), SMALL_OBJECTS);
-            if (pass == 1 && store.secondsUntilReady().isPresent()) {
-                measured.forEach(result -> add(
-                        result.workload() + " " + SMALL_OBJECTS.size() + ", first minute", name, result.perSecond()));
-            }
-            double geometricMean = Math.exp(measured.stream()
-                    .mapToDouble(result -> Math.log(result.perSecond()))
-                    .average()
-                    .orElse(Double.NEGATIVE_INFINITY));
-            // A pass that is much slower than an earlier one was disturbed, and says nothing about the warm-up.
-            if (geometricMean <= previous * WARM_FACTOR && previous <= geometricMean * WARM_FACTOR) {
-                return;
-            }
-            previous = Math.max(previous, geometricMean);
-        }
-    }
-
-    private void measureNodeLoss(Map<String, StoreProcess> stores) throws IOException, InterruptedException {
-        for (Map.Entry<String, StoreProcess> store : stores.entrySet()) {
-            printProgress("killing a node of " + store.getKey());
-            NodeLoss loss = NodeLoss.measure(store.getValue(), NODE_LOSS_TIME);
-            add("longest pause, seconds", store.getKey(), loss.longestPause().toMillis() / 1e3);
-            add("failed requests of one client", store.getKey(), loss.failedRequests());
-        }
-    }
-
-    /** @param mayFail whether a store that fails only lacks results, instead of ending the comparison */
-    private void measureLoad(Map<String, StoreProcess> stores, boolean mayFail)
-            throws IOException, InterruptedException {
-        for (int round = 1; round <= rounds; round++) {
-            for (Group group : GROUPS) {
-                for (Map.Entry<String, StoreProcess> store : stores.entrySet()) {
-                    printProgress("round " + round + " of " + rounds + ": " + store.getKey() + ", " + group.size());
-                    try {
-                        for (WorkloadResult result : run(store.getValue().target(), group)) {
-                            add(group.describe(result.workload()), store.getKey(), result.perSecond());
-                        }
-                    } catch (IOException e) {
-                        if (!mayFail) {
-                            throw e;
-                        }
-                        printProgress(store.getKey() + " cannot be measured: " + e.getMessage());
-                    }
-                }
-            }
-        }
-    }
-
-    /** Measures the processor time and the memory of the stores that run in known processes. */
-    private void measureIdle(Map<String, StoreProcess> stores) throws IOException, InterruptedException {
-        if (stores.values().stream().allMatch(store -> store.processes().isEmpty())) {
-            return;
-        }
-        printProgress("measuring the idle stores for a minute");
-        Thread.sleep(IDLE_AFTER_MILLIS);
-        Map<Long, Long> before = new HashMap<>();
-        stores.values().forEach(store -> before.putAll(processorMillis(store)));
-        Thread.sleep(IDLE_MILLIS);
-        for (Map.Entry<String, StoreProcess> store : stores.entrySet()) {
-            long used = 0;
-            for (Map.Entry<Long, Long> process :
-                    processorMillis(store.getValue()).entrySet()) {
-                used += process.getValue() - before.getOrDefault(process.getKey(), 0L);
-            }
-            add("idle, percent of a core", store.getKey(), 100.0 * used / IDLE_MILLIS);
-            add("idle, MiB of memory", store.getKey(), memory(store.getValue()));
-        }
-    }
-
-    /** Returns the processor time of each process by its id. */
-    private static Map<Long, Long> processorMillis(StoreProcess store) {
-        return store.processes().stream()
-                .collect(Collectors.toMap(
-                        ProcessHandle::pid,
-                        process -> process.info()
-                                .totalCpuDuration()
-                                .orElse(Duration.ZERO)
-                                .toMillis()));
-    }
-
-    private static double memory(StoreProcess store) {
-        return store.processes().stream()
-                .mapToDouble(CompareStoresCommand::mebibytes)
-                .sum();
-    }
-
-    /** Returns the memory of the process, with its part of the memory that it shares with others. */
-    private static double mebibytes(ProcessHandle process) {
-        try {
-            Matcher size = PROPORTIONAL_SIZE.matcher(
-                    Files.readString(Path.of("/proc", String.valueOf(process.pid()), "smaps_rollup")));
-            return size.find() ? Long.parseLong(size.group(1)) / 1024.0 : 0;
-        } catch (IOException _) {
-            // The process has ended.
-            return 0;
-        }
-    }
-
-    private List<WorkloadResult> run(S3BenchmarkCommand.Target store, Group group)
-            throws IOException, InterruptedException {
-        List<Workload> selected =
-                group.workloads().stream().filter(workloads::contains).toList();
-        List<WorkloadResult> results = new ArrayList<>();
-        if (selected.isEmpty()) {
-            return results;
-        }
-        S3BenchmarkCommand.Load load = new S3BenchmarkCommand.Load(
-                QuantityParser.bytes(group.size()), group.clients(), QuantityParser.duration(duration), group.keys());
-        try (S3Session session = new S3Session(store)) {
-            WorkloadRunner runner = new WorkloadRunner(session, load, null);
-            runner.prepare(selected);
-            for (Workload workload : selected) {
-                if (workload.needsObjects()) {
-                    // Otherwise a store with slow puts would have fewer objects, and its listings shorter pages.
-                    runner.putMissingObjects();
-                }
-                WorkloadResult result = runner.run(workload);
-                if (result.failures() > 0) {
-                    printProgress(store + " failed: " + result.line());
-                }
-                if (result.failures() * MIN_REQUESTS_PER_FAILURE
-                        > result.micros().getTotalCount()) {
-                    throw new IOException(store + " fails too often to be measured");
-                }
-                results.add(result);
-            }
-            runner.cleanUp();
-        }
-        return results;
-    }
-
-    private void print(String title, List<String> stores) {
+    private void print(String markdown) {
         PrintWriter out = commandLine().getOut();
-        out.printf("%-32s", title);
-        for (String store : stores) {
-            out.printf(" %16s", store);
-        }
-        out.println();
-        results.forEach((row, byStore) -> {
-            out.printf("%-32s", row);
-            double first = median(byStore.getOrDefault(stores.getFirst(), List.of()));
-            out.printf(Locale.ROOT, " %16.1f", first);
-            for (String other : stores.subList(1, stores.size())) {
-                double value = median(byStore.getOrDefault(other, List.of()));
-                out.print(cell(first, value));
-            }
-            out.println();
-        });
-        out.println("In brackets: the value of " + stores.getFirst() + " divided by that of the store.");
+        out.print(markdown);
         out.flush();
-    }
-
-    static String cell(double first, double value) {
-        if (Double.isNaN(value)) {
-            return " %16s".formatted("-");
-        }
-        return value == 0
-                ? String.format(Locale.ROOT, " %8.1f (    -)", value)
-                : String.format(Locale.ROOT, " %8.1f (%5.2f)", value, first / value);
-    }
-
-    private static double median(List<Double> values) {
-        if (values.isEmpty()) {
-            return Double.NaN;
-        }
-        List<Double> sorted = values.stream().sorted().toList();
-        int middle = sorted.size() / 2;
-        return sorted.size() % 2 == 1 ? sorted.get(middle) : (sorted.get(middle - 1) + sorted.get(middle)) / 2;
     }
 
     private void printProgress(String message) {
@@ -414,7 +386,7 @@ public final class CompareStoresCommand implements Callable<Integer> {
         err.flush();
     }
 
-    private picocli.CommandLine commandLine() {
-        return java.util.Objects.requireNonNull(spec).commandLine();
+    private CommandLine commandLine() {
+        return Objects.requireNonNull(spec).commandLine();
     }
 }

@@ -250,13 +250,22 @@ public final class RepairBenchmarkCommand implements Callable<Integer> {
             names.stream()
                     .skip(1)
                     .forEach(name ->
-                            out.print(CompareStoresCommand.cell(anvil, byStore.getOrDefault(name, Double.NaN))));
+                            out.print(cell(anvil, byStore.getOrDefault(name, Double.NaN))));
             out.println();
         });
         if (names.size() > 1) {
             out.println("In brackets: the value of anvil divided by that of the store.");
         }
         out.flush();
+    }
+
+    private static String cell(double first, double value) {
+        if (Double.isNaN(value)) {
+            return " %16s".formatted("-");
+        }
+        return value == 0
+                ? String.format(Locale.ROOT, " %8.1f (    -)", value)
+                : String.format(Locale.ROOT, " %8.1f (%5.2f)", value, first / value);
     }
 
     private void printProgress(String message) {

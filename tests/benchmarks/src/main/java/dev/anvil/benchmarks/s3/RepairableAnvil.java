@@ -1,22 +1,16 @@
 package dev.anvil.benchmarks.s3;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.URI;
-import java.net.URLConnection;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Anvil takes up an empty folder by itself only if a disk is mounted there. So the instance has a seventh drive, which
  * is away until it replaces the first one.
  */
-record RepairableAnvil(StoreProcess process, Path folder) implements RepairableStore {
+record RepairableAnvil(AnvilProcess process, Path folder) implements RepairableStore {
     private static final int SPARE = 7;
     private static final Duration TIME_TO_NOTICE = Duration.ofSeconds(5);
 
@@ -61,17 +55,6 @@ record RepairableAnvil(StoreProcess process, Path folder) implements RepairableS
     }
 
     private long metric(String name) throws IOException {
-        URI metrics = URI.create(InstanceEnvFileReader.of(folder).get("ANVIL_MANAGEMENT")
-                + "/actuator/prometheus?includedNames=" + name);
-        URLConnection connection = metrics.toURL().openConnection();
-        connection.setReadTimeout((int) MAX_GAP.toMillis());
-        try (InputStream body = connection.getInputStream()) {
-            Matcher line = Pattern.compile("^" + name + "\\S* (\\S+)", Pattern.MULTILINE)
-                    .matcher(new String(body.readAllBytes(), StandardCharsets.UTF_8));
-            if (!line.find()) {
-                throw new IOException(metrics + " does not report " + name);
-            }
-            return (long) Double.parseDouble(line.group(1));
-        }
+        return (long) process.metric(name);
     }
 }

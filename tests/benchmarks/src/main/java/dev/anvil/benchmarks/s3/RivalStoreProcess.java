@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
-import java.util.OptionalDouble;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
@@ -23,18 +22,25 @@ final class RivalStoreProcess implements StoreProcess {
     private static final int FIRST_PORT = 19_000;
     private static final int PORTS_PER_CLUSTER = 10;
     private static final long START_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
-    private static final int POLL_INTERVAL_MILLIS = 100;
+    private static final int POLL_INTERVAL_MILLIS = 50;
+
+    /** Garage demands keys of this form. They stay the same when a store is restarted. */
+    private static final String ACCESS_KEY = "GK" + random(12);
+
+    private static final String SECRET_KEY = random(32);
 
     private final Path folder;
     private final Process process;
     private final S3BenchmarkCommand.Target target;
-    private final long startedNanos = System.nanoTime();
-    private double secondsUntilReady;
 
     private RivalStoreProcess(Path folder, Process process, S3BenchmarkCommand.Target target) {
         this.folder = folder;
         this.process = process;
         this.target = target;
+    }
+
+    static String productOf(String program) {
+        return List.of("MinIO", "SeaweedFS", "RustFS", "Garage").get(PROGRAMS.indexOf(program));
     }
 
     static boolean isOnPath(String program, String path) {
@@ -43,8 +49,14 @@ final class RivalStoreProcess implements StoreProcess {
 
     /** @param path the folders in which the program is searched, as in the variable PATH */
     static RivalStoreProcess start(String program, String path, Path folder) throws IOException, InterruptedException {
+        return start(program, path, folder, List.of());
+    }
+
+    /** @param drives six folders, or none for drives in the folder of the store */
+    static RivalStoreProcess start(String program, String path, Path folder, List<Path> drives)
+            throws IOException, InterruptedException {
         int port = FIRST_PORT + PROGRAMS.indexOf(program);
-        RivalStoreProcess rival = launch("rival.sh", program, path, folder, port, new Keys());
+        RivalStoreProcess rival = launch("rival.sh", program, path, folder, port, drives);
         boolean ready = false;
         try {
             rival.awaitBucket(program);
@@ -60,13 +72,12 @@ final class RivalStoreProcess implements StoreProcess {
     static StoreCluster startCluster(String program, String path, Path folder)
             throws IOException, InterruptedException {
         int firstPort = FIRST_PORT + PORTS_PER_CLUSTER * (1 + CLUSTER_PROGRAMS.indexOf(program));
-        Keys keys = new Keys();
         List<RivalStoreProcess> nodes = new ArrayList<>();
         boolean ready = false;
         try {
             for (int node = 0; node < StoreCluster.NODES; node++) {
                 nodes.add(
-                        launch("rival-node.sh", program, path, folder.resolve("node" + node), firstPort + node, keys));
+                        launch("rival-node.sh", program, path, folder.resolve("node" + node), firstPort + node, List.of()));
             }
             for (RivalStoreProcess node : nodes) {
                 node.awaitBucket(program);
@@ -80,15 +91,8 @@ final class RivalStoreProcess implements StoreProcess {
         }
     }
 
-    /** Garage demands keys of this form. */
-    private record Keys(String id, String secret) {
-        Keys() {
-            this("GK" + random(12), random(32));
-        }
-    }
-
     private static RivalStoreProcess launch(
-            String script, String program, String path, Path folder, int port, Keys keys) throws IOException {
+            String script, String program, String path, Path folder, int port, List<Path> drives) throws IOException {
         Files.createDirectories(folder);
         ProcessBuilder shell = new ProcessBuilder(
                 "/bin/sh",
@@ -98,8 +102,9 @@ final class RivalStoreProcess implements StoreProcess {
                 program,
                 folder.toString(),
                 String.valueOf(port),
-                keys.id(),
-                keys.secret());
+                ACCESS_KEY,
+                SECRET_KEY);
+        drives.forEach(drive -> shell.command().add(drive.toString()));
         shell.environment().put("PATH", path);
         shell.redirectErrorStream(true).redirectOutput(folder.resolve("log").toFile());
         return new RivalStoreProcess(
@@ -108,8 +113,8 @@ final class RivalStoreProcess implements StoreProcess {
                 new S3BenchmarkCommand.Target(
                         URI.create("http://127.0.0.1:" + port),
                         CompareStoresCommand.BUCKET,
-                        keys.id(),
-                        keys.secret(),
+                        ACCESS_KEY,
+                        SECRET_KEY,
                         "",
                         "us-east-1"));
     }
@@ -120,8 +125,11 @@ final class RivalStoreProcess implements StoreProcess {
     }
 
     @Override
-    public OptionalDouble secondsUntilReady() {
-        return OptionalDouble.of(secondsUntilReady);
+    public void stop() throws IOException, InterruptedException {
+        processes().forEach(ProcessHandle::destroy);
+        if (!process.waitFor(START_TIMEOUT_NANOS, TimeUnit.NANOSECONDS)) {
+            throw new IOException("the store at " + target + " does not stop: " + lastLine());
+        }
     }
 
     @Override
@@ -134,7 +142,6 @@ final class RivalStoreProcess implements StoreProcess {
         while (true) {
             try (S3Session session = new S3Session(target)) {
                 session.createBucket();
-                secondsUntilReady = (System.nanoTime() - startedNanos) / 1e9;
                 return;
             } catch (IOException e) {
                 if (process.waitFor(POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS) || System.nanoTime() > end) {

@@ -2,7 +2,6 @@ package dev.anvil.benchmarks.s3;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.OptionalDouble;
 
 /** Three nodes of a store on this machine. Clients use the second one, and the first one can be killed. */
 record StoreCluster(List<? extends StoreProcess> nodes) implements StoreProcess {
@@ -14,8 +13,10 @@ record StoreCluster(List<? extends StoreProcess> nodes) implements StoreProcess 
     }
 
     @Override
-    public OptionalDouble secondsUntilReady() {
-        return OptionalDouble.empty();
+    public void stop() throws IOException, InterruptedException {
+        for (StoreProcess node : nodes.reversed()) {
+            node.stop();
+        }
     }
 
     @Override

@@ -5,15 +5,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
-import java.util.OptionalDouble;
 import java.util.stream.Stream;
 
 /** A store that runs on this machine. */
 interface StoreProcess {
-    S3BenchmarkCommand.Target target();
+    int DRIVES = 6;
 
-    /** Returns how long the start with a new folder took, if the store was started for the comparison. */
-    OptionalDouble secondsUntilReady();
+    S3BenchmarkCommand.Target target();
 
     /** Returns the processes of the store that run now. */
     List<ProcessHandle> processes();
@@ -27,6 +25,9 @@ interface StoreProcess {
         processes.forEach(ProcessHandle::destroyForcibly);
     }
 
+    /** Shuts the store down as an operator would, and keeps its data. */
+    void stop() throws IOException, InterruptedException;
+
     /** Ends the store and deletes its data, if it was started for the comparison. */
     void close() throws IOException, InterruptedException;
 
@@ -35,6 +36,9 @@ interface StoreProcess {
     }
 
     static void deleteFolder(Path folder) throws IOException {
+        if (!Files.exists(folder)) {
+            return;
+        }
         try (Stream<Path> files = Files.walk(folder)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);

@@ -60,6 +60,12 @@ final class WorkloadRunner {
         }
     }
 
+    /** Keeps the first write to a new bucket out of the measurement, because SeaweedFS creates its volumes then. */
+    void writeOnce() throws IOException {
+        session.put("first", new byte[4 << 10]);
+        session.delete("first");
+    }
+
     /** Puts the keys that earlier workloads have not reached in their time. */
     void putMissingObjects() throws IOException, InterruptedException {
         int existing = nextPut.getAndAccumulate(load.keys(), Math::max);

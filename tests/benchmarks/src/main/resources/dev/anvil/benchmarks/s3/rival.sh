@@ -1,10 +1,13 @@
 # Runs another S3 store for `anvil bench compare`, with six folders as drives. Where the store offers it, it acknowledges
 # a write when the data is on disk and survives the loss of two drives.
-# Arguments: the program, an empty folder, the port, the access key id and the secret access key.
+# Arguments: the program, its folder, the port, the access key id, the secret access key, and optionally the drives.
 program=$1 folder=$2 port=$3 key=$4 secret=$5
 cd "$folder" || exit
-mkdir drive1 drive2 drive3 drive4 drive5 drive6
-set -- "$folder/drive1" "$folder/drive2" "$folder/drive3" "$folder/drive4" "$folder/drive5" "$folder/drive6"
+shift 5
+[ $# -gt 0 ] || set -- "$folder/drive1" "$folder/drive2" "$folder/drive3" "$folder/drive4" "$folder/drive5" "$folder/drive6"
+mkdir -p "$@"
+if [ -e started ]; then configured=true; else configured=false; fi
+: >started
 case $program in
     minio)
         # MINIO_CI_CD permits drives that are folders of the system's disk.
@@ -22,10 +25,10 @@ case $program in
     "actions": ["Admin", "Read", "Write", "List", "Tagging"]}]}
 END
         # Without -fsync, SeaweedFS acknowledges writes that are only in memory.
-        until echo "fs.configure -locationPrefix=/buckets/ -fsync=true -apply" |
+        $configured || until echo "fs.configure -locationPrefix=/buckets/ -fsync=true -apply" |
             weed shell -master=127.0.0.1:9333 -filer=127.0.0.1:8888 | grep fsync; do sleep 1; done &
         exec weed server -ip=127.0.0.1 -dir="$(IFS=,; echo "$*")" -master.volumeSizeLimitMB=1024 \
-            -s3 -s3.port="$port" -s3.config=s3.json
+            -volume.preStopSeconds=0 -s3 -s3.port="$port" -s3.config=s3.json
         ;;
     garage)
         cat >garage.toml <<END
@@ -43,8 +46,8 @@ s3_region = "us-east-1"
 api_bind_addr = "127.0.0.1:$port"
 END
         export GARAGE_CONFIG_FILE="$folder/garage.toml"
-        {
-            until garage status; do sleep 1; done
+        $configured || {
+            until garage status; do sleep 0.1; done
             garage layout assign -z here -c 100G "$(garage node id -q | cut -d@ -f1)"
             garage layout apply --version 1
             garage key import --yes -n bench "$key" "$secret"

@@ -14,6 +14,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -33,6 +34,7 @@ class CompareStoresCommandTest {
     private final Set<String> keys = ConcurrentHashMap.newKeySet();
     private final Set<Integer> keysAtListings = ConcurrentHashMap.newKeySet();
     private volatile Duration putDuration = Duration.ZERO;
+    private volatile boolean reclaims;
     private HttpServer store;
 
     @TempDir
@@ -60,6 +62,8 @@ class CompareStoresCommandTest {
                 keys.add(exchange.getRequestURI().getPath());
             } else if (method.equals("GET")) {
                 keysAtListings.add(keys.size());
+            } else if (method.equals("DELETE") && reclaims) {
+                keys.remove(exchange.getRequestURI().getPath());
             }
             exchange.getRequestBody().readAllBytes();
             exchange.sendResponseHeaders(200, -1);
@@ -87,6 +91,7 @@ class CompareStoresCommandTest {
                                                 .map(Path::toString)
                                                 .toList()),
                         "--workload=head",
+"--chart=" + folder.resolve("chart.svg"),
                         "--rounds=1",
                         "--warm-up=1",
                         "--duration=1s");
@@ -96,11 +101,11 @@ class CompareStoresCommandTest {
     void printsRatesAndRatiosOfAllStores() throws IOException {
         assertThat(compare("", instance("ours"), instance("another"))).isZero();
 
-        assertThat(out.toString().lines().toList())
-                .hasSize(3)
-                .satisfies(lines -> assertThat(lines.get(0)).matches("requests per second +ours +another"))
-                .satisfies(lines ->
-                        assertThat(lines.get(1)).matches("head 4KiB, 32 clients +[0-9.]+ +[0-9.]+ \\( *[0-9.]+\\)"));
+        assertThat(out.toString().replaceAll(" +", " ").replace('|', ';'))
+                .startsWith("; Requests per second ; ours ; another ; ours / best other ;")
+                .containsPattern("; HEAD 4 KiB, 32 clients( ; [0-9.,]+){3} ;")
+                .contains("; Milliseconds: p50 / p99 / p99.9 ; ours ; another ;");
+        assertThat(folder.resolve("chart.svg")).content().contains(">HEAD 4 KiB, 32 clients<", ">another<");
         assertThat(err.toString()).contains("warming up: another, pass 1").doesNotContain("pass 2");
         assertThat(folder).isDirectoryNotContaining("glob:**/anvil-bench-*");
     }
@@ -121,6 +126,28 @@ class CompareStoresCommandTest {
 
         assertThat(exitCode).as(err.toString()).isZero();
         assertThat(keysAtListings).containsExactly(2_000);
+    }
+
+    @Test
+    void steadyStateShowsDeletedObjectsThatStillTakeSpace() throws Exception {
+        ResultTable timeline = steadyState();
+
+        assertThat(timeline.median("after 1 s", "not reclaimed yet"))
+                .isEqualTo(timeline.median("after 1 s", "objects deleted"));
+    }
+
+    @Test
+    void steadyStateKeepsTheNumberOfObjects() throws Exception {
+        reclaims = true;
+
+        assertThat(steadyState().rows()).hasSize(10);
+        assertThat(keys).hasSize(SteadyLoad.CLIENTS * SteadyLoad.OBJECTS_PER_CLIENT);
+    }
+
+    private ResultTable steadyState() throws Exception {
+        S3BenchmarkCommand.Target target = AnvilProcess.running(instance("ours")).target();
+        return new SteadyState(List.of("ours"), Duration.ofSeconds(1), err::write)
+                .measure("ours", target, List.of(folder), () -> 3.0 * SteadyLoad.OBJECT_BYTES * keys.size());
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -123,9 +124,7 @@ public final class ObjectMetadataHeaders {
         if (attributes.header(StoredHttpHeader.CONTENT_TYPE) == null) {
             result = result.header(StoredHttpHeader.CONTENT_TYPE.httpName(), StoredHttpHeader.DEFAULT_CONTENT_TYPE);
         }
-        for (Map.Entry<String, String> entry : attributes.userMetadata().entrySet().stream()
-                .sorted(Map.Entry.comparingByKey())
-                .toList()) {
+        for (Map.Entry<String, String> entry : new TreeMap<>(attributes.userMetadata()).entrySet()) {
             result = result.header(META + entry.getKey(), entry.getValue());
         }
         List<?> tags = attributes.tags();

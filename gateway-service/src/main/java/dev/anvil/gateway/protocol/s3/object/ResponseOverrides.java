@@ -17,8 +17,12 @@ import java.util.Map;
 record ResponseOverrides(Map<String, String> fields) {
     private static final List<String> NAMES = List.of(
             "Content-Type", "Content-Language", "Expires", "Cache-Control", "Content-Disposition", "Content-Encoding");
+    private static final ResponseOverrides NONE = new ResponseOverrides(Map.of());
 
     static ResponseOverrides of(S3RequestContext context) {
+        if (context.parameters().all().isEmpty()) {
+            return NONE;
+        }
         Map<String, String> fields = new LinkedHashMap<>();
         for (String name : NAMES) {
             context.parameter("response-" + name.toLowerCase(Locale.ROOT)).ifPresent(value -> fields.put(name, value));
@@ -32,6 +36,9 @@ record ResponseOverrides(Map<String, String> fields) {
     }
 
     S3Response applyTo(S3Response response) {
+        if (fields.isEmpty()) {
+            return response;
+        }
         List<S3Response.Header> kept = new ArrayList<>(response.headers());
         kept.removeIf(header -> fields.containsKey(header.name()));
         S3Response result = new S3Response(response.status(), kept, response.body());

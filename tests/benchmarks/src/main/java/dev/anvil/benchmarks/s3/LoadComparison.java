@@ -1,0 +1,185 @@
+package dev.anvil.benchmarks.s3;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Runs the same workloads against each store in turn, and collects their rates and response times. */
+final class LoadComparison {
+    /** Some stores fail now and then when a copied object is overwritten at the same time. */
+    private static final int MIN_REQUESTS_PER_FAILURE = 100;
+
+    /** A store is warm when a pass over the small objects is within this factor of the fastest one before. */
+    private static final double WARM_FACTOR = 1.05;
+
+    /**
+     * @param duration of each workload
+     * @param smallObjects how many objects of 4 KiB the bucket has
+     */
+    record Plan(List<Workload> workloads, Duration duration, int rounds, int warmUpPasses, int smallObjects) {}
+
+    /** Workloads that use the same objects. */
+    private record Group(String size, int clients, int keys, List<Workload> workloads) {
+        String describe(Workload workload) {
+            String requests = switch (workload) {
+                case put, get, head, copy, delete -> workload.name().toUpperCase(Locale.ROOT) + " " + size;
+                case list -> "LIST up to 1,000 keys";
+                case mixed -> "GET and PUT " + size;
+                case multipart -> "PUT " + size + " in parts";
+                case getpart -> "GET parts of 5 MiB";
+            };
+            return requests + ", " + clients + (clients == 1 ? " client" : " clients");
+        }
+    }
+
+    private static final Group FIRST_PUTS = new Group("4 KiB", 16, 2_000, List.of(Workload.put));
+    private static final Group ONE_CLIENT = new Group("4 KiB", 1, 50, List.of(Workload.put, Workload.get));
+
+    private final Plan plan;
+    private final Map<String, StoreProcess> stores;
+    private final Consumer<String> progress;
+    private final Group smallObjects;
+    private final List<Group> groups;
+    private final ResultTable firstMinute;
+    private final ResultTable rates;
+    private final LatencyTable latencies;
+
+    LoadComparison(String title, Plan plan, Map<String, StoreProcess> stores, Consumer<String> progress) {
+        this.plan = plan;
+        this.stores = stores;
+        this.progress = progress;
+        this.smallObjects = new Group(
+                "4 KiB",
+                32,
+                plan.smallObjects(),
+                List.of(Workload.put, Workload.get, Workload.head, Workload.list, Workload.copy, Workload.delete));
+        this.groups = List.of(
+                smallObjects,
+                ONE_CLIENT,
+                new Group("1 MiB", 16, 64, List.of(Workload.mixed)),
+                new Group("64 MiB", 4, 8, List.of(Workload.put, Workload.get, Workload.multipart)),
+                new Group("50 MiB", 8, 8, List.of(Workload.getpart)));
+        List<String> names = List.copyOf(stores.keySet());
+        this.firstMinute = new ResultTable("Requests per second, first minute", names);
+        this.rates = new ResultTable(title, names);
+        this.latencies = new LatencyTable(names);
+    }
+
+    /** @param fresh whether the stores have had no load since their start, so that this is their first minute */
+    void warmUp(boolean fresh) throws IOException, InterruptedException {
+        for (Map.Entry<String, StoreProcess> store : stores.entrySet()) {
+            warmUp(store.getKey(), store.getValue().target(), fresh);
+        }
+    }
+
+    /** Loads the store until its speed does not change any more. */
+    private void warmUp(String name, S3BenchmarkCommand.Target store, boolean fresh)
+            throws IOException, InterruptedException {
+        double previous = 0;
+        for (int pass = 1; pass <= plan.warmUpPasses(); pass++) {
+            progress.accept("warming up: " + name + ", pass " + pass);
+            boolean first = fresh && pass == 1;
+            if (first) {
+                String row = FIRST_PUTS.describe(Workload.put) + ", first " + plan.duration().toSeconds() + " s";
+                run(store, FIRST_PUTS).forEach(result -> firstMinute.add(row, name, result.perSecond()));
+            }
+            List<WorkloadResult> measured = run(store, smallObjects);
+            if (first) {
+                measured.forEach(
+                        result -> firstMinute.add(smallObjects.describe(result.workload()), name, result.perSecond()));
+            }
+            double geometricMean = Math.exp(measured.stream()
+                    .mapToDouble(result -> Math.log(result.perSecond()))
+                    .average()
+                    .orElse(Double.NEGATIVE_INFINITY));
+            // A pass that is much slower than an earlier one was disturbed, and says nothing about the warm-up.
+            if (geometricMean <= previous * WARM_FACTOR && previous <= geometricMean * WARM_FACTOR) {
+                return;
+            }
+            previous = Math.max(previous, geometricMean);
+        }
+    }
+
+    /** A store that fails lacks these results. Returns whether all results are there. */
+    boolean measure() throws InterruptedException {
+        boolean complete = true;
+        for (int round = 1; round <= plan.rounds(); round++) {
+            for (Group group : groups) {
+                for (Map.Entry<String, StoreProcess> store : stores.entrySet()) {
+                    try {
+                        measure(round, group, store.getKey(), store.getValue());
+                    } catch (IOException e) {
+                        progress.accept(store.getKey() + " cannot be measured: " + e.getMessage());
+                        complete = false;
+                    }
+                }
+            }
+        }
+        return complete;
+    }
+
+    private void measure(int round, Group group, String name, StoreProcess store)
+            throws IOException, InterruptedException {
+        for (WorkloadResult result : run(store.target(), group)) {
+            String row = group.describe(result.workload());
+            progress.accept("round " + round + " of " + plan.rounds() + ": " + name + ", " + row + ": "
+                    + ResultTable.number(result.perSecond()) + " per second");
+            rates.add(row, name, result.perSecond());
+            if (group.size().equals(smallObjects.size())) {
+                latencies.add(row, name, result.micros());
+            }
+        }
+    }
+
+    private List<WorkloadResult> run(S3BenchmarkCommand.Target store, Group group)
+            throws IOException, InterruptedException {
+        List<Workload> selected =
+                group.workloads().stream().filter(plan.workloads()::contains).toList();
+        List<WorkloadResult> results = new ArrayList<>();
+        if (selected.isEmpty()) {
+            return results;
+        }
+        S3BenchmarkCommand.Load load = new S3BenchmarkCommand.Load(
+                QuantityParser.bytes(group.size()), group.clients(), plan.duration(), group.keys());
+        try (S3Session session = new S3Session(store)) {
+            WorkloadRunner runner = new WorkloadRunner(session, load, null);
+            runner.prepare(selected);
+            runner.writeOnce();
+            for (Workload workload : selected) {
+                if (workload.needsObjects()) {
+                    // Otherwise a store with slow puts would have fewer objects, and its listings shorter pages.
+                    runner.putMissingObjects();
+                }
+                WorkloadResult result = runner.run(workload);
+                if (result.failures() > 0) {
+                    progress.accept(store + " failed: " + result.line());
+                }
+                if (result.failures() * MIN_REQUESTS_PER_FAILURE
+                        > result.micros().getTotalCount()) {
+                    throw new IOException(store + " fails too often to be measured");
+                }
+                results.add(result);
+            }
+            if (selected.getLast() == Workload.delete) {
+                session.deleteBucket();
+            } else {
+                runner.cleanUp();
+            }
+        }
+        return results;
+    }
+
+    String markdown() {
+        return rates.markdownWithRatios() + firstMinute.markdownWithRatios() + latencies.markdown();
+    }
+
+    /** Draws the rates with several clients, without those of multipart objects. */
+    void addTo(ComparisonChart chart) {
+        chart.add(
+                rates.title() + " (more is better)", rates, row -> row.endsWith("clients") && !row.contains("parts"));
+    }
+}

@@ -1,0 +1,155 @@
+package dev.anvil.benchmarks.s3;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Starts the stores of a comparison by name, in temporary folders, and removes them again. */
+final class StoreLauncher {
+    static final String ANVIL = "Anvil";
+
+    private final String anvil;
+    private final String path;
+    private final Map<String, String> programs = new LinkedHashMap<>();
+    private final Path folder;
+    private final List<Path> disks;
+    private final Map<String, StoreProcess> running = new HashMap<>();
+    private boolean closed;
+
+    /**
+     * @param anvil the command {@code anvil}
+     * @param path the folders in which the programs of the rivals are searched; missing ones are left out
+     * @param disks a folder for each drive, or none if the drives are in the folder of their store
+     */
+    StoreLauncher(String anvil, String path, List<String> rivals, Path parent, List<Path> disks) throws IOException {
+        this.anvil = anvil;
+        this.path = path;
+        rivals.stream()
+                .filter(program -> RivalStoreProcess.isOnPath(program, path))
+                .forEach(program -> programs.put(RivalStoreProcess.productOf(program), program));
+        Path created = Files.createTempDirectory(parent, "anvil-bench-");
+        this.folder = created;
+        this.disks = disks.stream()
+                .map(disk -> disk.toAbsolutePath().resolve(created.getFileName()))
+                .toList();
+    }
+
+    List<String> rivals() {
+        return List.copyOf(programs.keySet());
+    }
+
+    /** Builds Anvil and records the training run of its JVM, so that neither is part of a measurement. */
+    synchronized void prepareAnvil() throws IOException, InterruptedException {
+        startAnvil(Map.of());
+        remove(ANVIL);
+    }
+
+    /** Starts the store with the data that it had when it was stopped, if any. */
+    synchronized StoreProcess start(String name) throws IOException, InterruptedException {
+        return name.equals(ANVIL)
+                ? startAnvil(Map.of())
+                : register(name, RivalStoreProcess.start(program(name), path, folderOf(name), drivesOf(name)));
+    }
+
+    synchronized AnvilProcess startAnvil(Map<String, String> settings) throws IOException, InterruptedException {
+        return register(ANVIL, AnvilProcess.start(anvil, folderOf(ANVIL), drivesOf(ANVIL), settings));
+    }
+
+    synchronized StoreProcess startEphemeralAnvil() throws IOException, InterruptedException {
+        requireOpen();
+        return register(ANVIL, AnvilProcess.startEphemeral(anvil));
+    }
+
+    synchronized StoreProcess startCluster(String name) throws IOException, InterruptedException {
+        return register(
+                name,
+                name.equals(ANVIL)
+                        ? AnvilProcess.startCluster(anvil, folderOf(name))
+                        : RivalStoreProcess.startCluster(program(name), path, folderOf(name)));
+    }
+
+    /** With separate disks, Anvil copies its catalogue to three of them in the background. */
+    void awaitRedundancy(StoreProcess store) throws IOException, InterruptedException {
+        if (!disks.isEmpty() && store instanceof AnvilProcess instance) {
+            instance.awaitStandbys();
+        }
+    }
+
+    private <S extends StoreProcess> S register(String name, S store) {
+        running.put(name, store);
+        return store;
+    }
+
+    private String program(String name) {
+        return Objects.requireNonNull(programs.get(name), name);
+    }
+
+    private void requireOpen() throws IOException {
+        if (closed) {
+            throw new IOException("the comparison was interrupted");
+        }
+    }
+
+    private Path folderOf(String name) throws IOException {
+        requireOpen();
+        return folder.resolve(name);
+    }
+
+    private List<Path> drivesOf(String name) throws IOException {
+        List<Path> drives = new ArrayList<>();
+        for (Path disk : disks) {
+            drives.add(Files.createDirectories(disk.resolve(name)));
+        }
+        return drives;
+    }
+
+    /** Returns all folders in which the store has files. */
+    List<Path> foldersOf(String name) {
+        return roots().stream().map(root -> root.resolve(name)).toList();
+    }
+
+    private List<Path> roots() {
+        return Stream.concat(Stream.of(folder), disks.stream()).toList();
+    }
+
+    /** Ends the store and deletes its data. */
+    synchronized void remove(String name) throws IOException, InterruptedException {
+        StoreProcess store = running.remove(name);
+        if (store != null) {
+            store.close();
+            for (Path data : foldersOf(name)) {
+                StoreProcess.deleteFolder(data);
+            }
+        }
+    }
+
+    /** Removes all stores, even if some of them fail. A shutdown hook may call this at any time. */
+    synchronized void close(Consumer<String> problems) {
+        closed = true;
+        try {
+            for (String name : List.copyOf(running.keySet())) {
+                try {
+                    remove(name);
+                } catch (IOException e) {
+                    problems.accept(name + " cannot be removed: " + e.getMessage());
+                }
+            }
+            AnvilProcess.stopAll(anvil, folder.resolve(ANVIL));
+            for (Path root : roots()) {
+                StoreProcess.deleteFolder(root);
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        } catch (IOException e) {
+            problems.accept("cannot delete " + folder + ": " + e.getMessage());
+        }
+    }
+}
