@@ -72,7 +72,13 @@ final class AnvilProcess implements StoreProcess {
     static AnvilProcess start(String command, Path folder, List<Path> drives, Map<String, String> settings)
             throws IOException, InterruptedException {
         String paths = drives.stream().map(Path::toString).collect(Collectors.joining(","));
-        up(command, settings, "--data", folder.toString(), "--drives", paths.isEmpty() ? String.valueOf(DRIVES) : paths);
+        up(
+                command,
+                settings,
+                "--data",
+                folder.toString(),
+                "--drives",
+                paths.isEmpty() ? String.valueOf(DRIVES) : paths);
         return new AnvilProcess(folder, command, drives, false);
     }
 
@@ -212,7 +218,8 @@ final class AnvilProcess implements StoreProcess {
     public List<ProcessHandle> processes() {
         List<ProcessHandle> processes = new ArrayList<>();
         List<Path> pidFiles = Stream.concat(
-                        Stream.of("anvil.supervisor", "anvil.pid", "postgres/data/postmaster.pid").map(folder::resolve),
+                        Stream.of("anvil.supervisor", "anvil.pid", "postgres/data/postmaster.pid")
+                                .map(folder::resolve),
                         separateDrives.stream().map(drive -> drive.resolve("catalogue/data/postmaster.pid")))
                 .toList();
         for (Path file : pidFiles) {

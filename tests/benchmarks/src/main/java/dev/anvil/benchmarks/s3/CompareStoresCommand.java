@@ -185,7 +185,8 @@ public final class CompareStoresCommand implements Callable<Integer> {
         } finally {
             launcher.close(this::printProgress);
         }
-        printProgress("finished after " + Duration.ofNanos(System.nanoTime() - began).toSeconds() + " seconds");
+        printProgress(
+                "finished after " + Duration.ofNanos(System.nanoTime() - began).toSeconds() + " seconds");
         return complete ? 0 : 1;
     }
 
@@ -196,7 +197,8 @@ public final class CompareStoresCommand implements Callable<Integer> {
                 "--disks and the parts start and steady need new, single nodes: omit --data and --cluster");
         require(
                 disks.isEmpty()
-                        || (disks.size() == StoreProcess.DRIVES && disks.stream().allMatch(Files::isDirectory)),
+                        || (disks.size() == StoreProcess.DRIVES
+                                && disks.stream().allMatch(Files::isDirectory)),
                 "--disks takes six existing folders, not " + disks);
         require(plan().rounds() > 0, "--rounds must be at least 1");
         require(
@@ -257,7 +259,8 @@ public final class CompareStoresCommand implements Callable<Integer> {
             }
             if (includes(Part.load)) {
                 compareLoad(stores);
-                if (stores.values().stream().anyMatch(store -> !store.processes().isEmpty())) {
+                if (stores.values().stream()
+                        .anyMatch(store -> !store.processes().isEmpty())) {
                     printProgress("leaving the stores idle for " + idleTime.toSeconds() + " seconds");
                     ResourceUsage.measureIdle(stores, idleTime, costs);
                 }
@@ -342,7 +345,10 @@ public final class CompareStoresCommand implements Callable<Integer> {
         for (Map.Entry<String, StoreProcess> store : stores.entrySet()) {
             printProgress("killing a node of " + store.getKey());
             NodeLoss loss = NodeLoss.measure(store.getValue(), NODE_LOSS_TIME);
-            losses.add("longest pause, seconds", store.getKey(), loss.longestPause().toMillis() / 1e3);
+            losses.add(
+                    "longest pause, seconds",
+                    store.getKey(),
+                    loss.longestPause().toMillis() / 1e3);
             losses.add("failed requests of one client", store.getKey(), loss.failedRequests());
         }
         LoadComparison load =

@@ -32,8 +32,8 @@ final class LatencyTable {
             return "";
         }
         List<List<String>> rows = new ArrayList<>();
-        samples.forEach((row, byStore) -> rows.add(
-                Stream.concat(Stream.of(row), stores.stream().map(store -> cell(byStore.get(store))))
+        samples.forEach((row, byStore) ->
+                rows.add(Stream.concat(Stream.of(row), stores.stream().map(store -> cell(byStore.get(store))))
                         .toList()));
         return ResultTable.markdown("Milliseconds: p50 / p99 / p99.9", stores, rows)
                 + "A value with `~` is an estimate, because fewer than " + RELIABLE_TAIL + " requests were slower."

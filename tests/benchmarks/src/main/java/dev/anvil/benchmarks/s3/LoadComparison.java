@@ -84,7 +84,8 @@ final class LoadComparison {
             progress.accept("warming up: " + name + ", pass " + pass);
             boolean first = fresh && pass == 1;
             if (first) {
-                String row = FIRST_PUTS.describe(Workload.put) + ", first " + plan.duration().toSeconds() + " s";
+                String row = FIRST_PUTS.describe(Workload.put) + ", first "
+                        + plan.duration().toSeconds() + " s";
                 run(store, FIRST_PUTS).forEach(result -> firstMinute.add(row, name, result.perSecond()));
             }
             List<WorkloadResult> measured = run(store, smallObjects);
@@ -179,7 +180,6 @@ final class LoadComparison {
 
     /** Draws the rates with several clients, without those of multipart objects. */
     void addTo(ComparisonChart chart) {
-        chart.add(
-                rates.title() + " (more is better)", rates, row -> row.endsWith("clients") && !row.contains("parts"));
+        chart.add(rates.title() + " (more is better)", rates, row -> row.endsWith("clients") && !row.contains("parts"));
     }
 }

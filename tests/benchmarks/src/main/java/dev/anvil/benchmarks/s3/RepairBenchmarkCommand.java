@@ -247,10 +247,7 @@ public final class RepairBenchmarkCommand implements Callable<Integer> {
         results.forEach((row, byStore) -> {
             double anvil = byStore.getOrDefault("anvil", Double.NaN);
             out.printf(Locale.ROOT, "%-42s %16.1f", row, anvil);
-            names.stream()
-                    .skip(1)
-                    .forEach(name ->
-                            out.print(cell(anvil, byStore.getOrDefault(name, Double.NaN))));
+            names.stream().skip(1).forEach(name -> out.print(cell(anvil, byStore.getOrDefault(name, Double.NaN))));
             out.println();
         });
         if (names.size() > 1) {

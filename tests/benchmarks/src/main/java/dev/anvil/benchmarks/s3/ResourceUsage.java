@@ -51,9 +51,7 @@ final class ResourceUsage {
     }
 
     static double memory(StoreProcess store) {
-        return store.processes().stream()
-                .mapToDouble(ResourceUsage::mebibytes)
-                .sum();
+        return store.processes().stream().mapToDouble(ResourceUsage::mebibytes).sum();
     }
 
     /** Returns the memory of the process, with its part of the memory that it shares with others. */

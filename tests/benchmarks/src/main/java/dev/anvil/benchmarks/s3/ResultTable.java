@@ -97,16 +97,20 @@ final class ResultTable {
         }
         List<List<String>> lines = new ArrayList<>();
         lines.add(Stream.concat(Stream.of(title), headings.stream()).toList());
-        lines.add(Stream.concat(Stream.of("---"), headings.stream().map(_ -> "---:")).toList());
+        lines.add(Stream.concat(Stream.of("---"), headings.stream().map(_ -> "---:"))
+                .toList());
         lines.addAll(rows);
         int[] widths = new int[headings.size() + 1];
-        lines.forEach(line -> Arrays.setAll(widths, column -> Math.max(widths[column], line.get(column).length())));
+        lines.forEach(line -> Arrays.setAll(
+                widths, column -> Math.max(widths[column], line.get(column).length())));
         StringBuilder text = new StringBuilder();
         for (List<String> line : lines) {
             for (int column = 0; column < widths.length; column++) {
                 String cell = line.get(column);
                 String padding = " ".repeat(widths[column] - cell.length());
-                text.append("| ").append(column == 0 ? cell + padding : padding + cell).append(' ');
+                text.append("| ")
+                        .append(column == 0 ? cell + padding : padding + cell)
+                        .append(' ');
             }
             text.append("|\n");
         }

@@ -76,8 +76,8 @@ final class RivalStoreProcess implements StoreProcess {
         boolean ready = false;
         try {
             for (int node = 0; node < StoreCluster.NODES; node++) {
-                nodes.add(
-                        launch("rival-node.sh", program, path, folder.resolve("node" + node), firstPort + node, List.of()));
+                nodes.add(launch(
+                        "rival-node.sh", program, path, folder.resolve("node" + node), firstPort + node, List.of()));
             }
             for (RivalStoreProcess node : nodes) {
                 node.awaitBucket(program);

@@ -20,10 +20,7 @@ record StartTimer(StoreLauncher launcher, ResultTable results) {
         long began = System.nanoTime();
         StoreProcess store = launcher.start(name);
         results.add(NEW_FOLDER, name, secondsUntil(store, S3Session::createBucket, began));
-        results.add(
-                "seconds until the first PUT, new folder",
-                name,
-                secondsUntil(store, StartTimer::put, began));
+        results.add("seconds until the first PUT, new folder", name, secondsUntil(store, StartTimer::put, began));
         return store;
     }
 

@@ -45,7 +45,10 @@ final class SteadyState {
             AnvilProcess anvil = launcher.startAnvil(Map.of("ANVIL_HISTORY_RETENTION", interval.toSeconds() + "s"));
             launcher.awaitRedundancy(anvil);
             return measure(
-                    name, anvil.target(), launcher.foldersOf(name), () -> anvil.metric("anvil_storage_drive_live_bytes"));
+                    name,
+                    anvil.target(),
+                    launcher.foldersOf(name),
+                    () -> anvil.metric("anvil_storage_drive_live_bytes"));
         } finally {
             launcher.remove(name);
         }

@@ -91,7 +91,7 @@ class CompareStoresCommandTest {
                                                 .map(Path::toString)
                                                 .toList()),
                         "--workload=head",
-"--chart=" + folder.resolve("chart.svg"),
+                        "--chart=" + folder.resolve("chart.svg"),
                         "--rounds=1",
                         "--warm-up=1",
                         "--duration=1s");
@@ -145,7 +145,8 @@ class CompareStoresCommandTest {
     }
 
     private ResultTable steadyState() throws Exception {
-        S3BenchmarkCommand.Target target = AnvilProcess.running(instance("ours")).target();
+        S3BenchmarkCommand.Target target =
+                AnvilProcess.running(instance("ours")).target();
         return new SteadyState(List.of("ours"), Duration.ofSeconds(1), err::write)
                 .measure("ours", target, List.of(folder), () -> 3.0 * SteadyLoad.OBJECT_BYTES * keys.size());
     }
