@@ -35,9 +35,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.postgresql.PGConnection;
 
 /**
- * Measures what a put and a get cost in a cluster of three nodes with four drives each, and prints the tables of "A
- * request in a cluster" in docs/performance.md. Messages and bytes are the kernel's counters of the TCP connections,
- * which {@code ss} prints. The cost of the idle cluster is subtracted.
+ * Measures what a put and a get cost in a cluster of three nodes with four drives each, for ADR 61. Messages and
+ * bytes are the kernel's counters of the TCP connections, which {@code ss} prints. The cost of the idle cluster is
+ * subtracted.
  */
 @Timeout(1800)
 @RunsIn(Level.BY_HAND)

@@ -33,8 +33,8 @@ import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /**
- * Measures an instance with buckets of several sizes, and with several numbers of clients. Prints the table of "More
- * objects and more clients" in docs/performance.md, and writes its chart.
+ * Measures an instance with buckets of several sizes, and with several numbers of clients. Prints a table, and writes
+ * the chart of "Large buckets" in docs/performance.md.
  *
  * <p>The buckets exist side by side and are measured in turn, so that the compiler of the JVM and other load favour
  * none of them. Each one is in another partition of the catalogue, and therefore has a table and an index of its own.

@@ -270,7 +270,11 @@ public final class CompareStoresCommand implements Callable<Integer> {
             }
             for (Map.Entry<String, StoreProcess> store : stores.entrySet()) {
                 if (includes(Part.start)) {
-                    repeatStarts(timer, store.getKey(), store.getValue());
+                    try {
+                        repeatStarts(timer, store.getKey(), store.getValue());
+                    } catch (IOException e) {
+                        reportFailure(store.getKey(), e);
+                    }
                 }
                 launcher.remove(store.getKey());
             }
@@ -365,8 +369,7 @@ public final class CompareStoresCommand implements Callable<Integer> {
             try {
                 print(steady.measure(launcher, name).markdown());
             } catch (IOException e) {
-                printProgress(name + " cannot be measured: " + e.getMessage());
-                complete = false;
+                reportFailure(name, e);
             }
         }
         print(steady.markdown());
@@ -378,6 +381,12 @@ public final class CompareStoresCommand implements Callable<Integer> {
         } catch (IllegalArgumentException e) {
             throw new ParameterException(commandLine(), String.valueOf(e.getMessage()), e);
         }
+    }
+
+    /** The comparison continues with the other stores, and ends with the exit code 1. */
+    private void reportFailure(String store, IOException failure) {
+        printProgress(store + " cannot be measured: " + failure.getMessage());
+        complete = false;
     }
 
     private void print(String markdown) {
