@@ -1,6 +1,7 @@
 package dev.anvil.gateway.protocol.feed;
 
 import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.anvil.catalogue.feed.FeedCatalogue;
 import dev.anvil.catalogue.feed.FeedCursor;
 import dev.anvil.catalogue.feed.FeedEvent;
@@ -59,6 +60,13 @@ final class SharedPolls implements ApplicationListener<ContextClosedEvent> {
     private final WatcherLimits limits;
     private final Cache<Start, FeedPage> pages;
     private final Map<BucketId, Poll> polls = new ConcurrentHashMap<>();
+
+    /** Empty pages, for the cursors at which a read has just caught up with its feed. */
+    private final Cache<Start, FeedPage> caughtUp = Caffeine.newBuilder()
+            .maximumSize(1_000)
+            .expireAfterWrite(PAGE_LIFETIME)
+            .build();
+
     private volatile boolean stopping;
 
     SharedPolls(FeedCatalogue catalogue, WatcherLimits limits, MemoryBudget memory) {
@@ -83,7 +91,7 @@ final class SharedPolls implements ApplicationListener<ContextClosedEvent> {
         }
         FeedPage page = pages.getIfPresent(new Start(bucket, cursor));
         if (page == null) {
-            return catalogue.read(bucket, cursor, prefix, limit, Duration.ZERO);
+            return readFromCatalogue(bucket, cursor, prefix, limit);
         }
         List<FeedEvent> events = new ArrayList<>();
         while (true) {
@@ -101,6 +109,26 @@ final class SharedPolls implements ApplicationListener<ContextClosedEvent> {
             }
             page = next;
         }
+    }
+
+    /**
+     * A busy bucket always has new events, so its readers would never wait, and each would query the catalogue without
+     * a pause. A reader that has caught up therefore gets an empty page once, which makes it join the poll.
+     */
+    private FeedPage readFromCatalogue(BucketId bucket, FeedCursor cursor, String prefix, int limit) {
+        FeedPage empty = caughtUp.asMap().remove(new Start(bucket, cursor));
+        if (empty != null) {
+            return empty;
+        }
+        FeedPage page = catalogue.read(bucket, cursor, prefix, limit, Duration.ZERO);
+        if (!page.more() && !page.events().isEmpty()) {
+            caughtUp.put(new Start(bucket, page.cursor()), emptyPageAfter(page));
+        }
+        return page;
+    }
+
+    private static FeedPage emptyPageAfter(FeedPage page) {
+        return new FeedPage(List.of(), page.cursor(), false, page.completeSince());
     }
 
     /**
@@ -233,7 +261,7 @@ final class SharedPolls implements ApplicationListener<ContextClosedEvent> {
             if (!keys.isEmpty()) {
                 pages.put(new Start(bucket, end.cursor()), page);
             }
-            end = new FeedPage(List.of(), page.cursor(), false, page.completeSince());
+            end = emptyPageAfter(page);
             for (Iterator<Waiter> all = waiters.iterator(); all.hasNext(); ) {
                 Waiter waiter = all.next();
                 if (waiter.isBefore(page)) {

@@ -81,6 +81,19 @@ class SharedPollsTest {
     }
 
     @Test
+    void readerThatHasCaughtUpWithABusyBucketJoinsThePoll() throws Exception {
+        answer(() -> page(0, "a"));
+        answer(() -> page(1, "b"));
+
+        assertThat(polls.read(BUCKET, cursor(0), "", 10)).isEqualTo(page(0, "a"));
+        assertThat(polls.read(BUCKET, cursor(1), "", 10)).isEqualTo(page(1));
+
+        assertThat(watch(1, "").get().cursor()).isEqualTo(cursor(1));
+        assertThat(polls.read(BUCKET, cursor(1), "", 10)).isEqualTo(page(1, "b"));
+        assertThat(catalogue.reads).hasValue(2);
+    }
+
+    @Test
     void watchersLearnOfAnOutage() {
         Future<FeedPage> watcher = watch(0, "");
         answer(() -> {
