@@ -6,6 +6,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import dev.anvil.admin.v1.ClusterView;
 import dev.anvil.admin.v1.CountTasksResponse;
+import dev.anvil.admin.v1.EventTargetStatus;
 import dev.anvil.admin.v1.TaskState;
 import dev.anvil.admin.v1.TaskType;
 import dev.anvil.gateway.backend.catalogue.CatalogueAvailability;
@@ -40,6 +41,7 @@ public final class FindingCollector {
     private static final Duration RECENT = Duration.ofMinutes(5);
     private static final double MAX_FAILURE_RATIO = 0.01;
     private static final int MIN_FAILURES = 10;
+    private static final Duration MAX_NOTIFICATION_LAG = Duration.ofMinutes(15);
 
     /** A smaller store may be a trial, which should not begin with a warning. */
     private static final long BYTES_WORTH_A_BACKUP = 10L << 30;
@@ -52,6 +54,7 @@ public final class FindingCollector {
     private final InstantSource clock;
     private final Supplier<SpaceGrowth> growth;
     private final Supplier<CountTasksResponse> taskCounts;
+    private final Supplier<List<EventTargetStatus>> eventTargets;
     private volatile List<Mute> mutes = List.of();
     private volatile boolean hasShared;
 
@@ -70,6 +73,7 @@ public final class FindingCollector {
         this.clock = clock;
         this.growth = keptFor(RECENT, clock, () -> SpaceGrowth.of(facts.traffic(Instant.EPOCH)));
         this.taskCounts = keptFor(Duration.ofMinutes(1), clock, facts::tasks);
+        this.eventTargets = keptFor(Duration.ofMinutes(1), clock, facts::eventTargets);
     }
 
     /** Returns the findings of the region, the most urgent first. */
@@ -134,6 +138,7 @@ public final class FindingCollector {
         attempt(findings, () -> addFailedRequests(findings));
         attempt(findings, () -> addHaltedDeletion(findings));
         attempt(findings, () -> addTasks(findings));
+        attempt(findings, () -> addDelayedNotifications(findings));
         attempt(findings, () -> facts.massDeletions().forEach(deletion -> findings.add(of(deletion))));
         attempt(findings, () -> findings.addAll(facts.sharedFindings()));
         mutes = storedMutes.get();
@@ -150,7 +155,7 @@ public final class FindingCollector {
         SpaceFindings.ofDrives(space, growth).ifPresent(findings::add);
     }
 
-    /** For the answers that cost the catalogue most: the samples of a whole hour, and the count of all tasks. */
+    /** For the answers that cost the catalogue most, such as the samples of a whole hour. */
     private static <T> Supplier<T> keptFor(Duration time, InstantSource clock, Supplier<T> source) {
         LoadingCache<Boolean, T> cache = Caffeine.newBuilder()
                 .expireAfterWrite(time)
@@ -217,6 +222,21 @@ public final class FindingCollector {
         }
         if (TaskMessages.count(tasks, TaskType.TASK_TYPE_DRAIN, TaskState.TASK_STATE_PENDING) > 0) {
             findings.addAll(NodeFindings.ofDrains(NodeInfo.active(facts.cluster()), facts.drainDelays()));
+        }
+    }
+
+    private void addDelayedNotifications(List<Finding> findings) {
+        for (EventTargetStatus target : eventTargets.get()) {
+            if (target.getLagSeconds() > MAX_NOTIFICATION_LAG.toSeconds()) {
+                findings.add(new Finding(
+                        Kind.NOTIFICATIONS_DELAYED,
+                        target.getTarget(),
+                        Severity.WARN,
+                        "Notifications for " + target.getTarget() + " are more than " + MAX_NOTIFICATION_LAG.toMinutes()
+                                + " minutes behind",
+                        "The target misses the events that expire before they are sent."
+                                + " `anvil admin events status` shows the reason for the delay."));
+            }
         }
     }
 

@@ -2,6 +2,7 @@ package dev.anvil.gateway.background.finding;
 
 import dev.anvil.admin.v1.ClusterView;
 import dev.anvil.admin.v1.CountTasksResponse;
+import dev.anvil.admin.v1.EventTargetStatus;
 import dev.anvil.model.finding.Finding;
 import dev.anvil.status.DrainDelays;
 import dev.anvil.status.TrafficStatistics;
@@ -24,6 +25,8 @@ public interface StoreFacts {
     List<TrafficStatistics> traffic(Instant after);
 
     List<MassDeletion> massDeletions();
+
+    List<EventTargetStatus> eventTargets();
 
     /** Returns what the other gateways have shared in the last two minutes. */
     List<Finding> sharedFindings();

@@ -7,9 +7,11 @@ import com.google.protobuf.ByteString;
 import dev.anvil.admin.v1.ClusterView;
 import dev.anvil.admin.v1.CountTasksRequest;
 import dev.anvil.admin.v1.CountTasksResponse;
+import dev.anvil.admin.v1.EventTargetStatus;
 import dev.anvil.admin.v1.GetSweepStateRequest;
 import dev.anvil.admin.v1.GetTrafficRequest;
 import dev.anvil.admin.v1.GetViewRequest;
+import dev.anvil.admin.v1.ListEventTargetsRequest;
 import dev.anvil.gateway.backend.cluster.GatewayAnnouncementSource;
 import dev.anvil.gateway.background.alert.FindingJsonCodec;
 import dev.anvil.gateway.background.finding.StoreFacts;
@@ -18,6 +20,7 @@ import dev.anvil.metadata.v1.BlobCatalogueGrpc;
 import dev.anvil.metadata.v1.ListMassDeletionsRequest;
 import dev.anvil.metadata.v1.ListSharedFindingsRequest;
 import dev.anvil.metadata.v1.ShareFindingsRequest;
+import dev.anvil.metadata.v1.SubscriptionCatalogueGrpc;
 import dev.anvil.metadata.v1.TaskQueueGrpc;
 import dev.anvil.model.finding.Finding;
 import dev.anvil.runtime.message.UuidBytes;
@@ -87,6 +90,15 @@ final class GrpcStoreFacts implements StoreFacts {
                         each.getUndoUntil(),
                         each.getObjects(),
                         each.getAuthor()))
+                .toList();
+    }
+
+    @Override
+    public List<EventTargetStatus> eventTargets() {
+        ListEventTargetsRequest request = ListEventTargetsRequest.getDefaultInstance();
+        var subscriptions = SubscriptionCatalogueGrpc.newBlockingStub(metadata);
+        return callIfImplemented(() -> subscriptions.listEventTargets(request)).stream()
+                .flatMap(response -> response.getTargetsList().stream())
                 .toList();
     }
 

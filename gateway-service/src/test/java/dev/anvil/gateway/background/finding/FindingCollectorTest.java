@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anvil.admin.v1.ClusterView;
 import dev.anvil.admin.v1.CountTasksResponse;
 import dev.anvil.admin.v1.Drive;
+import dev.anvil.admin.v1.EventTargetStatus;
 import dev.anvil.admin.v1.Node;
 import dev.anvil.admin.v1.NodeState;
 import dev.anvil.admin.v1.Role;
@@ -48,6 +49,7 @@ class FindingCollectorTest implements StoreFacts, CatalogueAvailability {
     private final List<TaskCount> tasks = new ArrayList<>();
     private final List<StoreFacts.MassDeletion> deletions = new ArrayList<>();
     private final List<TrafficStatistics> samples = new ArrayList<>();
+    private final List<EventTargetStatus> targets = new ArrayList<>();
     private final List<Finding> own = new ArrayList<>();
     private final List<Mute> mutes = new ArrayList<>();
     private List<Finding> shared = List.of();
@@ -160,6 +162,20 @@ class FindingCollectorTest implements StoreFacts, CatalogueAvailability {
         assertThat(collector.collect())
                 .extracting(Finding::title)
                 .containsExactly("The drives will be full within 3 hours");
+    }
+
+    @Test
+    void aTargetThatIsFarBehindIsAFinding() {
+        targets.add(EventTargetStatus.newBuilder()
+                .setTarget("kafka/busy")
+                .setLagSeconds(60)
+                .build());
+        targets.add(EventTargetStatus.newBuilder()
+                .setTarget("webhook/down")
+                .setLagSeconds(3_600)
+                .build());
+
+        assertThat(collector.collect()).extracting(Finding::id).containsExactly("notifications-delayed webhook/down");
     }
 
     @Test
@@ -305,6 +321,11 @@ class FindingCollectorTest implements StoreFacts, CatalogueAvailability {
     @Override
     public List<StoreFacts.MassDeletion> massDeletions() {
         return deletions;
+    }
+
+    @Override
+    public List<EventTargetStatus> eventTargets() {
+        return targets;
     }
 
     @Override

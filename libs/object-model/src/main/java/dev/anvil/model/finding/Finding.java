@@ -42,6 +42,7 @@ public record Finding(Kind kind, String subject, Severity severity, String title
         DELETION_HALTED,
         TASKS_FAILED,
         DRAIN_STUCK,
+        NOTIFICATIONS_DELAYED,
         MEMBERSHIP,
         ALERTS_FAIL,
         /** A test, or a kind that only another release knows. */
