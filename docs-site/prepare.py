@@ -56,7 +56,7 @@ def convert_dialect(text):
             converted = "    " * len(margins) + line.lstrip()
             margins.append(item.end())
             loose = False
-        elif line.lstrip().startswith("```"):
+        elif re.fullmatch(r" *```[^`]*", line):
             fenced = not fenced
         elif not fenced and line.lstrip().startswith("|"):
             converted = re.sub(r"`[^`]+`", lambda code: code[0].replace(r"\|", "|"), converted)

@@ -87,7 +87,8 @@ class CommandReferenceTest {
         return command.qualifiedName()
                 + " [OPTIONS]"
                 + arguments(command)
-                        .filter(argument -> argument.isPositional() || (argument.required() && argument.group() == null))
+                        .filter(argument ->
+                                argument.isPositional() || (argument.required() && argument.group() == null))
                         .map(argument -> argument.required() ? " " + label(argument) : " [" + label(argument) + "]")
                         .collect(Collectors.joining());
     }
@@ -115,7 +116,8 @@ class CommandReferenceTest {
 
     private static Stream<String> rows(CommandSpec command) {
         return arguments(command)
-                .map(argument -> Stream.of("`" + label(argument) + "`", escape(String.join(" ", argument.description())))
+                .map(argument -> Stream.of(
+                                "`" + label(argument) + "`", escape(String.join(" ", argument.description())))
                         .map(cell -> cell.replace("|", "\\|"))
                         .collect(Collectors.joining(" | ", "| ", " |\n")));
     }
