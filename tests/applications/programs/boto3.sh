@@ -31,3 +31,13 @@ python -B check.py
 use_https client.py
 sed -i s/us-east-1/auto/ client.py
 AWS_CA_BUNDLE=$CA_FILE python -B check.py
+
+examples=$PROGRAMS/../../../examples
+printed=$(for example in "$examples"/*.py; do python "$example"; done)
+expect_equal "in the branch: 50
+in the original: 100
+visits: 12
+PUT draft.txt
+PUT report.txt
+DELETE draft.txt
+index: {'report.txt': 10}" "$printed"

@@ -1,4 +1,4 @@
-# install.sh as in the README: loads the newest release from a server and installs it for one user, without root.
+# install.sh as in the release notes: loads the newest release from a server and installs it for one user, without root.
 useradd --create-home stranger
 mkdir -p /tmp/releases/latest/download /tmp/java
 mount --bind /release /tmp/releases/latest/download

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.anvil.testkit.Checkout;
+import dev.anvil.testkit.Document;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Tool;
@@ -23,32 +24,55 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
-/**
- * The three commands at the beginning of docs/operations/scaling.md, on two machines with firewalls. Requires root for
- * the network namespaces.
- */
+/** Follows the last part of the tutorial on machines with firewalls. Requires root for the network namespaces. */
 @RunsIn(Level.NODES)
 class JoinIT {
+    private static final Document TUTORIAL = Document.read("docs/tutorial/three-machines.md");
     private static final Pattern COMMAND = Pattern.compile("anvil join (anvil-[\\w-]+)");
     private static final Pattern SIGN_IN_LINK = Pattern.compile("(http://[^/]+)/sign-in/link\\?(\\S+)");
     private static final String JAVA_OPTS = "-Xmx192m -Xms32m -XX:MaxDirectMemorySize=96m -XX:TieredStopAtLevel=1";
 
+    private final List<Path> disks = new ArrayList<>();
+
     @TempDir
     private Path folder;
 
+    @AfterEach
+    void unmountDisks() {
+        disks.forEach(LoopDisk::unmountMemory);
+    }
+
     private Tool.Outcome anvil(Namespaces machines, int machine, String... arguments) {
-        List<String> command = new ArrayList<>(machines.prefix(machine));
-        command.add(Checkout.anvil());
+        List<String> command = new ArrayList<>(List.of(Checkout.anvil()));
         command.addAll(List.of(arguments));
         command.addAll(List.of("--data", data(machine)));
+        return run(machines, machine, command);
+    }
+
+    /** Runs the block of the tutorial that begins with this text, and returns its output. */
+    private String follow(Namespaces machines, int machine, String beginning) {
+        return run(machines, machine, List.of("bash", "-euo", "pipefail", "-c", TUTORIAL.script(beginning)))
+                .succeeded()
+                .output();
+    }
+
+    private Tool.Outcome run(Namespaces machines, int machine, List<String> program) {
+        List<String> command = new ArrayList<>(machines.prefix(machine));
+        command.addAll(program);
         return new Tool(
                         Checkout.root(),
                         Map.of(
+                                "ANVIL_DATA",
+                                data(machine),
+                                "XDG_CONFIG_HOME",
+                                folder.toString(),
                                 "ANVIL_JAVA_OPTS",
                                 JAVA_OPTS,
                                 "ANVIL_NODE_NAME",
@@ -59,41 +83,52 @@ class JoinIT {
     }
 
     private String data(int machine) {
-        return folder.resolve("machine-" + machine).toString();
+        return disk(machine).resolve("data").toString();
+    }
+
+    private Path disk(int machine) {
+        return folder.resolve("machine-" + machine);
+    }
+
+    private String invite(Namespaces machines) {
+        Matcher invitation = COMMAND.matcher(follow(machines, 0, "./anvil admin nodes invite"));
+        assertThat(invitation.find()).isTrue();
+        return invitation.group(1);
     }
 
     @Test
-    void machineJoinsAnInstanceThatWasStartedForOneMachine() throws IOException {
+    @Timeout(1_800)
+    void instanceForOneMachineGrowsToThreeAndOutlivesTheFirst() throws IOException {
         Namespaces.obstacle().ifPresent(reason -> Assumptions.abort(reason));
         Assumptions.assumeTrue(Tool.isInstalled("iptables"), "iptables is not installed");
         Path object = Files.write(folder.resolve("object"), RandomBytes.of(1, 3 << 20));
         Path copy = folder.resolve("copy");
-        try (Namespaces machines = Namespaces.of(2)) {
-            machines.protect(0, Namespaces.PORTS);
+        try (Namespaces machines = Namespaces.of(3)) {
+            for (int machine = 0; machine < 3; machine++) {
+                // Anvil would notice that the machines share a disk, and report less redundancy.
+                LoopDisk.mountMemory(disk(machine));
+                disks.add(disk(machine));
+                machines.protect(machine, Namespaces.PORTS);
+            }
             machines.protect(1, Namespaces.PORTS.subList(0, 1));
             try {
-                anvil(machines, 0, "up", "--detach").succeeded();
-                anvil(machines, 0, "bucket", "create", "shared").succeeded();
+                follow(machines, 0, "./anvil up");
+                follow(machines, 0, "./anvil mb");
                 anvil(machines, 0, "object", "put", object.toString(), "shared/object")
                         .succeeded();
-                Matcher invitation = COMMAND.matcher(anvil(machines, 0, "admin", "nodes", "invite")
-                        .succeeded()
-                        .output());
-                assertThat(invitation.find()).isTrue();
+                String invitation = invite(machines);
 
-                Tool.Outcome refused = anvil(machines, 1, "join", invitation.group(1));
+                Tool.Outcome refused = anvil(machines, 1, "join", invitation);
                 assertThat(refused.status()).as(refused.output()).isEqualTo(1);
                 assertThat(refused.output()).contains("50051/tcp, 7443/udp", "firewall");
                 assertThat(Path.of(data(1))).doesNotExist();
 
                 machines.protect(1, Namespaces.PORTS);
-                assertThat(anvil(machines, 1, "join", invitation.group(1))
-                                .succeeded()
-                                .output())
+                assertThat(anvil(machines, 1, "join", invitation).succeeded().output())
                         .contains("Only first has the catalogue", "add a third", " ls --data ")
                         .doesNotContain("mb first");
-                assertThat(anvil(machines, 1, "join", invitation.group(1)).output())
-                        .contains("already contains a node");
+                assertThat(anvil(machines, 1, "join", invitation).output()).contains("already contains a node");
+                assertThat(follow(machines, 1, "./anvil cp s3://shared/a.txt")).contains("written on A");
                 anvil(machines, 1, "object", "get", "shared/object", copy.toString())
                         .succeeded();
                 assertThat(copy).hasSameBinaryContentAs(object);
@@ -117,14 +152,34 @@ class JoinIT {
                                 "refusing requests: the only node with the catalogue does not answer",
                                 "The redundancy is unknown");
                 assertThat(alone.status()).isEqualTo(1);
+
+                follow(machines, 0, "./anvil up");
+                addTheThirdAndStopTheFirst(machines);
             } finally {
-                anvil(machines, 1, "down");
-                anvil(machines, 0, "down");
+                IntStream.of(2, 1, 0).forEach(machine -> anvil(machines, machine, "down"));
             }
         }
     }
 
-    /** "Moving the databases" in the same document, with one node that has joined before and one afterwards. */
+    private void addTheThirdAndStopTheFirst(Namespaces machines) {
+        anvil(machines, 2, "join", invite(machines)).succeeded();
+        String redundancy = TUTORIAL.section("## Add the third machine")
+                .code("text")
+                .getFirst()
+                .strip();
+        await().atMost(Duration.ofMinutes(10))
+                .pollInterval(Duration.ofSeconds(15))
+                .untilAsserted(() -> assertThat(follow(machines, 1, "./anvil status"))
+                        .contains(redundancy)
+                        .containsSubsequence(": synchronous", ": synchronous"));
+
+        follow(machines, 0, "./anvil down");
+        assertThat(follow(machines, 1, "echo 'written on B'")).contains("written on A");
+        follow(machines, 0, "./anvil up");
+        assertThat(follow(machines, 0, "./anvil cp s3://shared/b.txt")).contains("written on B");
+    }
+
+    /** "Moving the databases" in docs/operations/scaling.md, with one node that joins before and one afterwards. */
     @Test
     void clusterWorksWithoutItsFirstMachineAfterTheDatabasesHaveMoved() throws IOException, InterruptedException {
         Namespaces.obstacle().ifPresent(reason -> Assumptions.abort(reason));

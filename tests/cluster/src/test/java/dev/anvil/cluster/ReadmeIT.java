@@ -13,39 +13,78 @@ import dev.anvil.testkit.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands of the README exactly as they are written. */
+/** Runs the commands of the README and of the tutorial. {@link JoinIT} runs the part that needs three machines. */
 @ExtendWith(SharedInstance.class)
 @RunsIn(Level.CI)
 class ReadmeIT {
+    /** The shared instance was started by this command, but with free ports. */
+    private static final String START = "./anvil up\n";
 
-    private static final String FIRST_BUCKET = "## First bucket";
+    private final Instance instance;
 
     @TempDir
-    Path folder;
+    private Path folder;
+
+    ReadmeIT(Instance instance) {
+        this.instance = instance;
+    }
+
+    @BeforeEach
+    void imitateAClone() throws IOException {
+        Files.createSymbolicLink(folder.resolve("anvil"), Path.of(Checkout.anvil()));
+        Files.createSymbolicLink(folder.resolve("anvil-data"), instance.data());
+    }
 
     @Test
-    void commandsForTheFirstBucketWork(Instance suite) throws IOException {
+    void readmeBringsADeletedFileBack() {
+        assertThat(follow("README.md")).contains("Hello\n");
+    }
+
+    @Test
+    void tutorialCreatesTheFirstBucket() {
         assumeTrue(Tool.isInstalled("aws"), "the AWS CLI is not installed (apt-get install awscli)");
-        Files.createSymbolicLink(folder.resolve("anvil"), Path.of(Checkout.anvil()));
-        List<String> commands = Document.read("README.md").section(FIRST_BUCKET).code("bash");
-        assertThat(commands).hasSizeGreaterThanOrEqualTo(2);
-        Files.createSymbolicLink(folder.resolve("anvil-data"), suite.data());
-        assertThat(suite.value("ANVIL_S3_ENDPOINT")).startsWith("http://");
+        assertThat(follow("docs/tutorial/first-bucket.md")).contains("4+2");
+    }
+
+    @Test
+    void tutorialUndoesThreeMistakes() {
+        assertThat(follow("docs/tutorial/undo.md")).contains("bread.txt", "soup.txt");
+    }
+
+    /**
+     * Runs all commands of a page, and returns the output of the last block. A block of text is an excerpt from the
+     * output of the commands before it, in which three dots mark an omission.
+     */
+    private String follow(String page) {
         Tool shell = new Tool(folder, Map.of("HOME", folder.toString(), "AWS_EC2_METADATA_DISABLED", "true"));
-        StringBuilder output = new StringBuilder();
-        for (String block : commands) {
-            output.append(shell.run("bash", "-euo", "pipefail", "-c", block)
-                    .succeeded()
-                    .output());
+        String output = "";
+        for (Document.Block block : Document.read(page).blocks()) {
+            if (block.language().equals("text")) {
+                assertThat(singleSpaced(output))
+                        .containsSubsequence(
+                                Stream.of(singleSpaced(block.code()).split("\\.{3}|\n"))
+                                        .filter(part -> !part.isBlank())
+                                        .toList());
+            } else if (!block.code().equals(START)) {
+                String script = block.code().replace("127.0.0.1:50051", instance.value("ANVIL_ENDPOINT"));
+                output = shell.run("bash", "-euo", "pipefail", "-c", script)
+                        .succeeded()
+                        .output();
+                System.out.println(script + output);
+            }
         }
-        assertThat(output)
-                .as("the bucket is created, the object is returned, and the status shows the scheme")
-                .contains("make_bucket: first", "hello", "4+2");
+        return output;
+    }
+
+    /** The width of a column depends on the other rows of its table. */
+    private static String singleSpaced(String text) {
+        return text.replaceAll(" +", " ");
     }
 }
