@@ -126,8 +126,8 @@
     <uplot.version>1.6.30</uplot.version>
     <xz.version>1.11</xz.version>
 
-    <!-- JVM options for the Vector API and native libraries, which every process of the project needs. -->
-    <anvil.jvm.arguments>--add-modules jdk.incubator.vector --enable-native-access=ALL-UNNAMED</anvil.jvm.arguments>
+    <!-- JVM options for native libraries, which every process of the project needs. -->
+    <anvil.jvm.arguments>--enable-native-access=ALL-UNNAMED</anvil.jvm.arguments>
     <!-- The default is the order of the file system, with which a failure may not repeat on another machine. -->
     <surefire.runOrder>alphabetical</surefire.runOrder>
     <failsafe.runOrder>alphabetical</failsafe.runOrder>
@@ -453,8 +453,7 @@
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
             <compilerArgs>
-              <arg>--add-modules=jdk.incubator.vector</arg>
-              <arg>-Xlint:all,-processing,-serial,-incubating,-options,-classfile,-this-escape,-exports,-requires-automatic,-requires-transitive-automatic</arg>
+              <arg>-Xlint:all,-processing,-serial,-options,-classfile,-this-escape,-exports,-requires-automatic,-requires-transitive-automatic</arg>
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
               <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
@@ -683,7 +682,6 @@
               <configuration>
                 <showWarnings>false</showWarnings>
                 <compilerArgs combine.self="override">
-                  <arg>--add-modules=jdk.incubator.vector</arg>
                   <arg>-Xlint:none</arg>
                 </compilerArgs>
                 <annotationProcessorPaths combine.self="override"/>

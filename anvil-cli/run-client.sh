@@ -22,6 +22,7 @@ stored_java_options() {
     for argument; do
         case "$previous $argument" in
             "--data "* | "server "[!-]*) data=$argument ;;
+            *" --ephemeral") return 0 ;;
             *" --data="*) data=${argument#--data=} ;;
         esac
         previous=$argument

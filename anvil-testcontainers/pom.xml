@@ -42,7 +42,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <!-- The module jdk.incubator.vector, which the other modules need, is not available for this release. -->
+          <!-- This module is compiled for an earlier release of Java, without static analysis. -->
           <compilerArgs combine.self="override">
             <arg>-Xlint:all,-processing,-options,-classfile</arg>
           </compilerArgs>

@@ -53,8 +53,7 @@ USER 10001:10001
 ARG MANAGEMENT_PORT=20052
 ENV HEALTH_URL=http://127.0.0.1:${MANAGEMENT_PORT}/actuator/health/readiness
 HEALTHCHECK --interval=15s --timeout=10s --start-period=3m CMD ["java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:+UseCompactObjectHeaders", "-cp", "/app/service.jar", "dev.anvil.runtime.health.ReadinessProbeCommand"]
-# The Vector API is only used if ISA-L does not work on this machine.
-ENTRYPOINT ["java", "@/app/jvm-options", "--add-modules=jdk.incubator.vector", "-jar", "/app/service.jar"]
+ENTRYPOINT ["java", "@/app/jvm-options", "-jar", "/app/service.jar"]
 
 # ---- All services ----------------------------------------------------------------------------------------------------
 

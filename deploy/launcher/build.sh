@@ -38,6 +38,7 @@ build() {
     local jar=$1 module=$2 stamp=${1%/*}/.anvil-built log=$root/target/anvil-build.log began=$SECONDS
     is_stale "$stamp" "$jar" "${@:3}" || return 0
     has_maven || get_maven
+    get_isal
     mkdir -p "$root/target"
     # Prevents two commands from building into the same folders.
     exec 9>"$root/target/anvil-build.lock"

@@ -8,12 +8,12 @@ if [[ $OSTYPE == linux* ]]; then server_options+=(-XX:+UseTransparentHugePages -
 
 # The jar is unpacked once, because nested jars slow every start down by a second and cannot be used with an AOT cache.
 start_server() {
-    choose_coder
-    # The JVM fails with the cache of a folder that was moved.
-    if [ -s "$cache.trained" ] && [ "$(<"$cache.trained")" != "$root" ]; then rm -f "$app"/*.aot*; fi
-    if is_packed "$server_jar" || wants_training_run; then unpack "$server_jar"; fi
-    if [ -e "$cache" ]; then server_options+=(-XX:AOTCache="$cache" -Xlog:aot=off); fi
-    exec "${server_java[@]}" "${server_options[@]}" ${ANVIL_JAVA_OPTS:-$(stored_java_options "$@")} -jar "$app/standalone.jar" "$@"
+    local aot
+    if is_packed "$server_jar"; then unpack "$server_jar"; fi
+    aot=$root/standalone/target/jvm-cache/aot-$(cut -d' ' -f1 "$app/.unpacked")-$(cache_key "$app/standalone.jar")
+    [ -e "$aot" ] || "$root/standalone/create-aot-cache" "$aot" "$jdk" "$app" "$benchmarks_jar" "$*" "${server_options[@]}" || true
+    if [ -O "$aot" ]; then server_options+=(-XX:AOTCache="$aot/services.aot" -Xlog:aot=off); fi
+    exec "$jdk/bin/java" "${server_options[@]}" ${ANVIL_JAVA_OPTS:-$(stored_java_options "$@")} -jar "$app/standalone.jar" "$@"
 }
 
 start_client() {
@@ -36,26 +36,13 @@ start_benchmarks() {
 start_tests() {
     # The tests call this script, which must not replace the jars that Maven has built for them.
     export ANVIL_BUILD=false
+    # No training run may outlive them. JvmSettings decides whether a start waits for one.
+    export ANVIL_TRAINING_RUN=false
     has_maven || get_maven
+    get_isal
     cd "$root"
     JAVA_HOME=$jdk exec "$jdk/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC \
         tests/kit/src/main/java/dev/anvil/testkit/run/TestCommand.java "$@"
-}
-
-# Chooses the AOT cache for this machine. Erasure coding needs the Vector API only without ISA-L, and with an incubator
-# module the JVM ignores the most useful part of the cache: prepared classes.
-choose_coder() {
-    local library
-    server_java=("$jdk/bin/java")
-    for library in "$root"/libs/erasure-coding/target/classes/META-INF/native/*/libisal.so.2; do
-        if [ -e "$library" ]; then
-            cache=$app/isa-l.aot
-            return
-        fi
-    done
-    cache=$app/vector.aot
-    server_options+=(--add-modules jdk.incubator.vector)
-    server_java=("$root/standalone/quiet-incubator" "$jdk/bin/java" "-Danvil.quiet-incubator=$root/standalone/quiet-incubator")
 }
 
 # Succeeds if the jar has to be unpacked. The folder may disappear during the check, when another start replaces it.
@@ -63,8 +50,7 @@ is_packed() {
     [ ! -e "$app/.unpacked" ] || [ -n "$(find "$1" -newercm "$app/.unpacked" 2>/dev/null || echo gone)" ]
 }
 
-# Several nodes may be started at the same time. One of them unpacks the jar and records the training run. The marker files
-# are written last.
+# Several nodes may be started at the same time. One of them unpacks the jar.
 unpack() {
     exec 9>"$root/standalone/target/anvil-unpack.lock"
     if command -v flock >/dev/null; then flock 9; fi
@@ -81,26 +67,7 @@ unpack() {
             mv "$app.new" "$app"
         fi
     fi
-    if wants_training_run; then
-        training_run
-        echo "$root" >"$cache.trained"
-    fi
     exec 9>&-
-}
-
-wants_training_run() {
-    [ ! -e "$cache.trained" ] && [ "${ANVIL_TRAINING_RUN:-true}" = true ]
-}
-
-# Creates the AOT cache. The server also works without it, so a failed training run is ignored. ANVIL_TRAINING_RUN=false
-# disables it.
-training_run() {
-    echo "anvil: recording a training run for the JVM, which makes later starts and first requests faster" >&2
-    mkdir -p "$root/target"
-    rm -rf "$root/standalone/target/training-run"
-    env -i HOME="$HOME" PATH="$jdk/bin:$PATH" "$root/standalone/training-run" "$cache" "$root/standalone/target/training-run" \
-        "$app/standalone.jar" "$benchmarks_jar" "${server_options[@]}" \
-        >"$root/target/anvil-training-run.log" 2>&1 </dev/null 9>&- || true
 }
 
 asks_for_help() {
@@ -124,6 +91,7 @@ Anvil is an S3-compatible object store. The first command builds it, which takes
 It downloads a JDK 25 and Maven into $tools if they are missing.
 
   up         Start all services on this machine, with the data in ./anvil-data.
+             With --ephemeral, start a store for tests, which keeps nothing.
   join       Join the cluster of another machine.
   config     Show, check and change the settings of this node.
   backup     Create, list and restore backups of the catalogue.

@@ -104,3 +104,25 @@ get_maven() {
     announce Maven
     with_lock fetch_maven
 }
+
+# Lets the build find ISA-L. Its bridge to Java needs gcc. Without either, Anvil computes parity in Java.
+get_isal() {
+    command -v gcc >/dev/null && [ ! -f "$(gcc -print-file-name=libisal.so.2)" ] || return 0
+    if command -v apt-get >/dev/null && with_lock fetch_isal; then
+        export LIBRARY_PATH=$tools/isa-l${LIBRARY_PATH:+:$LIBRARY_PATH}
+    fi
+}
+
+# Unpacks the package of the distribution. apt verifies it against the signed index, and needs no root for a download.
+fetch_isal() {
+    [ ! -e "$tools/isa-l" ] || return 0
+    local work
+    work=$(mktemp -d "$tools/.setup-XXXXXX") || return
+    if (cd "$work" && timeout 20 apt-get download libisal2 && dpkg-deb -x libisal2_*.deb . && mkdir isa-l &&
+        cp usr/lib/*/libisal.so.2 usr/share/doc/libisal2/copyright isa-l) >/dev/null 2>&1 </dev/null; then
+        mv "$work/isa-l" "$tools/"
+        echo "anvil: downloaded ISA-L, for fast erasure coding, into $tools/isa-l" >&2
+    fi
+    rm -rf "$work"
+    [ -e "$tools/isa-l" ]
+}

@@ -9,7 +9,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>erasure-coding</artifactId>
-  <description>Reed-Solomon over GF(2^8): ISA-L through JNI, and Java with the Vector API</description>
+  <description>Reed-Solomon over GF(2^8): ISA-L through JNI, and plain Java</description>
 
   <properties>
     <!-- These tests need the C2 compiler, without which the Java kernel is slow. -->

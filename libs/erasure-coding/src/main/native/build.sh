@@ -33,13 +33,15 @@ library=$target/libanvilerasure.so
   -Wl,-rpath,'$ORIGIN' -Wl,-z,relro -Wl,-z,now -l:libisal.so.2 -o "$library.new"
 strip "$library.new" 2>/dev/null || true
 mv "$library.new" "$library"
-isal=$(ldd "$library" | sed -n 's/.*libisal\.so\.2 => \([^ ]*\).*/\1/p')
-[ -n "$isal" ] || skip "libisal.so.2 not found"
+# The compiler also looks in LIBRARY_PATH, where the script anvil puts the library that it has downloaded.
+isal=$("${CC:-gcc}" -print-file-name=libisal.so.2)
+[ -f "$isal" ] || isal=$(ldd "$library" | sed -n 's/.*libisal\.so\.2 => \([^ ]*\).*/\1/p')
+[ -f "$isal" ] || skip "libisal.so.2 not found"
 case $isal in
 "$target"/*) ;;
 *) cp "$isal" "$target/libisal.so.2" ;;
 esac
-for licence in /usr/share/doc/libisal2/copyright /usr/share/doc/libisal-dev/copyright; do
+for licence in "${isal%/*}/copyright" /usr/share/doc/libisal2/copyright /usr/share/doc/libisal-dev/copyright; do
   if [ -f "$licence" ]; then
     cp "$licence" "$target/libisal-LICENCE"
     break

@@ -8,8 +8,8 @@ import org.testcontainers.containers.wait.strategy.Wait;
 import org.testcontainers.utility.DockerImageName;
 
 /**
- * A container with an S3-compatible store. The methods have the names of Testcontainers' {@code MinIOContainer}, so
- * that only its constructor has to be replaced.
+ * A container with an S3-compatible store that keeps nothing when it stops. The methods have the names of
+ * Testcontainers' {@code MinIOContainer}, so that only its constructor has to be replaced.
  */
 public class AnvilContainer extends GenericContainer<AnvilContainer> {
     private static final int S3_PORT = 9000;
@@ -20,13 +20,14 @@ public class AnvilContainer extends GenericContainer<AnvilContainer> {
     private String userName = "anvil-test";
     private String password = "anvil-test-secret";
 
-    /** @param image for example {@code ghcr.io/OWNER/anvil:0.1.0} */
+    /** @param image for example {@code localhost/anvil:0.1.0} */
     public AnvilContainer(String image) {
         this(DockerImageName.parse(image));
     }
 
     public AnvilContainer(DockerImageName image) {
         super(image);
+        setCommand("up", "--ephemeral");
         addExposedPorts(S3_PORT, CONSOLE_PORT);
         // Anvil is ready when the access key and the buckets exist.
         waitingFor(Wait.forHttp("/ready").forPort(S3_PORT).withStartupTimeout(START_LIMIT));
@@ -51,8 +52,8 @@ public class AnvilContainer extends GenericContainer<AnvilContainer> {
 
     @Override
     protected void configure() {
-        withEnv("MINIO_ROOT_USER", userName);
-        withEnv("MINIO_ROOT_PASSWORD", password);
+        withEnv("ANVIL_ADMIN_CLIENT_ID", userName);
+        withEnv("ANVIL_ADMIN_CLIENT_SECRET", password);
     }
 
     /** Returns the endpoint with an IP address, for which the SDKs of AWS use path-style requests. */

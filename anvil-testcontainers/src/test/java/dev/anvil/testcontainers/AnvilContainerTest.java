@@ -17,9 +17,10 @@ class AnvilContainerTest {
                 .withBuckets("photos", "videos")) {
             container.configure();
 
+            assertThat(container.getCommandParts()).containsExactly("up", "--ephemeral");
             assertThat(container.getEnvMap())
-                    .containsEntry("MINIO_ROOT_USER", "me")
-                    .containsEntry("MINIO_ROOT_PASSWORD", "a-long-secret")
+                    .containsEntry("ANVIL_ADMIN_CLIENT_ID", "me")
+                    .containsEntry("ANVIL_ADMIN_CLIENT_SECRET", "a-long-secret")
                     .containsEntry("ANVIL_BUCKETS", "photos,videos");
         }
     }

@@ -58,7 +58,7 @@ class GcWorkerIT {
 
     @Test
     void repairUsesTheConfiguredCoder() {
-        assertThat(worker.getBean(ErasureCoding.class).name()).matches("vector-[0-9]+|bytes");
+        assertThat(worker.getBean(ErasureCoding.class).name()).isEqualTo("java");
     }
 
     @Test

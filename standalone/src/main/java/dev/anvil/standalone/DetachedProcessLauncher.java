@@ -139,10 +139,14 @@ final class DetachedProcessLauncher {
 
     private List<String> command() throws IOException {
         List<String> command = new ArrayList<>(SelfLauncher.inOwnSession());
-        command.addAll(List.of("/bin/sh", "-c", supervisorScript(), "anvil-supervisor", folder.toString()));
-        command.addAll(IncubatorWarningFilter.script());
         List<String> options = new ArrayList<>(SelfLauncher.ownJvmOptions());
         options.add("-D" + DETACHED_PROPERTY + "=true");
+        if (Files.exists(folder.ephemeralMark())) {
+            // A crash deletes the folder, so there is nothing to restart.
+            options.add("-D" + EphemeralStart.FOLDER_PROPERTY + "=" + folder);
+        } else {
+            command.addAll(List.of("/bin/sh", "-c", supervisorScript(), "anvil-supervisor", folder.toString()));
+        }
         command.addAll(new SelfLauncher(StandaloneApplication.class)
                 .command(
                         options,

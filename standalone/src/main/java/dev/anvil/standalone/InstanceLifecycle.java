@@ -5,6 +5,7 @@ import dev.anvil.cli.instance.InstanceVariables;
 import dev.anvil.cli.instance.ServiceAddresses;
 import dev.anvil.cli.output.Terminal;
 import dev.anvil.console.session.Credentials;
+import dev.anvil.model.EphemeralMode;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.log.StartupWaitLog;
@@ -104,12 +105,20 @@ final class InstanceLifecycle {
         this.progress = new StartupProgress(out);
     }
 
+    /** Adds a component that is closed after all that {@link #run} starts. */
+    void closeLast(String name, AutoCloseable component) {
+        components.add(name, component);
+    }
+
     /** Never returns normally. A signal ends the process after all services have stopped. */
     void run() throws IOException, InterruptedException {
         GarbageCollectionWatchdog.start();
         SoftHeapLimit.start();
         Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "stop"));
         out.println("anvil in " + folder);
+        if (EphemeralMode.isEnabled()) {
+            out.println("  This store is ephemeral: everything in it is deleted when it stops.");
+        }
         if (Files.exists(folder.settings())) {
             out.println("  with " + requestedSettings.remembered() + "\n  from " + folder.settings()
                     + ", which options and variables override");

@@ -75,6 +75,7 @@ final class InviteCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         DataFolder folder = new DataFolder(data);
         DataFolderOwner.require(folder);
+        folder.requireNotEphemeral();
         if (!Files.exists(folder.env())) {
             throw new ClientFailure("no running instance in " + folder + ": start it with `"
                     + InvokedCommandName.asTyped() + " up --detach --data " + folder + "`");

@@ -75,6 +75,7 @@ final class MoveDatabaseCommand implements Callable<Integer> {
         }
         DataFolder folder = new DataFolder(data);
         DataFolderOwner.require(folder);
+        folder.requireNotEphemeral();
         DatabaseUrls sources = includedDatabases(folder);
         PostgresServerUrl server = PostgresServerUrl.parse(url.equals("-") ? firstLineOfInput() : url);
         // Flyway would report each of its steps.

@@ -44,7 +44,6 @@ public final class StandaloneApplication {
     private StandaloneApplication() {}
 
     public static void main(String[] arguments) {
-        IncubatorWarningFilter.remove();
         CommandLine serviceCommands = commandLine();
         String[] normalized = normalize(arguments);
         if (serviceCommands.getSubcommands().containsKey(normalized[0])) {

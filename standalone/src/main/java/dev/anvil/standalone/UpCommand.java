@@ -9,6 +9,7 @@ import dev.anvil.client.ClientFailure;
 import dev.anvil.standalone.member.JoinedNodeRoles;
 import dev.anvil.standalone.node.NodeNetwork;
 import dev.anvil.standalone.service.AotContexts;
+import dev.anvil.standalone.setting.EphemeralSettings;
 import dev.anvil.standalone.setting.RememberedOptions;
 import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.setting.UpOptions;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,6 +58,7 @@ import picocli.CommandLine.Spec;
             "Examples:",
             "  anvil up",
             "  anvil up --detach --data /srv/anvil --s3 0.0.0.0:9000 --drives /mnt/d{1...6}",
+            "  anvil up --ephemeral --buckets photos",
             "  anvil up --domain s3.example.com",
             "  anvil up --roles storage,membership",
             "",
@@ -79,8 +82,20 @@ final class UpCommand implements Callable<Integer> {
                     "Return when ready and run in the background, with a restart after a crash; `anvil down` stops it.")
     private boolean detach;
 
+    @Option(
+            names = "--ephemeral",
+            description = "Start a store for tests, which keeps nothing: a temporary folder, one drive, no syncs, and"
+                    + " the access key anvil-test with the secret anvil-test-secret.")
+    private boolean ephemeral;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
+        if (ephemeral) {
+            if (spec != null && spec.commandLine().getParseResult().hasMatchedOption("--data")) {
+                throw EphemeralSettings.refusal("--data");
+            }
+            return detach ? new EphemeralStart().detach(arguments()) : new EphemeralStart().run(options);
+        }
         UpSettings settings = readSettings(options, System.getenv());
         create(settings.folder());
         if (detach) {
@@ -110,6 +125,7 @@ final class UpCommand implements Callable<Integer> {
     static UpSettings readSettings(UpOptions options, Map<String, String> environment) throws IOException {
         DataFolder folder = options.folder();
         DataFolderOwner.require(folder);
+        folder.requireNotEphemeral();
         OptionalLong running = InstanceLock.holder(folder);
         if (running.isPresent()) {
             throw alreadyRunning(folder, running);
@@ -134,6 +150,10 @@ final class UpCommand implements Callable<Integer> {
     }
 
     static int run(UpSettings settings) throws IOException, InterruptedException {
+        return run(settings, _ -> {});
+    }
+
+    static int run(UpSettings settings, Consumer<InstanceLifecycle> prepare) throws IOException, InterruptedException {
         DataFolder folder = settings.folder();
         create(folder);
         try (InstanceLock _ =
@@ -144,7 +164,9 @@ final class UpCommand implements Callable<Integer> {
                 return 0;
             }
             AotContexts.enableIfApplicable(settings, settings.environment(), System.getProperties());
-            new InstanceLifecycle(settings, System.out).run();
+            InstanceLifecycle lifecycle = new InstanceLifecycle(settings, System.out);
+            prepare.accept(lifecycle);
+            lifecycle.run();
         }
         return 0;
     }

@@ -65,8 +65,8 @@ class DetachIT {
             assertThat(starter.output()).contains("ready", "secret access key", "anvil down --data");
             EnvFile instance = EnvFile.read(files.env());
             String secret = instance.get("AWS_SECRET_ACCESS_KEY").orElseThrow();
-            assertThat(starter.output()).contains(secret).doesNotContain("incubator");
-            assertThat(files.console()).content().doesNotContain(secret, "incubator");
+            assertThat(starter.output()).contains(secret);
+            assertThat(files.console()).content().doesNotContain(secret);
             assertFilesWithSecretsAreReadableByTheOwnerOnly(files);
 
             Tool.Outcome status = anvil("status", "--json", "--data", data);

@@ -38,7 +38,7 @@ class SettingsIT {
                         .succeeded()
                         .output())
                 .containsPattern("ANVIL_TRUSTED_PROXIES +10.0.0.0/8 +settings.env")
-                .doesNotContain("ANVIL_HISTORY_RETENTION", "hush", "incubator", "DEBUG");
+                .doesNotContain("ANVIL_HISTORY_RETENTION", "hush", "DEBUG");
 
         List<String> command = new ArrayList<>(List.of("env", "-u", "ANVIL_JAVA_OPTS", Checkout.anvil(), "up"));
         command.addAll(Instance.withFreePorts("127.0.0.1", "--data", data.toString(), "--console", "127.0.0.1:0"));

@@ -1,6 +1,6 @@
 package dev.anvil.cli.connection;
 
-import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.cli.instance.EphemeralFolders;
 import dev.anvil.cli.output.ErrorMessageFormatter;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.RefusalReasonTrailer;
@@ -111,6 +111,6 @@ public final class ConnectionOptions {
     }
 
     private static ConnectionSettingsResolver search() {
-        return new ConnectionSettingsResolver(System.getenv(), DataFolder.defaultPath(System.getenv()));
+        return new ConnectionSettingsResolver(System.getenv(), EphemeralFolders.onlyOrDefault(System.getenv()));
     }
 }

@@ -1,5 +1,6 @@
 package dev.anvil.cli.instance;
 
+import dev.anvil.client.ClientFailure;
 import dev.anvil.model.DriveList;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,6 +43,19 @@ public record DataFolder(Path root) {
     /** Locked by the running process, also during its start and shutdown. */
     public Path lock() {
         return root.resolve("anvil.lock");
+    }
+
+    /** Exists only in the temporary folder of {@code anvil up --ephemeral}. */
+    public Path ephemeralMark() {
+        return root.resolve("anvil.ephemeral");
+    }
+
+    /** Refuses a command that would make other machines or lasting data depend on an ephemeral store. */
+    public void requireNotEphemeral() {
+        if (Files.exists(ephemeralMark())) {
+            throw new ClientFailure(root + " belongs to an ephemeral store, which keeps nothing: this command needs a"
+                    + " store that was started without --ephemeral");
+        }
     }
 
     /** Secrets created by the first start. Without this file, the user secrets in the database cannot be decrypted. */

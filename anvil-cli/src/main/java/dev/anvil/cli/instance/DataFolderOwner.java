@@ -80,12 +80,12 @@ public final class DataFolderOwner {
     }
 
     /** The user of a container may have no name, so the id is read from the process where that is possible. */
-    private static int currentUser() throws IOException {
+    static int currentUser() throws IOException {
         Path process = Path.of("/proc/self");
         return ownerOf((Files.exists(process) ? process : Path.of(System.getProperty("user.home"))).toRealPath());
     }
 
-    private static int ownerOf(Path file) throws IOException {
+    static int ownerOf(Path file) throws IOException {
         return (int) Files.getAttribute(file, "unix:uid", NOFOLLOW_LINKS);
     }
 }

@@ -1,7 +1,9 @@
 package dev.anvil.cli.local;
 
 import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.cli.instance.EphemeralFolders;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The option that selects the data folder. */
@@ -9,11 +11,10 @@ final class DataFolderOption {
     @Option(
             names = "--data",
             paramLabel = "DIR",
-            defaultValue = DataFolder.DEFAULT,
-            description = "The data folder of the instance (default: ${DEFAULT-VALUE}).")
-    private Path data = DataFolder.defaultPath(System.getenv());
+            description = "The data folder of the instance (default: " + DataFolder.DEFAULT + ").")
+    private @Nullable Path data;
 
     DataFolder folder() {
-        return new DataFolder(data);
+        return new DataFolder(data == null ? EphemeralFolders.onlyOrDefault(System.getenv()) : data);
     }
 }

@@ -208,7 +208,7 @@ record InstanceStatus(
     }
 
     private static String withAdvice(String coder) {
-        return coder.startsWith("vector") || coder.equals("bytes")
+        return coder.equals("java")
                 ? coder + " (a build with gcc and libisal-dev installed has ISA-L, which is faster)"
                 : coder;
     }

@@ -12,7 +12,7 @@ final class CodingKernelSettingParserTest {
     @ParameterizedTest
     @ValueSource(strings = {"JAVA", "words", " Table ", "VECTOR"})
     void selectsTheConfiguredCoder(String value) {
-        assertThat(CodingKernelSettingParser.coding(value).name()).matches("vector-[0-9]+|bytes");
+        assertThat(CodingKernelSettingParser.coding(value).name()).isEqualTo("java");
     }
 
     @Test

@@ -5,9 +5,6 @@ interface CodingKernel {
     /** The name in logs, status and metrics. */
     String name();
 
-    /** The number of stripes after which the implementation runs at full speed. */
-    int warmUpRounds();
-
     /** Prepares tables for {@code coefficients}: one row per target, one column per source. */
     Product prepare(Matrix coefficients);
 

@@ -11,8 +11,6 @@ import org.slf4j.LoggerFactory;
 /** The erasure coding implementation of this process, chosen once at start. */
 public final class ErasureCoding {
     private static final Logger LOG = LoggerFactory.getLogger(ErasureCoding.class);
-    private static final int WARM_UP_LENGTH = 64 * 1024;
-    private static final long WARM_UP_LIMIT_NANOS = 3_000_000_000L;
     /** Long enough for several blocks of a kernel and for a remainder. */
     private static final int CHECK_LENGTH = 20_011;
 
@@ -47,9 +45,7 @@ public final class ErasureCoding {
     }
 
     private static ErasureCoding inJava(String reason) {
-        JavaKernel kernel = JavaKernel.forThisJvm();
-        String advice = "; Java is much faster with --add-modules jdk.incubator.vector and the C2 compiler";
-        return new ErasureCoding(kernel, kernel.usesVectors() ? reason : reason + advice);
+        return new ErasureCoding(new JavaKernel(), reason);
     }
 
     /**
@@ -57,7 +53,7 @@ public final class ErasureCoding {
      * data has to be reconstructed from it.
      */
     static boolean isCorrect(CodingKernel kernel) {
-        boolean correct = Arrays.deepEquals(parityOfCheckStripe(kernel), parityOfCheckStripe(new JavaKernel(false)));
+        boolean correct = Arrays.deepEquals(parityOfCheckStripe(kernel), parityOfCheckStripe(new JavaKernel()));
         if (!correct) {
             LOG.warn("Coder {} is not used, because it computes wrong parity on this machine", kernel.name());
         }
@@ -80,7 +76,7 @@ public final class ErasureCoding {
         return Arrays.stream(arrays).map(UnitBuffer::of).toArray(UnitBuffer[]::new);
     }
 
-    /** The name in logs, status and metrics, such as {@code isa-l}, {@code vector-512} or {@code bytes}. */
+    /** The name in logs, status and metrics: {@code isa-l} or {@code java}. */
     public String name() {
         return kernel.name();
     }
@@ -97,29 +93,5 @@ public final class ErasureCoding {
                 units -> units.dataUnits() == 1
                         ? new PlainCopyCoder(units.parityUnits())
                         : new ReedSolomonCoder(kernel, units.dataUnits(), units.parityUnits()));
-    }
-
-    /**
-     * Runs the loops until they are compiled, so that the first request is not slow. Call it before the service reports
-     * ready.
-     */
-    public void warmUp(int dataUnits, int parityUnits) {
-        ErasureCoder coder = coder(dataUnits, parityUnits);
-        UnitBuffer[] stripe = new UnitBuffer[coder.units()];
-        for (int i = 0; i < stripe.length; i++) {
-            stripe[i] = UnitBuffer.of(new byte[WARM_UP_LENGTH]);
-        }
-        UnitBuffer[] data = Arrays.copyOfRange(stripe, 0, dataUnits);
-        UnitBuffer[] parity = Arrays.copyOfRange(stripe, dataUnits, stripe.length);
-        SlotSet lost = SlotSet.first(Math.min(parityUnits, dataUnits));
-        SlotSet present = SlotSet.first(stripe.length).minus(lost);
-        long start = System.nanoTime();
-        for (int round = 0; round < kernel.warmUpRounds(); round++) {
-            coder.encode(data, parity, WARM_UP_LENGTH);
-            coder.reconstruct(stripe, present, lost, WARM_UP_LENGTH);
-            if (System.nanoTime() - start > WARM_UP_LIMIT_NANOS) {
-                return;
-            }
-        }
     }
 }

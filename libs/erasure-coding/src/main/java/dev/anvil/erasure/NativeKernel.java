@@ -27,11 +27,6 @@ final class NativeKernel implements CodingKernel {
     }
 
     @Override
-    public int warmUpRounds() {
-        return 20;
-    }
-
-    @Override
     public Product prepare(Matrix coefficients) {
         byte[] tables = new byte[coefficients.rows() * coefficients.columns() * TABLE_BYTES];
         initTables(coefficients.columns(), coefficients.rows(), coefficients.toBytes(), tables);

@@ -33,24 +33,24 @@ class CoderSpeedTest {
     @TempDir
     static Path folder;
 
-    private record Speeds(double limit, double limitOfArrays, double isaL, double vector) {
+    private record Speeds(double limit, double limitOfArrays, double isaL, double inJava) {
         @Override
         public String toString() {
-            return "C %.1f, C where arrays lie %.1f, JNI %.1f (%.2f, %.2f), vector %.1f (%.2f, %.2f) GB/s"
+            return "C %.1f, C where arrays lie %.1f, JNI %.1f (%.2f, %.2f), Java %.1f (%.2f, %.2f) GB/s"
                     .formatted(
                             limit,
                             limitOfArrays,
                             isaL,
                             isaL / limit,
                             isaL / limitOfArrays,
-                            vector,
-                            vector / limit,
-                            vector / limitOfArrays);
+                            inJava,
+                            inJava / limit,
+                            inJava / limitOfArrays);
         }
     }
 
     @Test
-    void codersReachASimilarSpeedAsIsal() throws IOException, InterruptedException, RunnerException {
+    void codersReachTheirShareOfTheSpeedOfIsal() throws IOException, InterruptedException, RunnerException {
         Path limit = compiled();
         var soft = new SoftAssertions();
         for (int length : new int[] {64 << 10, DECISIVE_LENGTH, 1 << 20}) {
@@ -58,7 +58,7 @@ class CoderSpeedTest {
             System.out.printf("4+2, units of %d KiB: %s%n", length >> 10, speeds);
             if (length == DECISIVE_LENGTH) {
                 soft.assertThat(speeds.isaL()).as("JNI").isGreaterThan(0.9 * speeds.limit());
-                soft.assertThat(speeds.vector()).as("vector").isGreaterThan(0.8 * speeds.limit());
+                soft.assertThat(speeds.inJava()).as("Java").isGreaterThan(0.15 * speeds.limit());
             }
         }
         soft.assertAll();
@@ -72,12 +72,12 @@ class CoderSpeedTest {
         double limit = limitOf(program, length, 0);
         double limitOfArrays = limitOf(program, length, OF_ARRAYS);
         double isaL = speedOf(CodingKernelType.ISA_L, length);
-        double vector = speedOf(CodingKernelType.JAVA, length);
+        double inJava = speedOf(CodingKernelType.JAVA, length);
         return new Speeds(
                 Math.max(limit, limitOf(program, length, 0)),
                 Math.max(limitOfArrays, limitOf(program, length, OF_ARRAYS)),
                 isaL,
-                vector);
+                inJava);
     }
 
     private static double speedOf(CodingKernelType choice, int length) throws RunnerException {

@@ -15,14 +15,13 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 final class ErasureCoderTest {
     private static final int[] LENGTHS = {1, 7, 63, 64, 65, 1000, 4096, 20_011};
 
     private static List<ErasureCoding> all() {
-        return Stream.concat(Stream.of(new JavaKernel(true), new JavaKernel(false)), NativeKernel.load().stream())
+        return Stream.concat(Stream.of(new JavaKernel()), NativeKernel.load().stream())
                 .map(kernel -> new ErasureCoding(kernel, "selected"))
                 .toList();
     }
@@ -138,38 +137,21 @@ final class ErasureCoderTest {
         assertThat(stripe.fencesIntact()).isTrue();
     }
 
-    @ParameterizedTest
-    @EnumSource(CodingKernelType.class)
-    void warmsUp(CodingKernelType choice) {
-        if (choice == CodingKernelType.ISA_L && NativeKernel.load().isEmpty()) {
-            return;
-        }
-        ErasureCoding coding = ErasureCoding.choose(choice);
-        coding.warmUp(4, 2);
-        assertThat(coding.name()).matches("isa-l|vector-[0-9]+|bytes");
-    }
-
     @Test
     void prefersIsalIfItIsIncluded() {
         boolean available = NativeKernel.load().isPresent();
         ErasureCoding chosen = ErasureCoding.choose(CodingKernelType.AUTO);
-        assertThat(chosen.name())
-                .startsWith(available ? "isa-l" : JavaKernel.forThisJvm().name());
+        assertThat(chosen.name()).isEqualTo(available ? "isa-l" : "java");
         assertThat(chosen.explanation()).contains(available ? "fastest" : "ISA-L");
     }
 
     @Test
     void kernelWithWrongProductsIsRejected() {
-        CodingKernel correct = new JavaKernel(false);
+        CodingKernel correct = new JavaKernel();
         CodingKernel wrong = new CodingKernel() {
             @Override
             public String name() {
                 return "wrong";
-            }
-
-            @Override
-            public int warmUpRounds() {
-                return 1;
             }
 
             @Override

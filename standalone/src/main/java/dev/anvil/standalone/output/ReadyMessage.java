@@ -6,6 +6,7 @@ import dev.anvil.cli.output.RedundancyFormatter;
 import dev.anvil.model.redundancy.CatalogueServer;
 import dev.anvil.model.redundancy.RedundancyReport;
 import dev.anvil.standalone.peer.InitialTenantCreator;
+import dev.anvil.standalone.setting.EphemeralSettings;
 import dev.anvil.standalone.setting.ServiceRole;
 import dev.anvil.standalone.setting.UpSettings;
 import java.io.PrintStream;
@@ -79,7 +80,7 @@ public record ReadyMessage(
                 settings.publicUrl().orElse(settings.s3Url()),
                 settings.region(),
                 key.id(),
-                showSecret ? key.secret() : HIDDEN_SECRET,
+                showSecret || key.secret().equals(EphemeralSettings.DEFAULT_SECRET) ? key.secret() : HIDDEN_SECRET,
                 settings.drives().folders().size(),
                 settings.drives().folders().stream()
                         .map(drive -> drive.startsWith(settings.folder().drives())

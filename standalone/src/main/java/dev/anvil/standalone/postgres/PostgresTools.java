@@ -1,6 +1,7 @@
 package dev.anvil.standalone.postgres;
 
 import dev.anvil.model.DurableFile;
+import dev.anvil.model.EphemeralMode;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -130,7 +131,9 @@ public final class PostgresTools {
 
     /** Makes the unfinished data durable, and replaces the data of the server by it. */
     public void finishData() throws IOException, InterruptedException {
-        run(SYNC_TIMEOUT, "", "initdb", "--sync-only", "-D", folder.unfinished().toString());
+        if (!EphemeralMode.isEnabled()) {
+            run(SYNC_TIMEOUT, "", "initdb", "--sync-only", "-D", folder.unfinished().toString());
+        }
         deleteData();
         DurableFile.move(folder.unfinished(), folder.data());
         DurableFile.syncName(folder.root());

@@ -1,12 +1,15 @@
 package dev.anvil.standalone.postgres;
 
 import dev.anvil.model.DurableFile;
+import dev.anvil.model.EphemeralMode;
 import java.io.IOException;
 
 /** The generated settings of the primary. Thread-safe. */
 final class PrimarySettingsFile {
     /** On a full disk, the write-ahead log uses as little space as possible, which makes writes slower. */
     private static final String SMALL_LOG = "\nmax_wal_size = 64MB\nmin_wal_size = 32MB";
+
+    private static final String NO_SYNCS = "\nfsync = off\nfull_page_writes = off\nwal_init_zero = off";
 
     private static final long MIN_KEPT_LOG_MEGABYTES = 64;
     private static final long MAX_KEPT_LOG_MEGABYTES = 64 << 10;
@@ -57,7 +60,7 @@ final class PrimarySettingsFile {
             # Metadata services refuse additions while this is on.
             anvil.disk_full = %s
             %s""".formatted(
-                        EmbeddedPostgres.COMMON_SETTINGS,
+                        EmbeddedPostgres.COMMON_SETTINGS + (EphemeralMode.isEnabled() ? NO_SYNCS : ""),
                         port,
                         standbys.synchronousNames(),
                         Math.clamp(quarterOfFreeMegabytes, MIN_KEPT_LOG_MEGABYTES, MAX_KEPT_LOG_MEGABYTES),

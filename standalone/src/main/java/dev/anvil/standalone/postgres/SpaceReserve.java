@@ -1,5 +1,6 @@
 package dev.anvil.standalone.postgres;
 
+import dev.anvil.model.EphemeralMode;
 import dev.anvil.storage.engine.disk.FileAllocator;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -78,6 +79,9 @@ final class SpaceReserve {
 
     /** File systems without preallocation have no reserve, because a file without blocks would not help. */
     private void grow(long size) throws IOException {
+        if (EphemeralMode.isEnabled()) {
+            return;
+        }
         if (!Files.exists(file)) {
             Files.createFile(file);
         }

@@ -3,6 +3,7 @@ package dev.anvil.storage.drive;
 
 import dev.anvil.model.DriveId;
 import dev.anvil.model.DriveList;
+import dev.anvil.model.EphemeralMode;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.model.ShardId;
 import dev.anvil.runtime.failure.ServiceFailure;
@@ -131,6 +132,9 @@ public final class DriveChanges {
     }
 
     private LocalDrive.Open addFolder(Path folder, Path dataFolder) throws IOException {
+        if (EphemeralMode.isEnabled()) {
+            throw new DriveRefused("an ephemeral store has only its temporary drive: start Anvil without --ephemeral");
+        }
         if (drives.all().size() >= DriveList.MAX_DRIVES) {
             throw new DriveRefused("a node has at most " + DriveList.MAX_DRIVES + " drives: add another node");
         }

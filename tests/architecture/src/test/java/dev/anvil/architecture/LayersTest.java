@@ -103,7 +103,6 @@ class LayersTest {
                 .onlyDependOnClassesThat(JavaClass.Predicates.resideInAnyPackage(
                                 "java..",
                                 "javax.crypto..",
-                                "jdk.incubator.vector..",
                                 "org.jspecify..",
                                 "org.slf4j..",
                                 "com.dynatrace.hash4j..",

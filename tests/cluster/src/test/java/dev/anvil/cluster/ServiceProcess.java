@@ -23,8 +23,6 @@ import org.jspecify.annotations.Nullable;
 final class ServiceProcess {
     /** Ten JVMs must run on one machine. */
     private static final List<String> JVM = List.of(
-            "--add-modules",
-            "jdk.incubator.vector",
             "--enable-native-access=ALL-UNNAMED",
             "--sun-misc-unsafe-memory-access=allow",
             "-Xmx256m",

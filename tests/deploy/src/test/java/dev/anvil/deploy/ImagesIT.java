@@ -105,6 +105,28 @@ class ImagesIT {
         }
     }
 
+    /** Uses the command and the variables of {@code AnvilContainer}. */
+    @Test
+    void imageRunsAnEphemeralStore() throws Exception {
+        podman("rm", "-f", "-v", CONTAINER);
+        start(
+                CONTAINER,
+                "--net=none",
+                "--env=ANVIL_ADMIN_CLIENT_ID=" + KEY_ID,
+                "--env=ANVIL_ADMIN_CLIENT_SECRET=" + SECRET_KEY,
+                "--env=ANVIL_BUCKETS=photos",
+                IMAGE,
+                "up",
+                "--ephemeral");
+        try {
+            await(CONTAINER, "curl -fsS http://127.0.0.1:9000/ready && cat /tmp/anvil-ephemeral-*/*/anvil.env");
+            inContainer("echo hello | anvil object put - photos/hello");
+            assertThat(inContainer("anvil status")).contains("keeps nothing");
+        } finally {
+            podman("rm", "-f", "-v", CONTAINER);
+        }
+    }
+
     @Test
     void imagesAreSmallAndShareTheirLowerLayers() throws Exception {
         List<String> shared = layers(IMAGE).subList(0, 2);

@@ -30,7 +30,7 @@ public final class JvmSettings {
         return Map.of(
                 "JAVA_HOME", System.getProperty("java.home"),
                 "ANVIL_JAVA_OPTS", String.join(" ", options()),
-                "ANVIL_TRAINING_RUN", String.valueOf(trainingRunPaysOff()));
+                "ANVIL_TRAINING_RUN", trainingRunPaysOff() ? "wait" : "false");
     }
 
     /**

@@ -10,6 +10,7 @@ import dev.anvil.admin.v1.TaskState;
 import dev.anvil.admin.v1.TaskType;
 import dev.anvil.gateway.backend.catalogue.CatalogueAvailability;
 import dev.anvil.model.Author;
+import dev.anvil.model.EphemeralMode;
 import dev.anvil.model.finding.Finding;
 import dev.anvil.model.finding.Finding.Kind;
 import dev.anvil.model.finding.Finding.Severity;
@@ -162,6 +163,7 @@ public final class FindingCollector {
     /** An external server may have backups that Anvil cannot see. */
     private static void addMissingBackup(RedundancyReport report, DriveSpace space, List<Finding> findings) {
         if (report.backup().time() == null
+                && !EphemeralMode.isEnabled()
                 && !report.backup().needsAttention()
                 && space.usedBytes() >= BYTES_WORTH_A_BACKUP
                 && report.catalogue().stream().noneMatch(CatalogueServer::isExternal)) {

@@ -4,6 +4,7 @@ import dev.anvil.catalogue.redundancy.BlobCount;
 import dev.anvil.catalogue.redundancy.BlobRedundancy;
 import dev.anvil.catalogue.redundancy.BlobRedundancy.Condition;
 import dev.anvil.catalogue.redundancy.Tolerance;
+import dev.anvil.model.EphemeralMode;
 import dev.anvil.model.finding.Finding;
 import dev.anvil.model.finding.Finding.Kind;
 import dev.anvil.model.finding.Finding.Severity;
@@ -142,6 +143,9 @@ final class RedundancyAssessment {
                     ? "Some objects may be unreadable"
                     : count(unreadable, "object is", "objects are") + " unreadable";
         }
+        if (EphemeralMode.isEnabled()) {
+            return "This store is ephemeral and keeps nothing";
+        }
         if (store.disks() > 0) {
             String disk = drives.missing() > 0 ? "more disk" : "disk";
             return "Survives the loss of " + count(store.disks(), disk)
@@ -213,6 +217,9 @@ final class RedundancyAssessment {
     }
 
     private Optional<String> limitOfObjects() {
+        if (EphemeralMode.isEnabled()) {
+            return Optional.of("Everything is deleted when it stops");
+        }
         if (drives.total() == 1) {
             return Optional.of("There is only one drive: add drives");
         }
@@ -343,6 +350,13 @@ final class RedundancyAssessment {
 
     /** Every installation begins on one disk, which is not a fault. With more disks, their owner expects redundancy. */
     private Optional<Finding> layoutFinding() {
+        if (EphemeralMode.isEnabled()) {
+            return Optional.of(new Finding(
+                    Kind.LIMITED_REDUNDANCY,
+                    Severity.INFO,
+                    "This store is ephemeral and keeps nothing",
+                    "Everything is deleted when it stops. To keep data, start Anvil without `--ephemeral`."));
+        }
         if (drives.areOnOneDisk()) {
             return Optional.of(
                     new Finding(

@@ -447,7 +447,8 @@ public enum KnownSetting {
     JDK_JAVA_OPTIONS(JVM, "all", VARIABLE, "", """
             Options for services that run alone, and in containers. Every JVM reads this variable"""),
     ANVIL_TRAINING_RUN(JVM, "U", VARIABLE, "", """
-            `false` skips the training run of about a minute before the first start after a build"""),
+            The training run, which makes later starts faster, runs in the background after the first start.
+            `wait` runs it before that start, and `false` skips it"""),
     ANVIL_BUILD(JVM, "U", VARIABLE, "", """
             In a checkout, `false` uses the jars of the last build, although the sources have changed. `./anvil
             test` sets it""");

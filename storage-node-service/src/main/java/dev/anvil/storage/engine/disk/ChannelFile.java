@@ -1,5 +1,6 @@
 package dev.anvil.storage.engine.disk;
 
+import dev.anvil.model.EphemeralMode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -147,7 +148,9 @@ final class ChannelFile implements DriveFile {
 
     @Override
     public void sync() throws IOException {
-        syncs.run(() -> channel.force(false));
+        if (!EphemeralMode.isEnabled()) {
+            syncs.run(() -> channel.force(false));
+        }
     }
 
     @Override

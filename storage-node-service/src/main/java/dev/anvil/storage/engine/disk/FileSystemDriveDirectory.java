@@ -1,5 +1,6 @@
 package dev.anvil.storage.engine.disk;
 
+import dev.anvil.model.EphemeralMode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -154,6 +155,9 @@ public final class FileSystemDriveDirectory implements DriveDirectory {
 
     @Override
     public void syncDirectory() throws IOException {
+        if (EphemeralMode.isEnabled()) {
+            return;
+        }
         try (FileChannel directory = FileChannel.open(folder, StandardOpenOption.READ)) {
             directory.force(true);
         }

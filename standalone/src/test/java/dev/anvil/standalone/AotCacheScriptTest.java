@@ -1,0 +1,89 @@
+package dev.anvil.standalone;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.anvil.testkit.Checkout;
+import dev.anvil.testkit.ChildProcess;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Tool;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs {@code standalone/create-aot-cache} with scripts in place of the training run. */
+@RunsIn(Level.CI)
+class AotCacheScriptTest {
+    @TempDir
+    private Path folder;
+
+    @BeforeEach
+    void install() throws IOException {
+        Files.copy(Checkout.root().resolve("standalone/create-aot-cache"), folder.resolve("create-aot-cache"));
+        Files.createFile(folder.resolve("standalone.jar"));
+    }
+
+    @Test
+    void startDoesNotWaitForTheRunWhichHasTheLowestPriority() throws IOException {
+        script("sleep", "until [ -e minute-over ] || [ ! -e sleep ]; do /bin/sleep 0.05; done");
+        script("training-run", "nice >\"$1\"");
+
+        assertThat(start("true").exitCode()).isZero();
+        assertThat(cache()).doesNotExist();
+
+        Files.createFile(folder.resolve("minute-over"));
+        await().until(() -> Files.exists(cache()));
+        assertThat(cache().resolve("services.aot")).hasContent("19");
+    }
+
+    @Test
+    void concurrentStartsWaitForOneRun() throws IOException {
+        script("training-run", "echo run >>runs; touch \"$1\"");
+
+        for (ChildProcess start : List.of(start("wait"), start("wait"), start("wait"))) {
+            assertThat(start.exitCode()).isZero();
+            assertThat(cache().resolve("services.aot")).exists();
+        }
+        assertThat(folder.resolve("runs")).hasContent("run");
+    }
+
+    @Test
+    void cacheOfAReplacedBuildIsNotUsed() throws IOException {
+        script("training-run", "touch \"$1\" new.jar; mv new.jar standalone.jar");
+
+        assertThat(start("wait").exitCode()).isZero();
+        assertThat(cache()).doesNotExist();
+    }
+
+    @Test
+    void failedRunIsNeitherUsedNorAwaitedAgain() throws IOException {
+        script("training-run", "echo run >>runs; touch \"$1\"; exit 1");
+
+        assertThat(List.of(start("wait").exitCode(), start("wait").exitCode())).containsOnly(0);
+        assertThat(cache()).doesNotExist();
+        assertThat(folder.resolve("runs")).hasContent("run");
+    }
+
+    private Path cache() {
+        return folder.resolve("caches/aot-1");
+    }
+
+    private void script(String name, String commands) throws IOException {
+        Path file = Files.writeString(folder.resolve(name), "#!/bin/sh\ncd \"${0%/*}\"\n" + commands + "\n");
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
+    }
+
+    private ChildProcess start(String mode) {
+        String script = folder.resolve("create-aot-cache").toString();
+        return new Tool(folder, Map.of("ANVIL_TRAINING_RUN", mode, "PATH", folder + ":" + System.getenv("PATH")))
+                .start(List.of(
+                        "bash", script, cache().toString(), "/jdk", folder.toString(), "load.jar", "up --ephemeral"));
+    }
+}
