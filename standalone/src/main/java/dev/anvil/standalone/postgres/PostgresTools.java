@@ -132,7 +132,13 @@ public final class PostgresTools {
     /** Makes the unfinished data durable, and replaces the data of the server by it. */
     public void finishData() throws IOException, InterruptedException {
         if (!EphemeralMode.isEnabled()) {
-            run(SYNC_TIMEOUT, "", "initdb", "--sync-only", "-D", folder.unfinished().toString());
+            run(
+                    SYNC_TIMEOUT,
+                    "",
+                    "initdb",
+                    "--sync-only",
+                    "-D",
+                    folder.unfinished().toString());
         }
         deleteData();
         DurableFile.move(folder.unfinished(), folder.data());
