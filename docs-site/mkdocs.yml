@@ -11,13 +11,13 @@ nav:
       - tutorial/undo.md
       - tutorial/three-machines.md
       - tutorial/*.md
-      - repository/examples/*.md
+      - repository/examples/README.md
   - Guides:
-      - operations/README.md
+      - Overview: operations/README.md
       - lists of operations/README.md
       - operations/*.md
   - Applications:
-      - applications/README.md
+      - Overview: applications/README.md
       - applications/*.md
   - Explanations:
       - ARCHITECTURE.md
@@ -30,7 +30,7 @@ nav:
           - adr/README.md
           - adr/*.md
   - Reference:
-      - reference/README.md
+      - Overview: reference/README.md
       - reference/commands.md
       - operations/settings.md
       - s3-compatibility.md

@@ -60,6 +60,7 @@ def convert_dialect(text):
             fenced = not fenced
         elif not fenced and line.lstrip().startswith("|"):
             converted = re.sub(r"`[^`]+`", lambda code: code[0].replace(r"\|", "|"), converted)
+            converted = converted.replace(" †", "&nbsp;†")
         lines.append(converted)
     return "\n".join(lines) + "\n"
 
