@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -37,6 +38,8 @@ public final class ConnectionOptions {
             paramLabel = "FILE",
             description = "A PEM file with the CA or the certificate of the gateway. No other CA is trusted.")
     private @Nullable Path caFile;
+
+    private final AtomicBoolean hasPrintedNotice = new AtomicBoolean();
 
     /** Connects to the instance in a data folder. */
     public static ConnectionOptions to(Path data) {
@@ -110,7 +113,14 @@ public final class ConnectionOptions {
         return search().find(data, profile, endpoint, caFile);
     }
 
-    private static ConnectionSettingsResolver search() {
-        return new ConnectionSettingsResolver(System.getenv(), EphemeralFolders.onlyOrDefault(System.getenv()));
+    private ConnectionSettingsResolver search() {
+        return new ConnectionSettingsResolver(
+                System.getenv(), EphemeralFolders.onlyOrDefault(System.getenv()), this::printOnce);
+    }
+
+    private void printOnce(String notice) {
+        if (!hasPrintedNotice.getAndSet(true)) {
+            System.err.println(notice);
+        }
     }
 }

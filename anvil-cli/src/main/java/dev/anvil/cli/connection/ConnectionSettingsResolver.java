@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,10 +25,12 @@ final class ConnectionSettingsResolver {
 
     private final Map<String, String> environment;
     private final Path defaultData;
+    private final Consumer<String> notices;
 
-    ConnectionSettingsResolver(Map<String, String> environment, Path defaultData) {
+    ConnectionSettingsResolver(Map<String, String> environment, Path defaultData, Consumer<String> notices) {
         this.environment = environment;
         this.defaultData = defaultData;
+        this.notices = notices;
     }
 
     ConnectionSettings find(
@@ -80,11 +83,19 @@ final class ConnectionSettingsResolver {
             return new EnvFile(connectionVariables());
         }
         return profiles.find(Profiles.DEFAULT)
-                .or(() -> readInstance(defaultData))
+                .or(this::readDefaultInstance)
                 .orElseThrow(() ->
                         new ClientFailure("no server is configured: give --data DIR for an instance on this machine, or"
                                 + " --profile NAME after `anvil configure`, or set ANVIL_ENDPOINT, AWS_ACCESS_KEY_ID and"
                                 + " AWS_SECRET_ACCESS_KEY"));
+    }
+
+    /** The command may be meant for a store in another directory, or on a disk that is not mounted. */
+    private Optional<EnvFile> readDefaultInstance() {
+        if (Files.exists(new DataFolder(defaultData).ephemeralMark())) {
+            notices.accept("anvil: using the ephemeral store in " + defaultData + ", which keeps nothing");
+        }
+        return readInstance(defaultData);
     }
 
     private Map<String, String> connectionVariables() {

@@ -10,7 +10,9 @@ import dev.anvil.client.ClientFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,6 +24,7 @@ class ConnectionSettingsResolverTest {
     private Path home;
 
     private final Map<String, String> environment = new HashMap<>();
+    private final List<String> notices = new ArrayList<>();
 
     @BeforeEach
     void setHomeFolder() {
@@ -29,7 +32,7 @@ class ConnectionSettingsResolverTest {
     }
 
     private ConnectionSettingsResolver search() {
-        return new ConnectionSettingsResolver(environment, home.resolve("anvil-data"));
+        return new ConnectionSettingsResolver(environment, home.resolve("anvil-data"), notices::add);
     }
 
     private static EnvFile lines(String endpoint, String id) {
@@ -40,6 +43,19 @@ class ConnectionSettingsResolverTest {
         Path folder = Files.createDirectories(home.resolve(name));
         lines(endpoint, name).write(new DataFolder(folder).env());
         return folder;
+    }
+
+    @Test
+    void ephemeralStoreIsAnnouncedUnlessItWasNamed() throws IOException {
+        Path folder = instance("anvil-data", "http://127.0.0.1:50051");
+        search().find(null, null, null, null);
+        Files.createFile(new DataFolder(folder).ephemeralMark());
+        search().find(folder, null, null, null);
+        assertThat(notices).isEmpty();
+
+        search().find(null, null, null, null);
+
+        assertThat(notices).singleElement().asString().contains(folder.toString(), "keeps nothing");
     }
 
     @Test
