@@ -64,7 +64,7 @@ final class SharedPolls implements ApplicationListener<ContextClosedEvent> {
     /** Empty pages, for the cursors at which a read has just caught up with its feed. */
     private final Cache<Start, FeedPage> caughtUp = Caffeine.newBuilder()
             .maximumSize(1_000)
-            .expireAfterWrite(PAGE_LIFETIME)
+            .expireAfterWrite(Duration.ofSeconds(1))
             .build();
 
     private volatile boolean stopping;
@@ -245,6 +245,7 @@ final class SharedPolls implements ApplicationListener<ContextClosedEvent> {
             } catch (RuntimeException e) {
                 // After a restore, these pages could lead a watcher with an expired cursor into the next poll.
                 pages.asMap().keySet().removeIf(start -> start.bucket().equals(bucket));
+                caughtUp.invalidateAll();
                 // A waiter may have a later cursor, so each finds out by itself whether its own has expired.
                 failure = e instanceof ServiceFailure refusal && refusal.is(RefusalReason.CURSOR_EXPIRED) ? null : e;
             } finally {

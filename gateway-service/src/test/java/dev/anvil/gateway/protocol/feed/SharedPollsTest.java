@@ -85,9 +85,10 @@ class SharedPollsTest {
         answer(() -> page(0, "a"));
         answer(() -> page(1, "b"));
 
-        assertThat(polls.read(BUCKET, cursor(0), "", 10)).isEqualTo(page(0, "a"));
-        assertThat(polls.read(BUCKET, cursor(1), "", 10)).isEqualTo(page(1));
+        FeedPage first = polls.read(BUCKET, cursor(0), "", 10);
+        FeedPage second = polls.read(BUCKET, first.cursor(), "", 10);
 
+        assertThat(List.of(first, second)).containsExactly(page(0, "a"), page(1));
         assertThat(watch(1, "").get().cursor()).isEqualTo(cursor(1));
         assertThat(polls.read(BUCKET, cursor(1), "", 10)).isEqualTo(page(1, "b"));
         assertThat(catalogue.reads).hasValue(2);
