@@ -247,16 +247,22 @@ public final class RepairBenchmarkCommand implements Callable<Integer> {
         results.forEach((row, byStore) -> {
             double anvil = byStore.getOrDefault("anvil", Double.NaN);
             out.printf(Locale.ROOT, "%-42s %16.1f", row, anvil);
-            names.stream()
-                    .skip(1)
-                    .forEach(name ->
-                            out.print(CompareStoresCommand.cell(anvil, byStore.getOrDefault(name, Double.NaN))));
+            names.stream().skip(1).forEach(name -> out.print(cell(anvil, byStore.getOrDefault(name, Double.NaN))));
             out.println();
         });
         if (names.size() > 1) {
             out.println("In brackets: the value of anvil divided by that of the store.");
         }
         out.flush();
+    }
+
+    private static String cell(double first, double value) {
+        if (Double.isNaN(value)) {
+            return " %16s".formatted("-");
+        }
+        return value == 0
+                ? String.format(Locale.ROOT, " %8.1f (    -)", value)
+                : String.format(Locale.ROOT, " %8.1f (%5.2f)", value, first / value);
     }
 
     private void printProgress(String message) {
