@@ -4,10 +4,16 @@ import dev.anvil.admin.v1.GetTrafficRequest;
 import dev.anvil.admin.v1.RebalancingState;
 import dev.anvil.admin.v1.TrafficSample;
 import dev.anvil.catalogue.peer.CatalogueCallExecutor;
+import dev.anvil.catalogue.peer.CensusProtoConverter;
 import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.catalogue.rebalancing.RangeProgress;
 import dev.anvil.catalogue.rebalancing.UnfinishedBlobRange;
+import dev.anvil.catalogue.redundancy.DriveTopology;
 import dev.anvil.gc.rebalance.RebalanceCatalogue;
+import dev.anvil.metadata.v1.CensusCatalogueGrpc;
+import dev.anvil.metadata.v1.CensusCatalogueGrpc.CensusCatalogueBlockingStub;
+import dev.anvil.metadata.v1.CensusGroup;
+import dev.anvil.metadata.v1.GetCensusRequest;
 import dev.anvil.metadata.v1.RebalancingCatalogueGrpc;
 import dev.anvil.metadata.v1.RebalancingCatalogueGrpc.RebalancingCatalogueBlockingStub;
 import dev.anvil.metadata.v1.RecentTrafficGrpc;
@@ -18,10 +24,12 @@ import dev.anvil.metadata.v1.StartRebalancingRequest;
 import dev.anvil.metadata.v1.StartRebalancingResponse;
 import dev.anvil.model.task.RebalanceRangeId;
 import dev.anvil.model.task.TaskType;
+import dev.anvil.runtime.membership.ClusterView;
 import io.grpc.Channel;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.springframework.stereotype.Component;
 
 /** Accesses the state of the rebalancing through the metadata service. */
@@ -29,12 +37,16 @@ import org.springframework.stereotype.Component;
 final class GrpcRebalanceCatalogue implements RebalanceCatalogue {
     private final RebalancingCatalogueBlockingStub stub;
     private final RecentTrafficBlockingStub traffic;
+    private final CensusCatalogueBlockingStub census;
     private final GrpcTaskQueueClient queue;
+    private final Supplier<ClusterView> views;
 
-    GrpcRebalanceCatalogue(Channel channel, GrpcTaskQueueClient queue) {
+    GrpcRebalanceCatalogue(Channel channel, GrpcTaskQueueClient queue, Supplier<ClusterView> views) {
         this.stub = RebalancingCatalogueGrpc.newBlockingStub(channel);
         this.traffic = RecentTrafficGrpc.newBlockingStub(channel);
+        this.census = CensusCatalogueGrpc.newBlockingStub(channel);
         this.queue = queue;
+        this.views = views;
     }
 
     @Override
@@ -50,7 +62,18 @@ final class GrpcRebalanceCatalogue implements RebalanceCatalogue {
                         .map(number -> new RebalanceRangeId(response.getPass(), number))
                         .toList(),
                 response.getStatus().getRemainingBytes(),
+                response.getStatus().getFailedBlobs(),
                 response.getStatus().getState() == RebalancingState.REBALANCING_STATE_PAUSED);
+    }
+
+    @Override
+    public boolean hasConcentratedBlobs() {
+        GetCensusRequest request = GetCensusRequest.newBuilder()
+                .setDrives(CensusProtoConverter.message(DriveTopology.of(views.get())))
+                .build();
+        return CatalogueCallExecutor.callOnce(() -> census.getCensus(request)).getHistogramList().stream()
+                .filter(group -> group.getCondition() == CensusGroup.Condition.CONDITION_COMPLETE)
+                .anyMatch(group -> group.getSurvives().getNodes() == 0);
     }
 
     @Override

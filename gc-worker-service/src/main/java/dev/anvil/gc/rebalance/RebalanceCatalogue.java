@@ -13,6 +13,9 @@ public interface RebalanceCatalogue {
     /** Starts a pass if the last one is finished, and it was for other drives or is older than {@code repeat}. */
     Pass startIfDue(long drivesHash, Duration repeat, long rangeBlobs);
 
+    /** Returns whether the census has complete blobs that would not survive the loss of a node. */
+    boolean hasConcentratedBlobs();
+
     /** Creates the task for a range, unless it exists already. */
     void requestTask(RebalanceRangeId range);
 
@@ -23,7 +26,7 @@ public interface RebalanceCatalogue {
     Traffic trafficSince(Instant start);
 
     /** The current pass. */
-    record Pass(List<RebalanceRangeId> openRanges, long remainingBytes, boolean paused) {}
+    record Pass(List<RebalanceRangeId> openRanges, long remainingBytes, long failedBlobs, boolean paused) {}
 
     /** Requests for objects and listings, with their bytes in both directions. */
     record Traffic(long requests, long bytes) {}

@@ -248,7 +248,9 @@ final class RebalanceHandler implements TaskHandler {
             for (int i = 0; i < batch.size(); i++) {
                 count(goal, batch.get(i), results.get(i));
             }
-            giveWay();
+            giveWay(batch.stream()
+                    .mapToLong(move -> move.blob().layout().length())
+                    .sum());
         }
 
         private MoveResult execute(Move move, Set<DriveId> fullDrives) {
@@ -302,7 +304,7 @@ final class RebalanceHandler implements TaskHandler {
             while (!stopped) {
                 List<BlobStatus.Live> page = blobs.liveBlobs(after, range.last(), PAGE);
                 boolean more = visitor.visit(page) && page.size() == PAGE;
-                giveWay();
+                giveWay(0);
                 if (!more) {
                     return;
                 }
@@ -311,8 +313,8 @@ final class RebalanceHandler implements TaskHandler {
         }
 
         /** Pauses as long as the pace requires for the work since the last call. */
-        private void giveWay() throws InterruptedException {
-            throttle.addWork(Duration.between(workingSince, clock.instant()));
+        private void giveWay(long bytes) throws InterruptedException {
+            throttle.addWork(Duration.between(workingSince, clock.instant()), bytes);
             do {
                 lease.requireHeld();
                 stopped = stopped || !reporter.reportIfDue(throttle.isWaitingForUrgentWork());

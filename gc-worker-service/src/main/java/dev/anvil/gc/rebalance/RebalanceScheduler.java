@@ -14,8 +14,9 @@ import java.util.function.Supplier;
 import org.springframework.stereotype.Component;
 
 /**
- * Starts a pass when the drives have changed or the last pass is old, and ensures that each of its ranges has a task.
- * Every worker does this, since the catalogue starts only one pass and the queue does not duplicate tasks.
+ * Starts a pass when the drives have changed, or the last pass is old or has left work, and ensures that each of its
+ * ranges has a task. Every worker does this, since the catalogue starts only one pass and the queue does not duplicate
+ * tasks.
  */
 @Component
 final class RebalanceScheduler {
@@ -25,6 +26,10 @@ final class RebalanceScheduler {
     /** When the tasks are requested again, in case one was cancelled or has failed permanently. */
     private static final Duration REQUEST_AGAIN = Duration.ofMinutes(10);
 
+    private static final Duration SHORTEST_CHECK_INTERVAL = Duration.ofSeconds(30);
+    private static final Duration LONGEST_CHECK_INTERVAL = Duration.ofHours(1);
+    private static final int NODES_TO_SURVIVE_ONE = 3;
+
     private final Supplier<List<RebalanceDrive>> drives;
     private final RebalanceCatalogue catalogue;
     private final RebalanceSettings settings;
@@ -32,8 +37,9 @@ final class RebalanceScheduler {
     private final Map<RebalanceRangeId, Instant> requested = new HashMap<>();
     private long drivesHash;
     private Instant changed;
+    private Instant checked;
     private boolean hasSeenAChange;
-    private volatile RebalanceCatalogue.Pass pass = new RebalanceCatalogue.Pass(List.of(), 0, false);
+    private volatile RebalanceCatalogue.Pass pass = new RebalanceCatalogue.Pass(List.of(), 0, 0, false);
 
     RebalanceScheduler(
             Supplier<List<RebalanceDrive>> drives,
@@ -45,6 +51,7 @@ final class RebalanceScheduler {
         this.settings = settings;
         this.clock = clock;
         this.changed = clock.instant();
+        this.checked = changed;
     }
 
     void requestDueTasks() {
@@ -59,7 +66,15 @@ final class RebalanceScheduler {
         if (available.isEmpty() || now.isBefore(changed.plus(settings.settle()))) {
             return;
         }
-        pass = catalogue.startIfDue(hash, maxAgeOfPass(now), RANGE_BLOBS_PER_DRIVE * available.size());
+        long rangeBlobs = RANGE_BLOBS_PER_DRIVE * available.size();
+        pass = catalogue.startIfDue(hash, maxAgeOfPass(now), rangeBlobs);
+        Duration interval = checkInterval(now);
+        if (pass.openRanges().isEmpty() && Duration.between(checked, now).abs().compareTo(interval) >= 0) {
+            checked = now;
+            if (isWorkLeft(available)) {
+                pass = catalogue.startIfDue(hash, interval, rangeBlobs);
+            }
+        }
         requested.values().removeIf(at -> at.plus(REQUEST_AGAIN).isBefore(now));
         for (RebalanceRangeId range : pass.openRanges()) {
             if (!requested.containsKey(range)) {
@@ -73,6 +88,20 @@ final class RebalanceScheduler {
     private Duration maxAgeOfPass(Instant now) {
         Duration sinceChange = Duration.between(changed, now);
         return hasSeenAChange && sinceChange.compareTo(settings.every()) < 0 ? sinceChange : settings.every();
+    }
+
+    /** Grows with the time since the last change, because some blobs cannot be moved until an operator acts. */
+    private Duration checkInterval(Instant now) {
+        return Duration.ofSeconds(Math.clamp(
+                Duration.between(changed, now).toSeconds() / 2,
+                SHORTEST_CHECK_INTERVAL.toSeconds(),
+                LONGEST_CHECK_INTERVAL.toSeconds()));
+    }
+
+    /** A pass misses blobs that are committed after its start, and nodes that its worker does not see yet. */
+    private boolean isWorkLeft(List<RebalanceDrive> available) {
+        long nodes = available.stream().map(RebalanceDrive::node).distinct().count();
+        return pass.failedBlobs() > 0 || (nodes >= NODES_TO_SURVIVE_ONE && catalogue.hasConcentratedBlobs());
     }
 
     /** Returns the pass as it was at the last run. */

@@ -22,6 +22,9 @@ final class RebalanceThrottle {
     /** Up to one request and 100 KB per second, as from health checks, clients count as idle. */
     private static final RebalanceCatalogue.Traffic IDLE = new RebalanceCatalogue.Traffic(20, 2_000_000);
 
+    /** Work that takes longer than this, and a second for each MiB, has waited for a failover or a dead node. */
+    private static final Duration LONGEST_SMALL_WORK = Duration.ofSeconds(2);
+
     /** Lets time pass. */
     @FunctionalInterface
     interface Sleeper {
@@ -50,8 +53,10 @@ final class RebalanceThrottle {
         this.sleeper = sleeper;
     }
 
-    void addWork(Duration duration) {
-        owed = owed.plusNanos((long) (Math.max(0, duration.toNanos()) * (1 / share - 1)));
+    /** Waiting does not count: a timeout of 30 seconds would otherwise stop the rebalancing for ten minutes. */
+    void addWork(Duration duration, long bytes) {
+        long maxNanos = LONGEST_SMALL_WORK.plusSeconds(bytes >> 20).toNanos();
+        owed = owed.plusNanos((long) (Math.clamp(duration.toNanos(), 0, maxNanos) * (1 / share - 1)));
     }
 
     boolean isWaitingForUrgentWork() {

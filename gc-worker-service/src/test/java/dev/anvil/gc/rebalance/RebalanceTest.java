@@ -280,6 +280,47 @@ class RebalanceTest {
         assertThat(rebalancing.maxAgeOfPass).hasSeconds(60);
     }
 
+    @Test
+    void passIsRepeatedAtGrowingIntervalsWhileItLeavesWork() {
+        List<RebalanceDrive> threeNodes = Stream.generate(
+                        () -> new RebalanceDrive(DriveId.create(), NodeId.create(), "", 1, CAPACITY, CAPACITY))
+                .limit(3)
+                .toList();
+        RebalanceScheduler scheduler = new RebalanceScheduler(() -> threeNodes, rebalancing, SETTINGS, () -> now);
+        rebalancing.openRanges = List.of();
+        scheduler.requestDueTasks();
+
+        rebalancing.concentrated = true;
+        assertThat(maxAgeOfPassAfter(Duration.ofMinutes(2), scheduler)).hasMinutes(1);
+        assertThat(maxAgeOfPassAfter(Duration.ofMinutes(8), scheduler)).hasMinutes(5);
+
+        rebalancing.concentrated = false;
+        assertThat(maxAgeOfPassAfter(Duration.ofHours(3), scheduler)).isEqualTo(SETTINGS.every());
+
+        rebalancing.failedBlobs = 1;
+        assertThat(maxAgeOfPassAfter(Duration.ofHours(3), scheduler)).hasHours(1);
+    }
+
+    @Test
+    void timeoutCausesNoLongPause() throws InterruptedException {
+        rebalancing.traffic = new RebalanceCatalogue.Traffic(1_000, 0);
+        RebalanceThrottle throttle = new RebalanceThrottle(
+                rebalancing, () -> false, SETTINGS.share(), () -> now, pause -> slept = slept.plus(pause));
+
+        throttle.addWork(Duration.ofSeconds(30), BLOB_BYTES);
+
+        while (throttle.pauseIfDue()) {
+            assertThat(slept).isLessThan(Duration.ofMinutes(1));
+        }
+        assertThat(slept).isPositive();
+    }
+
+    private Duration maxAgeOfPassAfter(Duration time, RebalanceScheduler scheduler) {
+        now = now.plus(time);
+        scheduler.requestDueTasks();
+        return rebalancing.maxAgeOfPass;
+    }
+
     private TaskOutcome run() throws InterruptedException {
         return handler.handle(LeasedTasks.of(TaskType.REBALANCE, RANGE, now), () -> true);
     }
@@ -325,6 +366,9 @@ class RebalanceTest {
         private final List<RebalanceRangeId> requested = new ArrayList<>();
         private RebalanceCatalogue.Traffic traffic = new RebalanceCatalogue.Traffic(0, 0);
         private Duration maxAgeOfPass = Duration.ZERO;
+        private List<RebalanceRangeId> openRanges = List.of(RANGE);
+        private long failedBlobs;
+        private boolean concentrated;
         private boolean paused;
 
         long movedBytes() {
@@ -334,7 +378,12 @@ class RebalanceTest {
         @Override
         public RebalanceCatalogue.Pass startIfDue(long drivesHash, Duration repeat, long rangeBlobs) {
             maxAgeOfPass = repeat;
-            return new RebalanceCatalogue.Pass(List.of(RANGE), 0, paused);
+            return new RebalanceCatalogue.Pass(openRanges, 0, failedBlobs, paused);
+        }
+
+        @Override
+        public boolean hasConcentratedBlobs() {
+            return concentrated;
         }
 
         @Override

@@ -201,7 +201,8 @@ final class JoinedCluster implements AutoCloseable {
         RedundancyReport report = StoreHealth.redundancy(node.administration());
         Map<String, Long> nodes = node.counts();
         String status = nodes + " " + report.text()
-                + report.warnings().stream().map(Finding::title).toList();
+                + report.warnings().stream().map(Finding::title).toList() + " "
+                + node.rebalancing().getState();
         if (!status.equals(lastStatus)) {
             lastStatus = status;
             System.out.println(Instant.now() + " " + status);
