@@ -34,6 +34,11 @@ spring:
       - org.springframework.boot.jdbc.autoconfigure.JdbcClientAutoConfiguration
       - org.springframework.boot.data.jdbc.autoconfigure.DataJdbcRepositoriesAutoConfiguration
       - org.springframework.boot.flyway.autoconfigure.FlywayAutoConfiguration
+      - org.springframework.boot.persistence.autoconfigure.PersistenceExceptionTranslationAutoConfiguration
+      - org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration
+      - org.springframework.boot.transaction.autoconfigure.TransactionManagerCustomizationAutoConfiguration
+      - org.springframework.boot.data.autoconfigure.metrics.DataRepositoryMetricsAutoConfiguration
+      - org.springframework.boot.data.autoconfigure.web.DataWebAutoConfiguration
 
 server:
   shutdown: graceful

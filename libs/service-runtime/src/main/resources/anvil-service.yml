@@ -18,6 +18,9 @@ server:
     connection-timeout: 10s
 
 spring:
+  aop:
+    # No bean needs a proxy, and the search for such beans prolongs the start.
+    auto: false
   output:
     ansi:
       # The log escapes control characters, which include those of colours.

@@ -10,9 +10,14 @@ import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.JdbcClientAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.JdbcTemplateAutoConfiguration;
+import org.springframework.boot.persistence.autoconfigure.PersistenceExceptionTranslationAutoConfiguration;
+import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
 import org.springframework.context.annotation.ComponentScan;
 
-/** Boot's auto-configuration supports one database. This service has two and configures them itself. */
+/**
+ * Boot's auto-configuration supports one database. This service has two and configures them itself. Transactions use a
+ * {@code TransactionTemplate}, so Spring need not examine every method for annotations at the start.
+ */
 @SpringBootConfiguration
 @EnableAutoConfiguration(
         exclude = {
@@ -20,7 +25,9 @@ import org.springframework.context.annotation.ComponentScan;
             DataSourceTransactionManagerAutoConfiguration.class,
             DataJdbcRepositoriesAutoConfiguration.class,
             JdbcTemplateAutoConfiguration.class,
-            JdbcClientAutoConfiguration.class
+            JdbcClientAutoConfiguration.class,
+            PersistenceExceptionTranslationAutoConfiguration.class,
+            TransactionAutoConfiguration.class
         })
 @ComponentScan
 public class MetadataApplication {

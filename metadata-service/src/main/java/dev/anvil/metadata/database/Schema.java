@@ -43,16 +43,34 @@ public enum Schema {
      * an older release does not touch the schema, because it would replace the newer functions with its own.
      */
     public void migrate(DataSource dataSource) {
+        MigrationHistory history = MigrationHistory.read(dataSource);
+        if (history.isEmpty()) {
+            // One transaction is faster, and no request can be waiting for the tables that it locks.
+            applyPending(flyway(dataSource).group(true).load(), dataSource);
+        } else if (!history.equals(currentHistory())) {
+            upgrade(dataSource);
+        }
+    }
+
+    MigrationHistory currentHistory() {
+        return MigrationHistory.after(migrations, javaMigrations());
+    }
+
+    private void upgrade(DataSource dataSource) {
         Flyway flyway = flyway(dataSource).load();
         MigrationInfoService info = flyway.info();
         if (isLater(info)) {
             return;
         }
         if (info.pending().length == 0) {
-            // This only validates, so an ordinary start does not wait for a backup.
+            // This only validates, so it need not wait for a backup.
             flyway.migrate();
             return;
         }
+        applyPending(flyway, dataSource);
+    }
+
+    private void applyPending(Flyway flyway, DataSource dataSource) {
         try (Connection connection = dataSource.getConnection();
                 Statement statement = connection.createStatement()) {
             connection.setAutoCommit(false);
@@ -92,7 +110,9 @@ public enum Schema {
     }
 
     private FluentConfiguration flyway(DataSource dataSource) {
-        return Flyway.configure().dataSource(dataSource).locations(migrations).javaMigrations(javaMigrations());
+        return Flyway.configure().dataSource(dataSource).locations(migrations).javaMigrations(javaMigrations())
+                // The scripts have no placeholders, and the search for them is slow.
+                .placeholderReplacement(false);
     }
 
     private JavaMigration[] javaMigrations() {

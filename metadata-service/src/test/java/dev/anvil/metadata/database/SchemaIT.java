@@ -1,6 +1,7 @@
 package dev.anvil.metadata.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.metadata.Invariants;
 import dev.anvil.model.ShortPolicy;
@@ -13,6 +14,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.FlywayException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -24,6 +26,53 @@ class SchemaIT {
     void repeatedMigrationHasNoEffect(Schema schema) {
         TestPostgres database = TestPostgres.migrated(schema);
         schema.migrate(database.dataSource());
+        assertThat(MigrationHistory.read(database.dataSource())).isEqualTo(schema.currentHistory());
+    }
+
+    @Test
+    void changedFunctionsAreReplaced() {
+        TestPostgres database = TestPostgres.migrated(Schema.REGIONAL);
+        JdbcClient jdbc = JdbcClient.create(database.dataSource());
+        jdbc.sql("""
+                update flyway_schema_history set checksum = 1 where script = 'R__tasks.sql';
+                alter function task_type rename to former_task_type""").update();
+
+        Schema.REGIONAL.migrate(database.dataSource());
+
+        assertThat(texts(jdbc, "select task_type('REPAIR_BLOB')")).hasSize(1);
+        assertThat(MigrationHistory.read(database.dataSource())).isEqualTo(Schema.REGIONAL.currentHistory());
+    }
+
+    @Test
+    void changedVersionedMigrationIsRefused() {
+        TestPostgres database = TestPostgres.migrated(Schema.GLOBAL);
+        JdbcClient.create(database.dataSource())
+                .sql("update flyway_schema_history set checksum = 1 where version = '1'")
+                .update();
+        assertThatThrownBy(() -> Schema.GLOBAL.migrate(database.dataSource())).hasMessageContaining("checksum");
+    }
+
+    @Test
+    void killedFirstMigrationCanBeRepeated() {
+        TestPostgres database = TestPostgres.empty();
+        JdbcClient jdbc = JdbcClient.create(database.dataSource());
+        // Version 9.1 creates a view. All sessions end there, so Flyway cannot clean up.
+        jdbc.sql("""
+                create schema fault;
+                create function fault.kill() returns event_trigger language plpgsql as $$ begin
+                    perform pg_terminate_backend(pid) from pg_stat_activity
+                    where datname = current_database() and pid <> pg_backend_pid();
+                    perform pg_terminate_backend(pg_backend_pid());
+                end $$;
+                create event trigger kill on ddl_command_start when tag in ('CREATE VIEW')
+                execute function fault.kill()""").update();
+        assertThatThrownBy(() -> Schema.GLOBAL.migrate(database.dataSource())).isInstanceOf(FlywayException.class);
+        assertThat(MigrationHistory.read(database.dataSource()).executions()).isEmpty();
+        jdbc.sql("drop schema fault cascade").update();
+
+        Schema.GLOBAL.migrate(database.dataSource());
+
+        assertThat(texts(jdbc, "select action from short_policy")).isEmpty();
     }
 
     /** Several replicas of a service start at the same time on a new database. */

@@ -31,7 +31,24 @@ record ServiceVariables(UpSettings settings, Secrets secrets) {
             "org.springframework.boot.jdbc.autoconfigure.JdbcTemplateAutoConfiguration",
             "org.springframework.boot.jdbc.autoconfigure.JdbcClientAutoConfiguration",
             "org.springframework.boot.data.jdbc.autoconfigure.DataJdbcRepositoriesAutoConfiguration",
-            "org.springframework.boot.flyway.autoconfigure.FlywayAutoConfiguration");
+            "org.springframework.boot.flyway.autoconfigure.FlywayAutoConfiguration",
+            "org.springframework.boot.persistence.autoconfigure.PersistenceExceptionTranslationAutoConfiguration",
+            "org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration",
+            "org.springframework.boot.transaction.autoconfigure.TransactionManagerCustomizationAutoConfiguration",
+            "org.springframework.boot.data.autoconfigure.metrics.DataRepositoryMetricsAutoConfiguration");
+
+    /** A service without an HTTP port has no use for these, and each bean prolongs the start. */
+    private static final List<String> HTTP_AUTO_CONFIGURATIONS = List.of(
+            "org.springframework.boot.actuate.autoconfigure.endpoint.jackson.JacksonEndpointAutoConfiguration",
+            "org.springframework.boot.actuate.autoconfigure.info.InfoContributorAutoConfiguration",
+            "org.springframework.boot.actuate.autoconfigure.info.InfoEndpointAutoConfiguration",
+            "org.springframework.boot.autoconfigure.context.MessageSourceAutoConfiguration",
+            "org.springframework.boot.autoconfigure.info.ProjectInfoAutoConfiguration",
+            "org.springframework.boot.autoconfigure.task.TaskExecutionAutoConfiguration",
+            "org.springframework.boot.autoconfigure.task.TaskSchedulingAutoConfiguration",
+            "org.springframework.boot.http.converter.autoconfigure.HttpMessageConvertersAutoConfiguration",
+            "org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration",
+            "org.springframework.boot.micrometer.observation.autoconfigure.ObservationAutoConfiguration");
 
     /** The metrics of the process are measured by one service only. */
     private static final List<String> PROCESS_METRICS_AUTO_CONFIGURATIONS = List.of(
@@ -42,7 +59,7 @@ record ServiceVariables(UpSettings settings, Secrets secrets) {
     Map<String, String> membership() {
         Map<String, String> variables = internalService(ServiceRole.MEMBERSHIP, "MEMBERSHIP", "readinessState");
         enableInProcessServer(variables);
-        excludeDatabase(variables);
+        exclude(variables, DATABASE_AUTO_CONFIGURATIONS);
         variables.putAll(settings.cluster().variables());
         variables.put("ANVIL_MEMBERSHIP_DATA", settings.folder().membership().toString());
         return variables;
@@ -67,7 +84,7 @@ record ServiceVariables(UpSettings settings, Secrets secrets) {
         Map<String, String> variables =
                 internalService(ServiceRole.STORAGE, "STORAGE", "readinessState,drives,membership");
         enableInProcessServer(variables);
-        excludeDatabase(variables);
+        exclude(variables, DATABASE_AUTO_CONFIGURATIONS);
         if (settings.network().isEmpty()) {
             HostPort listen = settings.cluster().storage();
             variables.put("ANVIL_STORAGE_BIND", listen.host());
@@ -89,7 +106,7 @@ record ServiceVariables(UpSettings settings, Secrets secrets) {
 
     Map<String, String> worker(RequiredServiceAddresses addresses) {
         Map<String, String> variables = internalService(ServiceRole.WORKER, "GC_WORKER", "readinessState,membership");
-        excludeDatabase(variables);
+        exclude(variables, DATABASE_AUTO_CONFIGURATIONS);
         addresses.addTo(variables);
         return variables;
     }
@@ -143,7 +160,8 @@ record ServiceVariables(UpSettings settings, Secrets secrets) {
                     "management.endpoint.health.group.readiness.include", ready + "," + CombinedServicesHealth.NAME);
         } else {
             variables.put(WEB_APPLICATION_TYPE, "none");
-            variables.put(EXCLUDED_AUTO_CONFIGURATIONS, String.join(",", PROCESS_METRICS_AUTO_CONFIGURATIONS));
+            exclude(variables, PROCESS_METRICS_AUTO_CONFIGURATIONS);
+            exclude(variables, HTTP_AUTO_CONFIGURATIONS);
         }
         return variables;
     }
@@ -162,10 +180,10 @@ record ServiceVariables(UpSettings settings, Secrets secrets) {
         return variables;
     }
 
-    private static void excludeDatabase(Map<String, String> variables) {
+    private static void exclude(Map<String, String> variables, List<String> autoConfigurations) {
         variables.merge(
                 EXCLUDED_AUTO_CONFIGURATIONS,
-                String.join(",", DATABASE_AUTO_CONFIGURATIONS),
+                String.join(",", autoConfigurations),
                 (existing, added) -> existing + "," + added);
     }
 

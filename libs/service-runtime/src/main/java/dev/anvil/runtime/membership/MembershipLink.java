@@ -30,6 +30,9 @@ public final class MembershipLink implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MembershipLink.class);
     private static final Duration MAX_UNLOGGED_OUTAGE = Duration.ofSeconds(5);
 
+    /** A starting service can describe itself only when its port is open, and its readiness waits for that. */
+    private static final Duration STARTING_INTERVAL = Duration.ofMillis(50);
+
     private final List<HostPort> peers;
     private final MembershipDialer dialer;
     private final AnnouncementSource announcementSource;
@@ -132,9 +135,11 @@ public final class MembershipLink implements AutoCloseable {
             long version = -1;
             long receivedNanos = System.nanoTime();
             while (task.isRunning()) {
-                announcementSource.describe().ifPresent(stream::announce);
-                long deadline = System.nanoTime() + timings.heartbeat().toNanos();
-                for (long left = timings.heartbeat().toNanos(); left > 0; left = deadline - System.nanoTime()) {
+                Optional<NodeAnnouncement> self = announcementSource.describe();
+                self.ifPresent(stream::announce);
+                Duration interval = self.isPresent() ? timings.heartbeat() : STARTING_INTERVAL;
+                long deadline = System.nanoTime() + interval.toNanos();
+                for (long left = interval.toNanos(); left > 0; left = deadline - System.nanoTime()) {
                     Optional<ClusterView> view = stream.await(Duration.ofNanos(left));
                     if (view.isPresent()) {
                         receivedNanos = System.nanoTime();

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -50,6 +51,21 @@ class MembershipLinkTest {
 
         assertThat(peerA.announced).containsOnly(self);
         assertThat(peerB.dialled).isEmpty();
+    }
+
+    @Test
+    void firstAnnouncementDoesNotWaitForAHeartbeat() {
+        Duration never = Duration.ofDays(1);
+        AtomicBoolean portIsOpen = new AtomicBoolean();
+        try (MembershipLink starting = new MembershipLink(
+                List.of(A),
+                peerA::dial,
+                () -> portIsOpen.getAndSet(true) ? Optional.of(self) : Optional.empty(),
+                new MembershipLinkTimings(never, never, never, never, never))) {
+            starting.start();
+
+            await().until(() -> peerA.announced.contains(self));
+        }
     }
 
     @Test
