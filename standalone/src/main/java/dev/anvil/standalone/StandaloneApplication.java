@@ -11,6 +11,7 @@ import dev.anvil.standalone.rotation.RotateCommands;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -23,8 +24,9 @@ import picocli.CommandLine.Command;
         name = "anvil",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
-        description = "The part of anvil that runs services. `anvil help` shows all commands.",
-        subcommands = {
+        description = "The part of anvil that runs services. `anvil help` shows all commands.")
+public final class StandaloneApplication {
+    private static final List<Class<?>> COMMANDS = List.of(
             UpCommand.class,
             JoinCommand.class,
             ConfigCommands.class,
@@ -35,9 +37,7 @@ import picocli.CommandLine.Command;
             RotateCommands.class,
             MinioServerCommand.class,
             BootstrapCommand.class,
-            ConsoleProcessCommand.class
-        })
-public final class StandaloneApplication {
+            ConsoleProcessCommand.class);
     private static final Set<String> PROGRAMS = Set.of("anvil", "minio");
     private static final Set<String> GLOBAL_OPTIONS = Set.of("-h", "--help", "-V", "--version");
 
@@ -45,16 +45,23 @@ public final class StandaloneApplication {
 
     public static void main(String[] arguments) {
         IncubatorWarningFilter.remove();
-        CommandLine serviceCommands = commandLine();
         String[] normalized = normalize(arguments);
-        if (serviceCommands.getSubcommands().containsKey(normalized[0])) {
-            System.exit(serviceCommands.execute(normalized));
+        for (Class<?> command : COMMANDS) {
+            if (Objects.requireNonNull(command.getAnnotation(Command.class)).name().equals(normalized[0])) {
+                // Reading the options of the other commands would prolong the start.
+                System.exit(commandLine(List.of(command)).execute(normalized));
+            }
         }
         AnvilCli.main(normalized);
     }
 
     static CommandLine commandLine() {
+        return commandLine(COMMANDS);
+    }
+
+    private static CommandLine commandLine(List<Class<?>> subcommands) {
         CommandLine commands = new CommandLine(new StandaloneApplication());
+        subcommands.forEach(commands::addSubcommand);
         commands.setExecutionExceptionHandler((failure, failed, _) -> {
             CommandOutputMixin.printFailure(
                     failed, failed.getCommandSpec().qualifiedName(), ErrorMessageFormatter.of(failure));

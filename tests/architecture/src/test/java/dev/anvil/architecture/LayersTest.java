@@ -220,6 +220,16 @@ class LayersTest {
     }
 
     @Test
+    void transactionsAreExplicit() {
+        noClasses()
+                .that(AnvilClasses.HAND_WRITTEN)
+                .should()
+                .dependOnClassesThat(JavaClass.Predicates.simpleName("Transactional"))
+                .because("the services create no proxies, so the annotation would have no effect (ADR 57)")
+                .check(AnvilClasses.ALL);
+    }
+
+    @Test
     void noClassUsesReactiveStreams() {
         noClasses()
                 .that(AnvilClasses.HAND_WRITTEN)
