@@ -44,7 +44,6 @@ public final class StandaloneApplication {
     private StandaloneApplication() {}
 
     public static void main(String[] arguments) {
-        IncubatorWarningFilter.remove();
         String[] normalized = normalize(arguments);
         for (Class<?> command : COMMANDS) {
             if (Objects.requireNonNull(command.getAnnotation(Command.class)).name().equals(normalized[0])) {
