@@ -46,7 +46,9 @@ public final class StandaloneApplication {
     public static void main(String[] arguments) {
         String[] normalized = normalize(arguments);
         for (Class<?> command : COMMANDS) {
-            if (Objects.requireNonNull(command.getAnnotation(Command.class)).name().equals(normalized[0])) {
+            if (Objects.requireNonNull(command.getAnnotation(Command.class))
+                    .name()
+                    .equals(normalized[0])) {
                 // Reading the options of the other commands would prolong the start.
                 System.exit(commandLine(List.of(command)).execute(normalized));
             }

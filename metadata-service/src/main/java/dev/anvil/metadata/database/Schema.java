@@ -110,7 +110,10 @@ public enum Schema {
     }
 
     private FluentConfiguration flyway(DataSource dataSource) {
-        return Flyway.configure().dataSource(dataSource).locations(migrations).javaMigrations(javaMigrations())
+        return Flyway.configure()
+                .dataSource(dataSource)
+                .locations(migrations)
+                .javaMigrations(javaMigrations())
                 // The scripts have no placeholders, and the search for them is slow.
                 .placeholderReplacement(false);
     }
