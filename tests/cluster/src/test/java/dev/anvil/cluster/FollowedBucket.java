@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -37,10 +38,13 @@ final class FollowedBucket {
     /** Entity tags, each of which belongs to one put. A later write would hide a missing event in a listing. */
     private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
 
+    /** Keys that only a restore deletes, so that no later write can hide the loss of its event. */
+    private final Set<String> canaries = ConcurrentHashMap.newKeySet();
+
+    private final Set<String> restoredKeys = new HashSet<>();
     private final List<String> reported = new ArrayList<>();
     private final Map<String, String> etags;
     private String cursor;
-    private int restoredKeys;
 
     /** @param s3 must not repeat requests */
     FollowedBucket(Supplier<S3Client> s3, Supplier<SignedRequests> requests) {
@@ -52,6 +56,9 @@ final class FollowedBucket {
                 .required("cursor")
                 .asString();
         etags = list(NAME + "--at-" + SNAPSHOT);
+        // A short campaign may end before any of its own restores succeeds.
+        restore();
+        requireCompleteFeed();
     }
 
     void write(Random random) {
@@ -64,6 +71,9 @@ final class FollowedBucket {
     }
 
     void restore() {
+        String canary = "canary-" + contents.incrementAndGet();
+        acknowledged.add(put(canary));
+        canaries.add(canary);
         json(call("Restore", Map.of("at", SNAPSHOT)));
     }
 
@@ -80,7 +90,7 @@ final class FollowedBucket {
             if (event.required("type").asString().equals("PUT")) {
                 reported.add(event.requiredAt("/version/etag").asString());
             } else if (event.required("cause").asString().equals("RESTORE")) {
-                restoredKeys++;
+                restoredKeys.add(key);
             }
         }
         cursor = page.required("cursor").asString();
@@ -99,9 +109,15 @@ final class FollowedBucket {
                     assertThat(acknowledged)
                             .as("the puts, each of which has an event")
                             .isSubsetOf(reported);
+                    assertThat(canaries)
+                            .filteredOn(key -> !etags.containsKey(key))
+                            .as("the keys that restores have deleted, each of which has an event with that cause")
+                            .isNotEmpty()
+                            .isSubsetOf(restoredKeys);
                 });
         assertThat(reported).as("the puts in the change feed").doesNotHaveDuplicates();
-        System.out.println("The change feed has " + reported.size() + " puts and " + restoredKeys + " restored keys");
+        System.out.println(
+                "The change feed has " + reported.size() + " puts and " + restoredKeys.size() + " restored keys");
     }
 
     /** @param parameters each begins with {@code &} */
