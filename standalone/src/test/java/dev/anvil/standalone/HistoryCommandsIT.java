@@ -221,7 +221,12 @@ class HistoryCommandsIT {
         put("team-files", "conflict", "good");
         Map<String, String> damaged = content("team-files");
 
-        assertThat(anvil(list)).containsPattern("ci-job +" + keyId + " +4 +1");
+        String bursts = anvil(list);
+        assertThat(bursts).containsPattern("ci-job +" + keyId + " +4 +1");
+        Matcher last = Pattern.compile("the last one: \\S+ (undo team-files --by [^: ]+ --since) '(.+?)'")
+                .matcher(bursts);
+        assertThat(last.find()).as(bursts).isTrue();
+        assertThat(anvil(last.group(1), last.group(2), "--dry-run")).containsPattern("replaced .* conflict");
         assertThat(refused(undo))
                 .containsPattern("CONFLICT with .* conflict")
                 .contains("would change 4 objects", "--yes");

@@ -11,7 +11,9 @@ import dev.anvil.model.PointInTime;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** Formats times, counts and changes for the commands of this package. */
 final class HistoryOutputFormatter {
@@ -66,6 +68,18 @@ final class HistoryOutputFormatter {
 
     static String name(Author author) {
         return author.getName().isEmpty() ? "an unknown author" : author.getName();
+    }
+
+    /** Returns the most readable value of {@code --by} that selects this author and none of the others. */
+    static String filter(Author author, List<Author> all) {
+        return Stream.of(author.getName(), author.getAccessKeyId())
+                // An argument that begins with - is an option, and one with @ a file.
+                .filter(text -> !text.isEmpty() && Character.isLetterOrDigit(text.charAt(0)))
+                .filter(text -> all.stream()
+                        .allMatch(
+                                other -> other.equals(author) || !other.getId().contains(":" + text)))
+                .findFirst()
+                .orElse(author.getId());
     }
 
     /** Returns a further line about the conflicts of an undo, or nothing. */

@@ -126,8 +126,11 @@ public final class UndoCommand implements Callable<Integer> {
                     burst.getDeleted());
         }
         Burst last = bursts.getFirst();
-        String undo = history.undoCommand(
-                objects.undo(last.getAuthor().getId(), last.getSince()).build());
+        // Whole seconds are exact enough, because a minute lies between two bursts of an author.
+        String start = HistoryOutputFormatter.point(PointInTime.parse(last.getSince()));
+        String author = HistoryOutputFormatter.filter(
+                last.getAuthor(), bursts.stream().map(Burst::getAuthor).toList());
+        String undo = history.undoCommand(objects.undo(author, start).build());
         return table.render()
                 + (objects.prefix().isEmpty() ? "" : "these are the changes of the whole bucket\n")
                 + (last.hasAuthor() ? "to undo the last one: " + undo : "");
