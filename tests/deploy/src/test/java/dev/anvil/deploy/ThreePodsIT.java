@@ -51,7 +51,7 @@ class ThreePodsIT {
         run(apply.script("kubectl create namespace"));
         run(Document.read("docs/operations/kubernetes.md")
                 .script("helm install")
-                .replace("ghcr.io/OWNER", "localhost,compact.separateMachines=false")
+                .replace("=localhost", "=localhost,compact.separateMachines=false")
                 .replace("--create-namespace", "--create-namespace --timeout 15m --values " + values));
         awaitAllNodes();
         put("invoices/before");
