@@ -74,7 +74,7 @@ final class DetachedProcessLauncher {
                 .start();
         try (RandomAccessFile output = new RandomAccessFile(folder.console().toFile(), "r")) {
             boolean ended = false;
-            // The message with the addresses follows when the console answers.
+            // The message with the addresses follows when the port of the console is open.
             while (!ended && !(Files.exists(folder.pid()) && ReadyMessage.isIn(printed.toString()))) {
                 ended = process.waitFor(POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
                 printNewOutput(output);

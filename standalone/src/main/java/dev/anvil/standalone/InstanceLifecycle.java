@@ -5,9 +5,11 @@ import dev.anvil.cli.instance.InstanceVariables;
 import dev.anvil.cli.instance.ServiceAddresses;
 import dev.anvil.cli.output.Terminal;
 import dev.anvil.console.session.Credentials;
+import dev.anvil.console.session.OneTimeSignInLink.Link;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.log.StartupWaitLog;
+import dev.anvil.runtime.memory.ElasticHeap;
 import dev.anvil.runtime.memory.SoftHeapLimit;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.UnknownSetting;
@@ -46,6 +48,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -82,9 +85,6 @@ final class InstanceLifecycle {
             " (killed; anvil.out has the reason if it did not answer)");
 
     private static final Set<Status.Code> UNREACHABLE = Set.of(Status.Code.UNAVAILABLE, Status.Code.DEADLINE_EXCEEDED);
-
-    /** How long the message with the addresses waits for the console. */
-    private static final Duration CONSOLE_TIMEOUT = Duration.ofMinutes(1);
 
     private final UpSettings requestedSettings;
     private final DataFolder folder;
@@ -212,7 +212,19 @@ final class InstanceLifecycle {
             log.showOnTerminal();
         }
         components.add("backups", BackupSchedule.start(settings));
+        ElasticHeap.ofThisProcess(services.memory()::emptyPools, () -> mayPause(settings))
+                .map(heap -> BackgroundTask.every(ElasticHeap.INTERVAL, "elastic-heap", heap::adjust))
+                .ifPresent(task -> components.add("size of the heap", task).start());
         new CountDownLatch(1).await();
+    }
+
+    /** A member of a replicated catalogue could lose its lease during a full collection. */
+    private static boolean mayPause(UpSettings settings) {
+        try {
+            return !InstanceDatabases.hasOtherMembers(settings);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private CertificateRenewal startHttps(UpSettings settings, Secrets secrets)
@@ -233,7 +245,8 @@ final class InstanceLifecycle {
     }
 
     /**
-     * The console starts last, because everything else works without it. Returns its address when it answers.
+     * Opens the port of the console, whose first connection starts it, and returns its address. Everything else works
+     * without the console, so a failure is only logged.
      *
      * @param firstSignIn the address then contains a link that signs in once with this access key
      */
@@ -241,25 +254,23 @@ final class InstanceLifecycle {
             UpSettings settings,
             Secrets secrets,
             ConsoleMetrics metrics,
-            Optional<InitialTenantCreator.InitialAccessKey> firstSignIn)
-            throws InterruptedException {
+            Optional<InitialTenantCreator.InitialAccessKey> firstSignIn) {
         Optional<String> url = settings.consoleUrl();
         if (url.isEmpty()) {
             return url;
         }
-        ConsoleProcessSupervisor console = components.add(
-                "console",
-                ConsoleProcessSupervisor.start(
-                        settings,
-                        secrets,
-                        new SelfLauncher(StandaloneApplication.class),
-                        metrics,
-                        firstSignIn.map(key -> Credentials.of(key.id(), key.secret()))));
-        consoleProcess = Optional.of(console);
-        console.follow(settings, secrets);
-        Optional<String> address = console.awaitFirstStart(CONSOLE_TIMEOUT).map(path -> url.get() + path);
-        address.ifPresent(_ -> progress.print("console"));
-        return address;
+        Optional<Link> link = firstSignIn.map(
+                key -> Link.create(Credentials.of(key.id(), key.secret()), new SecureRandom(), Instant.now()));
+        SelfLauncher launcher = new SelfLauncher(StandaloneApplication.class);
+        try {
+            ConsoleProcessSupervisor console = ConsoleProcessSupervisor.start(settings, secrets, launcher, metrics, link);
+            consoleProcess = Optional.of(components.add("console", console));
+            console.follow(settings, secrets);
+            return Optional.of(url.get() + link.map(Link::path).orElse(""));
+        } catch (IOException e) {
+            LOG.error("The port of the console cannot be opened: {}: {}", url.get(), FailureMessage.of(e));
+            return Optional.empty();
+        }
     }
 
     private void showEncryptionKey(Secrets secrets, boolean showSecret) throws IOException {

@@ -37,67 +37,78 @@ class ConsoleProcessIT {
     private Path folder;
 
     @Test
-    void consoleIsAProcessOfItsOwn() throws Exception {
+    void consoleIsAProcessOfItsOwnThatRunsWhileItIsUsed() throws Exception {
         Path data = folder.resolve("data");
         Map<String, String> settings =
-                Map.of("CONSOLE_BIND_ADDR", "127.0.0.1:" + FreePorts.one(), "ANVIL_CLUSTER_SECRET", CLUSTER_SECRET);
-        ProcessHandle restarted;
+                Map.of("CONSOLE_BIND_ADDR", "127.0.0.1:" + FreePorts.one(), "ANVIL_CLUSTER_SECRET", CLUSTER_SECRET, "ANVIL_CONSOLE_JAVA_OPTS", "-Danvil.console-idle-seconds=2");
         try (Instance up = Instance.up(data, settings);
                 S3Client s3 = up.client()) {
 
             Matcher link = LINK.matcher(up.output());
             assertThat(link.find()).isTrue();
-            ProcessHandle console = console(up);
-            assertSecretsAreHidden(up, console);
+            assertThat(consoles(up)).as("processes before the first request").isEmpty();
 
-            assertThat(signIn(link).statusCode())
-                    .as("the console answers as soon as the link is printed")
-                    .isEqualTo(302);
-            assertThat(signIn(link).statusCode()).as("the link works once").isEqualTo(401);
+            String cookie;
+            // The open connection of a browser keeps the process.
+            try (HttpClient browser = HttpClient.newHttpClient()) {
+                HttpResponse<Void> signedIn = signIn(browser, link);
+                assertThat(signedIn.statusCode()).isEqualTo(302);
+                cookie = signedIn.headers().firstValue("Set-Cookie").orElseThrow().split(";", 2)[0];
+                assertThat(signIn(browser, link).statusCode()).as("the link works once").isEqualTo(401);
+                assertSecretsAreHidden(up, console(up));
+                await("the instance has the metrics of the console", () -> hasConsoleMetrics(up));
+            }
+            await("the unused console ends", () -> up.log().contains("The console is unused"));
+            assertThat(consoles(up)).isEmpty();
+            assertThat(get(up, "ANVIL_MANAGEMENT", "/actuator/health")).isPresent();
+            assertThat(up.log()).doesNotContain("The process of the console ended");
 
-            await(
-                    "the instance has the metrics of the console",
-                    () -> get(up, "ANVIL_MANAGEMENT", "/actuator/prometheus")
-                            .filter(metrics -> metrics.contains("anvil_console_requests_total{service=\"console\"}"))
-                            .isPresent());
+            HttpRequest buckets = HttpRequest.newBuilder(URI.create(link.group(1) + "/buckets"))
+                    .header("Cookie", cookie)
+                    .build();
+            assertThat(http.send(buckets, HttpResponse.BodyHandlers.discarding()).statusCode())
+                    .as("the session outlives the process")
+                    .isEqualTo(200);
+            assertThat(signIn(http, link).statusCode()).as("the link stays used").isEqualTo(401);
 
-            assertThat(console.destroyForcibly()).isTrue();
-            assertThat(s3.listBuckets().buckets()).isEmpty();
-            await(
-                    "the console is restarted",
-                    () -> get(up, "ANVIL_CONSOLE", "/sign-in").isPresent());
             ProcessHandle hanging = console(up);
-            assertThat(hanging.pid()).isNotEqualTo(console.pid());
-
-            await(
-                    "the console has reported its start",
-                    () -> get(up, "ANVIL_MANAGEMENT", "/actuator/prometheus")
-                            .filter(metrics -> metrics.contains("anvil_console_requests_total"))
-                            .isPresent());
+            await("the console has reported its start", () -> hasConsoleMetrics(up));
             assertThat(new ProcessBuilder("kill", "-STOP", String.valueOf(hanging.pid()))
                             .start()
                             .waitFor())
                     .isZero();
+            assertThat(s3.listBuckets().buckets()).isEmpty();
             await("the hanging console is killed", () -> !hanging.isAlive());
-            await(
-                    "the console is restarted again",
-                    () -> get(up, "ANVIL_CONSOLE", "/sign-in").isPresent());
-            restarted = console(up);
+            await("the console is restarted", () -> get(up, "ANVIL_CONSOLE", "/sign-in").isPresent());
+            ProcessHandle restarted = console(up);
             assertThat(up.log())
                     .contains("The process of the console ended (exit code 137)", "Started ConsoleApplication");
             up.kill();
-            await("the console ends with the instance", () -> !restarted.isAlive());
+            await("the console ends with the instance", () -> {
+                // Requests prevent the end that follows from being unused.
+                return get(link.group(1) + "/sign-in").isEmpty() && !restarted.isAlive();
+            });
         }
     }
 
+    private boolean hasConsoleMetrics(Instance up) {
+        return get(up, "ANVIL_MANAGEMENT", "/actuator/prometheus")
+                .filter(metrics -> metrics.contains("anvil_console_requests_total{service=\"console\"}"))
+                .isPresent();
+    }
+
     private static ProcessHandle console(Instance up) {
-        List<ProcessHandle> found = ProcessHandle.of(up.pid())
+        List<ProcessHandle> found = consoles(up);
+        assertThat(found).hasSize(1);
+        return found.getFirst();
+    }
+
+    private static List<ProcessHandle> consoles(Instance up) {
+        return ProcessHandle.of(up.pid())
                 .orElseThrow()
                 .children()
                 .filter(child -> commandLine(child).contains("console-process"))
                 .toList();
-        assertThat(found).hasSize(1);
-        return found.getFirst();
     }
 
     private static String commandLine(ProcessHandle process) {
@@ -118,8 +129,12 @@ class ConsoleProcessIT {
 
     /** Returns the body, or nothing if the server does not answer with status 200. */
     private Optional<String> get(Instance up, String addressVariable, String path) {
+        return get(up.value(addressVariable) + path);
+    }
+
+    private Optional<String> get(String url) {
         try {
-            HttpRequest page = HttpRequest.newBuilder(URI.create(up.value(addressVariable) + path))
+            HttpRequest page = HttpRequest.newBuilder(URI.create(url)).timeout(LIMIT)
                     .build();
             return Optional.of(http.send(page, HttpResponse.BodyHandlers.ofString()))
                     .filter(response -> response.statusCode() == 200)
@@ -131,12 +146,12 @@ class ConsoleProcessIT {
         }
     }
 
-    private HttpResponse<Void> signIn(Matcher link) throws IOException, InterruptedException {
+    private static HttpResponse<Void> signIn(HttpClient browser, Matcher link) throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(URI.create(link.group(1) + link.group(2)))
                 .headers("Origin", link.group(1), "Content-Type", "application/x-www-form-urlencoded")
                 .POST(HttpRequest.BodyPublishers.ofString(link.group(3)))
                 .build();
-        return http.send(request, HttpResponse.BodyHandlers.discarding());
+        return browser.send(request, HttpResponse.BodyHandlers.discarding());
     }
 
     /** Returns an empty text if the process has ended. */

@@ -11,31 +11,36 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** One link that signs its first user in. It exists only in the memory of this process. */
+/** One link that signs its first user in. It exists only in memory. */
 public final class OneTimeSignInLink {
-    private static final Duration LIFETIME = Duration.ofMinutes(15);
+    public static final Duration LIFETIME = Duration.ofMinutes(15);
     private static final int KEY_BYTES = 24;
 
-    private record Link(String key, Credentials credentials, Instant expires) {}
+    /** The instance creates and prints the link before the console runs. */
+    public record Link(String key, Credentials credentials, Instant expires) {
+        /** @param random must be cryptographically secure */
+        public static Link create(Credentials credentials, RandomGenerator random, Instant now) {
+            byte[] key = new byte[KEY_BYTES];
+            random.nextBytes(key);
+            return new Link(HexFormat.of().formatHex(key), credentials, now.plus(LIFETIME));
+        }
 
-    private final AtomicReference<@Nullable Link> current = new AtomicReference<>();
-    private final RandomGenerator random;
-    private final InstantSource clock;
+        public String path() {
+            return "/sign-in/link?key=" + key;
+        }
 
-    /** @param random must be cryptographically secure */
-    public OneTimeSignInLink(RandomGenerator random, InstantSource clock) {
-        this.random = random;
-        this.clock = clock;
+        @Override
+        public String toString() {
+            return "Link[expires=" + expires + "]";
+        }
     }
 
-    /** Returns the path of a new link, which replaces an earlier one. */
-    public String create(Credentials credentials) {
-        byte[] key = new byte[KEY_BYTES];
-        random.nextBytes(key);
-        Link link = new Link(
-                HexFormat.of().formatHex(key), credentials, clock.instant().plus(LIFETIME));
-        current.set(link);
-        return "/sign-in/link?key=" + link.key();
+    private final AtomicReference<@Nullable Link> current = new AtomicReference<>();
+    private final InstantSource clock;
+
+    public OneTimeSignInLink(Optional<Link> link, InstantSource clock) {
+        link.ifPresent(current::set);
+        this.clock = clock;
     }
 
     /** Returns the credentials once. */

@@ -5,6 +5,7 @@ import dev.anvil.console.limit.ConsoleMemoryLimits;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
@@ -31,7 +32,7 @@ class SessionConfiguration implements WebMvcConfigurer {
     @Bean
     @ConditionalOnMissingBean
     static OneTimeSignInLink signInLinks(InstantSource clock) {
-        return new OneTimeSignInLink(new SecureRandom(), clock);
+        return new OneTimeSignInLink(Optional.empty(), clock);
     }
 
     @Bean

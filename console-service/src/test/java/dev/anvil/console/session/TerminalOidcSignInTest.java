@@ -3,6 +3,7 @@ package dev.anvil.console.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,7 +13,8 @@ class TerminalOidcSignInTest {
     private static final Credentials FIRST = Credentials.of("AKIA", "secret");
 
     private Instant now = Instant.EPOCH;
-    private final OneTimeSignInLink links = new OneTimeSignInLink(new Random(1), () -> now);
+    private final OneTimeSignInLink.Link link = OneTimeSignInLink.Link.create(FIRST, new Random(1), now);
+    private final OneTimeSignInLink links = new OneTimeSignInLink(Optional.of(link), () -> now);
 
     private static String key(String path) {
         return path.substring(path.indexOf('=') + 1);
@@ -20,7 +22,7 @@ class TerminalOidcSignInTest {
 
     @Test
     void linkIsValidOnce() {
-        String key = key(links.create(FIRST));
+        String key = key(link.path());
         assertThat(links.redeem("other")).isEmpty();
         assertThat(links.redeem(key)).contains(FIRST);
         assertThat(links.redeem(key)).isEmpty();
@@ -28,7 +30,7 @@ class TerminalOidcSignInTest {
 
     @Test
     void linkExpires() {
-        String key = key(links.create(FIRST));
+        String key = key(link.path());
         now = now.plusSeconds(15 * 60);
         assertThat(links.redeem(key)).isEmpty();
     }

@@ -30,6 +30,9 @@ final class PostgresPoolFactory implements SmartInitializingSingleton {
     private static final Duration KEEPALIVE = Duration.ofMinutes(2);
     private static final int HOST_RECHECK_SECONDS = 1;
 
+    /** The server keeps about 10 MiB of plans and caches for a used connection. The pool checks every 30 seconds. */
+    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
+
     /**
      * Connections cache the plans of their statements. A plan made while a table was nearly empty, as the task queue
      * usually is, would use a sequential scan and keep doing so after the table has grown. Statements that should scan
@@ -89,6 +92,9 @@ final class PostgresPoolFactory implements SmartInitializingSingleton {
         config.setPoolName(schema.name().toLowerCase(Locale.ROOT));
         config.setMaximumPoolSize(settings.poolSize());
         config.setMinimumIdle(Math.min(2, settings.poolSize()));
+        if (config.getMinimumIdle() < settings.poolSize()) {
+            config.setIdleTimeout(IDLE_TIMEOUT.toMillis());
+        }
         config.setConnectionTimeout(settings.connectionTimeout().toMillis());
         config.setValidationTimeout(settings.connectionTimeout().toMillis());
         config.setKeepaliveTime(KEEPALIVE.toMillis());

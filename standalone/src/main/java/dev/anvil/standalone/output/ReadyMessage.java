@@ -26,7 +26,7 @@ public record ReadyMessage(
     /** This line is in every message. */
     private static final String LAST_ADDRESS = "environment file  ";
 
-    /** @param console its URL if it answers; with {@code showLink} a link that signs the first person in */
+    /** @param console its URL if its port is open; with {@code showLink} a link that signs the first person in */
     public ReadyMessage {}
 
     /** Returns whether the output of an instance contains the message. */
@@ -73,7 +73,7 @@ public record ReadyMessage(
                 """,
                 console.map(link -> showLink ? link + "  (signs you in once, within 15 minutes)" : link)
                         .orElseGet(() -> settings.consoleUrl()
-                                .map(url -> url + "  (does not answer yet, see anvil.log)")
+                                .map(url -> url + "  (cannot be opened, see anvil.log)")
                                 .orElse("off")),
                 settings.shownUrl(settings.api()),
                 settings.publicUrl().orElse(settings.s3Url()),

@@ -1,15 +1,15 @@
 package dev.anvil.standalone.process;
 
 import dev.anvil.console.session.OneTimeSignInLink;
+import dev.anvil.runtime.http.SharedListener;
 import dev.anvil.runtime.watchdog.GarbageCollectionWatchdog;
 import dev.anvil.standalone.output.ParentProcessLogAppender;
 import dev.anvil.standalone.service.RunningConsole;
 import java.io.DataInputStream;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.security.SecureRandom;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -20,14 +20,21 @@ import picocli.CommandLine.Command;
 public final class ConsoleProcessCommand implements Callable<Integer> {
     static final String NAME = "console-process";
 
-    /** The beginning of the line that reports that the console answers. The path of the sign-in link follows. */
-    static final String READY = "ready\t";
+    /** The line that reports that the console answers. */
+    static final String READY = "ready";
 
-    /** The byte on the standard input that asks for an orderly end. */
+    /** The byte from the instance that asks for an orderly end. */
     static final int STOP = 1;
 
     /** The lines with metrics also show that the console answers requests. */
     static final Duration METRICS_INTERVAL = Duration.ofSeconds(2);
+
+    /**
+     * The process ends after this time without a connection. By then the sign-in link and the counts of failed sign-ins
+     * have expired, which are its only state. The property is for tests.
+     */
+    private static final Duration IDLE_TIMEOUT =
+            Duration.ofSeconds(Long.getLong("anvil.console-idle-seconds", OneTimeSignInLink.LIFETIME.toSeconds()));
 
     private final CountDownLatch stop = new CountDownLatch(1);
 
@@ -36,19 +43,27 @@ public final class ConsoleProcessCommand implements Callable<Integer> {
         PrintStream out = System.out;
         ParentProcessLogAppender.install(out);
         GarbageCollectionWatchdog.start();
-        DataInputStream in = new DataInputStream(System.in);
+        DataInputStream in = new DataInputStream(new FileInputStream(ActivationSocket.CHILD_INPUT));
         ConsoleProcessInput input = ConsoleProcessInput.read(in);
         Thread.ofPlatform().daemon().name("parent").start(() -> awaitStop(in));
-        OneTimeSignInLink links = new OneTimeSignInLink(new SecureRandom(), InstantSource.system());
-        String path = input.firstSignIn().map(links::create).orElse("");
-        try (RunningConsole console = RunningConsole.start(System.getenv(), input.variables(), links)) {
-            out.println(READY + path);
-            do {
-                if (console.isAnswering(METRICS_INTERVAL)) {
-                    out.println(console.metrics());
-                }
-            } while (!stop.await(METRICS_INTERVAL.toSeconds(), TimeUnit.SECONDS));
+        SharedListener listener = new SharedListener();
+        RunningConsole console = RunningConsole.start(System.getenv(), input.variables(), input.link(), listener);
+        out.println(READY);
+        Duration idle = Duration.ZERO;
+        while (idle.compareTo(IDLE_TIMEOUT) < 0 || !listener.retireIfUnused()) {
+            if (console.isAnswering(METRICS_INTERVAL)) {
+                out.println(console.metrics());
+            }
+            // The connection of that check does not count as a use.
+            long accepted = listener.accepted();
+            if (stop.await(METRICS_INTERVAL.toSeconds(), TimeUnit.SECONDS)) {
+                console.close();
+                return 0;
+            }
+            boolean used = listener.accepted() > accepted || listener.hasConnections();
+            idle = used ? Duration.ZERO : idle.plus(METRICS_INTERVAL);
         }
+        // No request is running. A stopping Tomcat would connect to its own port, and so start the next process.
         return 0;
     }
 

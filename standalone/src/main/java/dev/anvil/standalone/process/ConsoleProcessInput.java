@@ -1,20 +1,22 @@
 package dev.anvil.standalone.process;
 
 import dev.anvil.console.session.Credentials;
+import dev.anvil.console.session.OneTimeSignInLink.Link;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * What the console's process reads from its standard input. Other users of the machine could see the command line.
+ * What the console's process reads from a pipe. Other users of the machine could see the command line.
  *
  * @param variables the settings that are not in its environment
- * @param firstSignIn the access key for which the console creates a link that signs in once
+ * @param link the sign-in link that the instance has printed
  */
-record ConsoleProcessInput(Map<String, String> variables, Optional<Credentials> firstSignIn) {
+record ConsoleProcessInput(Map<String, String> variables, Optional<Link> link) {
     ConsoleProcessInput {
         variables = Map.copyOf(variables);
     }
@@ -24,9 +26,11 @@ record ConsoleProcessInput(Map<String, String> variables, Optional<Credentials> 
         for (int remaining = in.readInt(); remaining > 0; remaining--) {
             variables.put(in.readUTF(), in.readUTF());
         }
-        return new ConsoleProcessInput(
-                variables,
-                in.readBoolean() ? Optional.of(Credentials.of(in.readUTF(), in.readUTF())) : Optional.empty());
+        return new ConsoleProcessInput(variables, in.readBoolean() ? Optional.of(readLink(in)) : Optional.empty());
+    }
+
+    private static Link readLink(DataInputStream in) throws IOException {
+        return new Link(in.readUTF(), Credentials.of(in.readUTF(), in.readUTF()), Instant.ofEpochMilli(in.readLong()));
     }
 
     void write(DataOutputStream out) throws IOException {
@@ -35,10 +39,12 @@ record ConsoleProcessInput(Map<String, String> variables, Optional<Credentials> 
             out.writeUTF(variable.getKey());
             out.writeUTF(variable.getValue());
         }
-        out.writeBoolean(firstSignIn.isPresent());
-        if (firstSignIn.isPresent()) {
-            out.writeUTF(firstSignIn.get().accessKeyId());
-            out.writeUTF(firstSignIn.get().secretAccessKey());
+        out.writeBoolean(link.isPresent());
+        if (link.isPresent()) {
+            out.writeUTF(link.get().key());
+            out.writeUTF(link.get().credentials().accessKeyId());
+            out.writeUTF(link.get().credentials().secretAccessKey());
+            out.writeLong(link.get().expires().toEpochMilli());
         }
         out.flush();
     }

@@ -1,6 +1,6 @@
 package dev.anvil.standalone.process;
 
-import dev.anvil.console.session.Credentials;
+import dev.anvil.console.session.OneTimeSignInLink.Link;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.standalone.meter.ConsoleMetrics;
@@ -18,13 +18,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
@@ -35,7 +35,7 @@ import org.springframework.aot.AotDetector;
 
 /**
  * Runs the web console in a process of its own, so that a page can exhaust only the memory of the console. The process
- * is restarted if it ends or hangs, and ends with this one.
+ * starts when a connection waits at its port. It ends when it is unused or this one ends, and is killed if it hangs.
  */
 public final class ConsoleProcessSupervisor implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ConsoleProcessSupervisor.class);
@@ -83,9 +83,8 @@ public final class ConsoleProcessSupervisor implements AutoCloseable {
 
     private final List<String> command;
     private final Map<String, String> environment;
-    private volatile ConsoleProcessInput input;
+    private final ActivationSocket socket;
     private final ConsoleMetrics metrics;
-    private final CompletableFuture<Optional<String>> firstStart = new CompletableFuture<>();
     private final Thread thread;
     private final BackgroundTask hangCheck =
             BackgroundTask.every(ConsoleProcessCommand.METRICS_INTERVAL, "console-liveness", this::killIfSilent);
@@ -94,28 +93,32 @@ public final class ConsoleProcessSupervisor implements AutoCloseable {
     /** Whether the present process has reported that it answers. */
     private volatile boolean ready;
 
+    private ConsoleProcessInput input;
     private @Nullable Process process;
     private boolean stopping;
 
     private ConsoleProcessSupervisor(
-            List<String> command, Map<String, String> environment, ConsoleProcessInput input, ConsoleMetrics metrics) {
+            List<String> command, Map<String, String> environment, ActivationSocket socket, ConsoleProcessInput input, ConsoleMetrics metrics) {
         this.command = List.copyOf(command);
         this.environment = Map.copyOf(environment);
+        this.socket = socket;
         this.input = input;
         this.metrics = metrics;
         this.thread = Thread.ofPlatform().daemon().name("console").unstarted(this::run);
     }
 
     /**
+     * Opens the port of the console.
+     *
      * @param metrics receives the metrics of the console
-     * @param firstSignIn the access key for which the console creates a link that signs in once
+     * @param link the sign-in link that will be printed
      */
     public static ConsoleProcessSupervisor start(
             UpSettings settings,
             Secrets secrets,
             SelfLauncher launcher,
             ConsoleMetrics metrics,
-            Optional<Credentials> firstSignIn) {
+            Optional<Link> link) throws IOException {
         Map<String, String> environment = new HashMap<>(settings.environment());
         environment
                 .keySet()
@@ -125,8 +128,9 @@ public final class ConsoleProcessSupervisor implements AutoCloseable {
         List<String> command = new ArrayList<>(SelfLauncher.inOwnSession());
         command.addAll(launcher.command(
                 jvmOptions(environment.getOrDefault(USER_OPTIONS, "")), List.of(ConsoleProcessCommand.NAME)));
+        ActivationSocket socket = ActivationSocket.listen(settings.console().orElseThrow());
         ConsoleProcessSupervisor console = new ConsoleProcessSupervisor(
-                command, environment, new ConsoleProcessInput(variables, firstSignIn), metrics);
+                command, environment, socket, new ConsoleProcessInput(variables, link), metrics);
         console.thread.start();
         console.hangCheck.start();
         return console;
@@ -149,25 +153,16 @@ public final class ConsoleProcessSupervisor implements AutoCloseable {
         return options;
     }
 
-    /**
-     * Waits until the console answers for the first time. Returns the path of the sign-in link, which may be empty, or
-     * nothing if the console did not start in time.
-     */
-    public Optional<String> awaitFirstStart(Duration limit) throws InterruptedException {
-        return firstStart
-                .copy()
-                .completeOnTimeout(Optional.empty(), limit.toMillis(), TimeUnit.MILLISECONDS)
-                .join();
-    }
-
-    /** Starts the console again if the key of its sessions has changed. */
+    /** Ends the process if the key of its sessions has changed. */
     public synchronized void follow(UpSettings settings, Secrets secrets) {
         Map<String, String> variables = new HashMap<>(input.variables());
         variables.putAll(RunningConsole.variables(settings, secrets, environment));
         if (!variables.equals(input.variables())) {
             input = new ConsoleProcessInput(variables, Optional.empty());
+            LOG.info("The console has a new key for its sessions");
             if (process != null) {
                 process.toHandle().destroyForcibly();
+                process = null;
             }
         }
     }
@@ -176,9 +171,7 @@ public final class ConsoleProcessSupervisor implements AutoCloseable {
         int failures = 0;
         try {
             while (true) {
-                ConsoleProcessInput used = input;
-                String end = runOnce();
-                firstStart.complete(Optional.empty());
+                Optional<String> failure = runOnce();
                 if (isStopping()) {
                     return;
                 }
@@ -187,30 +180,29 @@ public final class ConsoleProcessSupervisor implements AutoCloseable {
                     ready = false;
                     failures = 0;
                 }
-                Duration pause = Duration.ofMillis(BACKOFF.apply(++failures));
-                if (!used.equals(input)) {
-                    LOG.info("The console starts again with a new key for its sessions");
-                    continue;
+                if (failure.isPresent()) {
+                    Duration pause = Duration.ofMillis(BACKOFF.apply(++failures));
+                    LOG.error(
+                            "The process of the console ended ({}). A request can start it again in {} s;"
+                                    + " all other services run",
+                            failure.get(),
+                            pause.toSeconds());
+                    Thread.sleep(pause);
                 }
-                LOG.error(
-                        "The process of the console ended ({}). It starts again in {} s; all other services run",
-                        end,
-                        pause.toSeconds());
-                Thread.sleep(pause);
             }
         } catch (InterruptedException _) {
             // The instance stops.
         }
     }
 
-    /** Returns how the process ended. */
-    private String runOnce() throws InterruptedException {
+    /** Waits for a connection and runs one process. Returns how it failed, or nothing after an intended end. */
+    private Optional<String> runOnce() throws InterruptedException {
         try {
+            socket.awaitConnection();
             Process started = launch();
             if (started == null) {
-                return "stopped";
+                return Optional.empty();
             }
-            sendInput(started);
             byte[] buffer = new byte[MAX_LINE_BYTES];
             try (InputStream output = new BufferedInputStream(started.getInputStream())) {
                 for (String line = readLine(output, buffer); line != null; line = readLine(output, buffer)) {
@@ -218,9 +210,19 @@ public final class ConsoleProcessSupervisor implements AutoCloseable {
                 }
             }
             metrics.clear();
-            return "exit code " + started.waitFor();
+            int exitCode = started.waitFor();
+            if (isDismissed()) {
+                return Optional.empty();
+            }
+            if (!ready) {
+                socket.rejectWaiting();
+            } else if (exitCode == 0) {
+                LOG.info("The console is unused and has stopped until its next request");
+                return Optional.empty();
+            }
+            return Optional.of("exit code " + exitCode);
         } catch (IOException e) {
-            return FailureMessage.of(e);
+            return Optional.of(FailureMessage.of(e));
         }
     }
 
@@ -228,18 +230,17 @@ public final class ConsoleProcessSupervisor implements AutoCloseable {
         if (stopping) {
             return null;
         }
-        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-        builder.environment().clear();
-        builder.environment().putAll(environment);
-        Process started = builder.start();
+        Process started = socket.start(command, environment);
         process = started;
+        sendInput(started);
         return started;
     }
 
+    /** Only the first process gets the link, because a later one could not know whether it was used. */
     private void sendInput(Process started) {
-        // Only the link of the first start is printed.
-        ConsoleProcessInput sent =
-                firstStart.isDone() ? new ConsoleProcessInput(input.variables(), Optional.empty()) : input;
+        ConsoleProcessInput sent = new ConsoleProcessInput(
+                input.variables(), input.link().filter(link -> Instant.now().isBefore(link.expires())));
+        input = new ConsoleProcessInput(input.variables(), Optional.empty());
         try {
             sent.write(new DataOutputStream(started.getOutputStream()));
         } catch (IOException _) {
@@ -249,9 +250,8 @@ public final class ConsoleProcessSupervisor implements AutoCloseable {
 
     private void handle(String line) {
         silentIntervals.set(0);
-        if (line.startsWith(ConsoleProcessCommand.READY)) {
+        if (line.equals(ConsoleProcessCommand.READY)) {
             ready = true;
-            firstStart.complete(Optional.of(line.substring(ConsoleProcessCommand.READY.length())));
         } else if (line.startsWith(ConsoleMetrics.PREFIX)) {
             metrics.update(line);
         } else if (!ParentProcessLogAppender.log(line)) {
@@ -282,13 +282,18 @@ public final class ConsoleProcessSupervisor implements AutoCloseable {
         }
     }
 
+    /** Returns whether {@link #close} or {@link #follow} has ended the process. */
+    private synchronized boolean isDismissed() {
+        return stopping || process == null;
+    }
+
     private synchronized boolean isStopping() {
         return stopping;
     }
 
     /** Completes running requests first. */
     @Override
-    public void close() throws InterruptedException {
+    public void close() throws IOException, InterruptedException {
         Process running;
         synchronized (this) {
             stopping = true;
@@ -306,5 +311,6 @@ public final class ConsoleProcessSupervisor implements AutoCloseable {
         }
         hangCheck.close();
         thread.interrupt();
+        socket.close();
     }
 }

@@ -1,7 +1,7 @@
 package dev.anvil.standalone.service;
 
 import dev.anvil.console.ConsoleApplication;
-import dev.anvil.console.session.OneTimeSignInLink;
+import dev.anvil.runtime.http.SharedListener;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.standalone.node.NodeNetwork;
 import dev.anvil.standalone.output.StartupProgress;
@@ -13,12 +13,11 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -80,7 +79,7 @@ final class AotContextGenerator extends ContextAotProcessor {
         DatabaseUrls databases = new DatabaseUrls("postgres://unused", "postgres://unused");
         List<HostPort> unused = List.of(new HostPort(ServiceVariables.LOOPBACK, 1));
         RequiredServiceAddresses addresses = new RequiredServiceAddresses(unused, unused, "");
-        OneTimeSignInLink links = new OneTimeSignInLink(new SecureRandom(), InstantSource.system());
+        Map<String, String> console = RunningConsole.variables(settings, secrets, Map.of());
 
         generate(output, services, ServiceLauncher.MEMBERSHIP, variables.membership());
         generate(output, services, ServiceLauncher.METADATA, variables.metadata(databases));
@@ -90,7 +89,7 @@ final class AotContextGenerator extends ContextAotProcessor {
         generate(
                 output,
                 ConsoleApplication.class,
-                _ -> RunningConsole.start(Map.of(), RunningConsole.variables(settings, secrets, Map.of()), links));
+                _ -> RunningConsole.start(Map.of(), console, Optional.empty(), new SharedListener()));
         compile(output, Path.of(arguments[1]));
         Files.write(checksums, checksumsOfTheClassPath());
         // Some services have started threads already.

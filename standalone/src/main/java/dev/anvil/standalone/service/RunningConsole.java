@@ -5,16 +5,21 @@ import dev.anvil.console.ConsoleApplication;
 import dev.anvil.console.session.OneTimeSignInLink;
 import dev.anvil.console.session.SessionKey;
 import dev.anvil.runtime.credential.ClusterSecret;
+import dev.anvil.runtime.http.EvictingHttp11Protocol;
+import dev.anvil.runtime.http.SharedListener;
 import dev.anvil.runtime.memory.MemoryBudget;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.standalone.meter.ConsoleMetrics;
 import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.setting.UpSettings;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
+import org.springframework.boot.tomcat.TomcatConnectorCustomizer;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.web.context.support.RequestHandledEvent;
 
@@ -62,13 +67,17 @@ public final class RunningConsole implements AutoCloseable {
         return variables;
     }
 
-    /** @param links contains the link that will be printed */
+    /** @param link the link that the instance has printed */
     public static RunningConsole start(
-            Map<String, String> environment, Map<String, String> variables, OneTimeSignInLink links) {
+            Map<String, String> environment, Map<String, String> variables, Optional<OneTimeSignInLink.Link> link, SharedListener listener) {
+        OneTimeSignInLink links = new OneTimeSignInLink(link, InstantSource.system());
+        TomcatConnectorCustomizer socket =
+                connector -> ((EvictingHttp11Protocol) connector.getProtocolHandler()).useInheritedSocket(listener);
         LongAdder requests = new LongAdder();
         return new RunningConsole(
                 RunningService.start("console", ConsoleApplication.class, environment, variables, context -> {
                     RunningService.register(context, "signInLinks", OneTimeSignInLink.class, () -> links);
+                    RunningService.register(context, "inheritedSocket", TomcatConnectorCustomizer.class, () -> socket);
                     context.addApplicationListener((ApplicationEvent event) -> {
                         if (event instanceof RequestHandledEvent) {
                             requests.increment();

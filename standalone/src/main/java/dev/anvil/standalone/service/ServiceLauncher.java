@@ -331,6 +331,10 @@ public final class ServiceLauncher implements AutoCloseable {
                 .iterator();
     }
 
+    public MemoryBudget memory() {
+        return memory;
+    }
+
     /** The metrics of the console, which its process reports. */
     public ConsoleMetrics consoleMetrics() {
         return consoleMetrics;

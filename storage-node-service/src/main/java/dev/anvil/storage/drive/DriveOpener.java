@@ -68,6 +68,7 @@ final class DriveOpener implements AutoCloseable {
 
     DriveOpener(StorageSettings settings, MissingMountDetector mounts, MemoryAccount buffers, InstantSource clock) {
         this.writingDirectly = settings.directWrites() ? reserveBuffers(settings.folders(), buffers) : Set.of();
+        buffers.whenIdle(() -> directories.values().forEach(FileSystemDriveDirectory::dropUnusedBuffers));
         this.mounts = mounts;
         this.folders = settings.folders();
         this.settings = settings;

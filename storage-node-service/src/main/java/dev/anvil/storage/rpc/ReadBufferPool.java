@@ -4,6 +4,7 @@ import dev.anvil.runtime.memory.MemoryAccount;
 import dev.anvil.storage.engine.segment.ReadBufferAllocator;
 import java.lang.ref.Cleaner;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -28,6 +29,7 @@ final class ReadBufferPool {
 
     ReadBufferPool(MemoryAccount memory) {
         this.memory = memory;
+        memory.whenIdle(() -> Arrays.stream(free).forEach(Queue::clear));
     }
 
     @SuppressWarnings({"unchecked", "rawtypes"}) // Java does not support arrays of generic types.

@@ -44,7 +44,7 @@ record AttackedSuite(Instance process, Target target, SigV4 wellBehaved, SlowSer
     static AttackedSuite start(Path data) throws IOException, InterruptedException {
         SlowServer slowServer = new SlowServer();
         Instance process =
-                Instance.up(data, settings(slowServer.address()), "--console", "127.0.0.1:" + FreePorts.one());
+                Instance.up(data, settings(slowServer.address()), "--console", "127.0.0.1:" + FreePorts.one()).awaitConsole();
         String[] gossip = process.value("ANVIL_CLUSTER").split("/", -1);
         SigV4 credentials = new SigV4(
                 process.s3Endpoint(),
@@ -78,6 +78,9 @@ record AttackedSuite(Instance process, Target target, SigV4 wellBehaved, SlowSer
                 // A heap that may grow would hide memory that belongs to no account.
                 "ANVIL_JAVA_OPTS",
                 "-XX:MarkSweepDeadRatio=0 -Xmx512m",
+                // The time limits of the attacks leave no room for another start of the console.
+                "ANVIL_CONSOLE_JAVA_OPTS",
+                "-Danvil.console-idle-seconds=86400",
                 "ANVIL_EVENTS_WEBHOOKS_0_NAME",
                 "slow",
                 "ANVIL_EVENTS_WEBHOOKS_0_URL",

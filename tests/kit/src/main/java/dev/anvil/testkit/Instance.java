@@ -1,9 +1,14 @@
 package dev.anvil.testkit;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.URLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -14,7 +19,7 @@ import java.util.stream.Stream;
 
 /** A process of {@code anvil up}, started with the script {@code anvil} as a user starts it. */
 public final class Instance implements Suite {
-    /** Part of the message that is printed last, when all services and the console answer. */
+    /** Part of the message that is printed last, when all services answer. */
     private static final String READY = "environment file  ";
 
     private static final String JAVA_OPTIONS = "ANVIL_JAVA_OPTS";
@@ -76,6 +81,22 @@ public final class Instance implements Suite {
         }
         env = variablesIn("anvil.env");
         return this;
+    }
+
+    /** Sends the first request to the console, which starts its process, and waits for the answer. */
+    public Instance awaitConsole() {
+        try {
+            URLConnection page = URI.create(value("ANVIL_CONSOLE") + "/sign-in").toURL().openConnection();
+            page.setRequestProperty("Connection", "close");
+            page.setReadTimeout((int) Duration.ofMinutes(5).toMillis());
+            try (InputStream body = page.getInputStream()) {
+                body.transferTo(OutputStream.nullOutputStream());
+            }
+            return this;
+        } catch (IOException e) {
+            close();
+            throw new UncheckedIOException("the console does not answer:\n" + log(), e);
+        }
     }
 
     public Path data() {

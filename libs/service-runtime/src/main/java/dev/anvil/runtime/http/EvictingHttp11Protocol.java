@@ -2,6 +2,7 @@ package dev.anvil.runtime.http;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -51,28 +52,15 @@ public class EvictingHttp11Protocol extends Http11NioProtocol {
     }
 
     private EvictingHttp11Protocol(HttpConnectionLimiter connectionLimiter) {
-        super(new NioEndpoint() {
-            @Override
-            protected boolean setSocketOptions(SocketChannel socket) {
-                connectionLimiter.add(socket, getMaxConnections() - SPARE_CONNECTIONS);
-                return super.setSocketOptions(socket);
-            }
-
-            // Connections can start to wait for their clients after the last one was accepted.
-            @Override
-            protected void countUpOrAwaitConnection() throws InterruptedException {
-                while (isRunning() && !isPaused() && isFull()) {
-                    connectionLimiter.closeOldestStalled();
-                    Thread.sleep(FULL_CHECK_MILLIS);
-                }
-                super.countUpOrAwaitConnection();
-            }
-
-            private boolean isFull() {
-                return getMaxConnections() > 0 && getConnectionCount() >= getMaxConnections();
-            }
-        });
+        super(new EvictingEndpoint(connectionLimiter));
         this.connectionLimiter = connectionLimiter;
+    }
+
+    /** Makes the server use {@link System#inheritedChannel} instead of opening its port. */
+    public void useInheritedSocket(SharedListener listener) {
+        EvictingEndpoint endpoint = (EvictingEndpoint) getEndpoint();
+        endpoint.setUseInheritedChannel(true);
+        endpoint.sharedListener = listener;
     }
 
     /** Returns the connection of a request. */
@@ -114,6 +102,42 @@ public class EvictingHttp11Protocol extends Http11NioProtocol {
     @Override
     protected Processor createProcessor() {
         return new FairProcessor();
+    }
+
+    private static final class EvictingEndpoint extends NioEndpoint {
+        private final HttpConnectionLimiter connectionLimiter;
+        private @Nullable SharedListener sharedListener;
+
+        EvictingEndpoint(HttpConnectionLimiter connectionLimiter) {
+            this.connectionLimiter = connectionLimiter;
+        }
+
+        @Override
+        protected SocketChannel serverSocketAccept() throws Exception {
+            return sharedListener == null
+                    ? super.serverSocketAccept()
+                    : sharedListener.accept((ServerSocketChannel) getServerSocket());
+        }
+
+        @Override
+        protected boolean setSocketOptions(SocketChannel socket) {
+            connectionLimiter.add(socket, getMaxConnections() - SPARE_CONNECTIONS);
+            return super.setSocketOptions(socket);
+        }
+
+        // Connections can start to wait for their clients after the last one was accepted.
+        @Override
+        protected void countUpOrAwaitConnection() throws InterruptedException {
+            while (isRunning() && !isPaused() && isFull()) {
+                connectionLimiter.closeOldestStalled();
+                Thread.sleep(FULL_CHECK_MILLIS);
+            }
+            super.countUpOrAwaitConnection();
+        }
+
+        private boolean isFull() {
+            return getMaxConnections() > 0 && getConnectionCount() >= getMaxConnections();
+        }
     }
 
     /** Records what each connection does. */

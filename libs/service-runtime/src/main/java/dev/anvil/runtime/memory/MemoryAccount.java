@@ -3,6 +3,8 @@ package dev.anvil.runtime.memory;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Weigher;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
@@ -17,6 +19,7 @@ public final class MemoryAccount {
     private final long maxBytes;
     private final int percent;
     private final AtomicLong reserved = new AtomicLong();
+    private final List<Runnable> pools = new CopyOnWriteArrayList<>();
     private volatile LongSupplier usedOutside = () -> 0;
 
     /** @param percent the part of the memory for clients, or 0 if the size is fixed */
@@ -74,6 +77,15 @@ public final class MemoryAccount {
     /** Counts bytes whose limit the owner applies, for example connections times the size of their buffers. */
     public void countOutside(LongSupplier usedBytes) {
         usedOutside = usedBytes;
+    }
+
+    /** Registers how a pool in this account drops its unused buffers. Requests may run at the same time. */
+    public void whenIdle(Runnable emptyPool) {
+        pools.add(emptyPool);
+    }
+
+    void emptyPools() {
+        pools.forEach(Runnable::run);
     }
 
     /**

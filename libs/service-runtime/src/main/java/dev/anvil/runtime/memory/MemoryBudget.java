@@ -34,8 +34,8 @@ public final class MemoryBudget {
 
     private record Borrower(MemoryAccount account, LongConsumer limit) {}
 
-    /** Only one service of a process, the gateway, has any. */
-    private final List<Borrower> borrowers = new CopyOnWriteArrayList<>();
+    /** Those of all services in this process. */
+    private final List<Borrower> borrowers;
 
     /** Includes the accounts of other services in this process, but no borrowers. */
     private final List<MemoryAccount> allAccounts;
@@ -49,14 +49,15 @@ public final class MemoryBudget {
         this(
                 new EnumMap<>(Map.of(MemoryArea.HEAP, heapBytes, MemoryArea.DIRECT, directBytes)),
                 new EnumMap<>(Map.of(MemoryArea.HEAP, processHeapBytes, MemoryArea.DIRECT, PROCESS_DIRECT_BYTES)),
-                new CopyOnWriteArrayList<>());
+                new CopyOnWriteArrayList<>(), new CopyOnWriteArrayList<>());
     }
 
     private MemoryBudget(
-            Map<MemoryArea, Long> sizes, Map<MemoryArea, Long> processBytes, List<MemoryAccount> allAccounts) {
+            Map<MemoryArea, Long> sizes, Map<MemoryArea, Long> processBytes, List<MemoryAccount> allAccounts, List<Borrower> borrowers) {
         this.sizes = sizes;
         this.processBytes = processBytes;
         this.allAccounts = allAccounts;
+        this.borrowers = borrowers;
     }
 
     public static MemoryBudget ofThisProcess() {
@@ -70,7 +71,7 @@ public final class MemoryBudget {
 
     /** Returns the budget of another service in this process. It has its own accounts in the same memory. */
     public MemoryBudget forAnotherService() {
-        return new MemoryBudget(sizes, processBytes, allAccounts);
+        return new MemoryBudget(sizes, processBytes, allAccounts, borrowers);
     }
 
     /** Opens an account with a fixed size, for example of a setting. Its name appears in metrics and messages. */
@@ -108,6 +109,12 @@ public final class MemoryBudget {
         double granted = unused >= wanted ? 1 : (double) unused / wanted;
         borrowers.forEach(
                 borrower -> borrower.limit().accept((long) (borrower.account().maxBytes() * granted)));
+    }
+
+    /** Drops the unused buffers of all services. Borrowers keep buffers again after {@link #limitBorrowers}. */
+    public void emptyPools() {
+        borrowers.forEach(borrower -> borrower.limit().accept(0));
+        allAccounts.forEach(MemoryAccount::emptyPools);
     }
 
     private MemoryAccount add(MemoryAccount account) {

@@ -65,6 +65,11 @@ public final class FileSystemDriveDirectory implements DriveDirectory {
                 : new FileAttribute<?>[0];
     }
 
+    /** The next garbage collection frees them. */
+    public void dropUnusedBuffers() {
+        staging.dropUnused();
+    }
+
     @Override
     public List<String> list() throws IOException {
         try (Stream<Path> files = Files.list(folder)) {

@@ -25,6 +25,10 @@ class StagingBuffers {
         free.push(buffer);
     }
 
+    synchronized void dropUnused() {
+        free.clear();
+    }
+
     private synchronized @Nullable ByteBuffer poll() {
         return free.poll();
     }

@@ -1,0 +1,154 @@
+package dev.anvil.runtime.memory;
+
+import com.sun.management.HotSpotDiagnosticMXBean;
+import com.sun.management.ThreadMXBean;
+import java.lang.management.BufferPoolMXBean;
+import java.lang.management.GarbageCollectorMXBean;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Shrinks the heap when the process is idle, and enlarges it when load begins (ADR 59). The serial collector changes
+ * the size of its young generation only in a full collection, and an idle process never needs one.
+ */
+public final class ElasticHeap {
+    /** How often {@link #adjust} must be called. */
+    public static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    /** The process is idle if it has allocated less than {@link #IDLE_BYTES} in this number of intervals. */
+    static final int IDLE_INTERVALS = 15;
+
+    private static final long IDLE_BYTES = 32 << 20;
+
+    /** The young generation is too small if its collections take this long in two intervals in a row. */
+    static final long BUSY_MILLIS = 20;
+
+    /** A smaller growth since the last shrinking is not worth a pause. */
+    private static final long MIN_GAIN_BYTES = 32 << 20;
+
+    /** The pause grows with the content of the heap, which the indexes of drives can make very large. */
+    private static final long MAX_COLLECTED_BYTES = 512 << 20;
+
+    private static final int IDLE_FREE_PERCENT = 10;
+
+    /** The default of the JVM. */
+    private static final int MIN_BUSY_FREE_PERCENT = 40;
+
+    private static final int MAX_BUSY_FREE_PERCENT = 90;
+    private static final String MIN_FREE = "MinHeapFreeRatio";
+    private static final String MAX_FREE = "MaxHeapFreeRatio";
+    private static final Logger LOG = LoggerFactory.getLogger(ElasticHeap.class);
+
+    private final Runtime jvm = Runtime.getRuntime();
+    private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    private final List<BufferPoolMXBean> buffers = ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class);
+    private final long busyOldBytes = usualBytes() / 2;
+    private final Deque<Long> allocated = new ArrayDeque<>();
+    private final GarbageCollectorMXBean young;
+    private final Runnable emptyPools;
+    private final BooleanSupplier mayPause;
+
+    private long youngMillis;
+    private int busyIntervals;
+    private boolean enlarged;
+    private long smallestFootprint = initialBytes();
+
+    private ElasticHeap(GarbageCollectorMXBean young, Runnable emptyPools, BooleanSupplier mayPause) {
+        this.young = young;
+        this.youngMillis = young.getCollectionTime();
+        this.emptyPools = emptyPools;
+        this.mayPause = mayPause;
+    }
+
+    /**
+     * Returns nothing with another collector, or if {@code -Xms} asks for a heap that stays large.
+     *
+     * @param emptyPools drops the buffers that are kept for later requests
+     * @param mayPause whether the process can afford a full collection now
+     */
+    public static Optional<ElasticHeap> ofThisProcess(Runnable emptyPools, BooleanSupplier mayPause) {
+        return ManagementFactory.getGarbageCollectorMXBeans().stream()
+                .filter(collector -> collector.getName().equals("Copy") && initialBytes() < usualBytes())
+                .findFirst()
+                .map(young -> new ElasticHeap(young, emptyPools, mayPause));
+    }
+
+    public void adjust() {
+        long before = youngMillis;
+        youngMillis = young.getCollectionTime();
+        busyIntervals = youngMillis - before >= BUSY_MILLIS ? busyIntervals + 1 : 0;
+        long total = threads.getTotalThreadAllocatedBytes();
+        allocated.addLast(total);
+        boolean idle = allocated.size() > IDLE_INTERVALS && total - allocated.removeFirst() < IDLE_BYTES;
+        // Direct buffers are freed a moment after the collection.
+        smallestFootprint = Math.min(smallestFootprint, footprint());
+
+        if (idle && footprint() > smallestFootprint + MIN_GAIN_BYTES) {
+            allocated.clear();
+            shrink();
+        } else if (busyIntervals >= 2 && !enlarged) {
+            enlarged = true;
+            enlarge();
+        }
+    }
+
+    private void shrink() {
+        if (usedBytes() <= MAX_COLLECTED_BYTES && mayPause.getAsBoolean()) {
+            emptyPools.run();
+            resize(IDLE_FREE_PERCENT);
+            smallestFootprint = footprint();
+            enlarged = false;
+        }
+    }
+
+    /** The collector gives the young generation half of the size of the old one. */
+    private void enlarge() {
+        long used = usedBytes();
+        if (used < busyOldBytes && mayPause.getAsBoolean()) {
+            resize(Math.clamp(100 - 100 * used / busyOldBytes, MIN_BUSY_FREE_PERCENT, MAX_BUSY_FREE_PERCENT));
+        }
+    }
+
+    /** Runs a full collection, after which this part of the old generation is free. */
+    private void resize(int freePercent) {
+        HotSpotDiagnosticMXBean options = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+        String min = options.getVMOption(MIN_FREE).getValue();
+        String max = options.getVMOption(MAX_FREE).getValue();
+        long before = jvm.totalMemory();
+        setFreeRatios(options, String.valueOf(freePercent), String.valueOf(freePercent));
+        System.gc();
+        setFreeRatios(options, min, max);
+        LOG.debug("Resized the heap: from {} to {} MiB", before >> 20, jvm.totalMemory() >> 20);
+    }
+
+    /** The JVM refuses a minimum above the maximum at each step. */
+    private static void setFreeRatios(HotSpotDiagnosticMXBean options, String min, String max) {
+        options.setVMOption(MIN_FREE, "0");
+        options.setVMOption(MAX_FREE, max);
+        options.setVMOption(MIN_FREE, min);
+    }
+
+    private long footprint() {
+        return jvm.totalMemory()
+                + buffers.stream().mapToLong(BufferPoolMXBean::getMemoryUsed).sum();
+    }
+
+    private long usedBytes() {
+        return jvm.totalMemory() - jvm.freeMemory();
+    }
+
+    private static long usualBytes() {
+        return Math.min(JvmMemory.heapBytes(), MAX_COLLECTED_BYTES);
+    }
+
+    private static long initialBytes() {
+        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getInit();
+    }
+}
