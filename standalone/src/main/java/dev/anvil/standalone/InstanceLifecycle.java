@@ -263,7 +263,8 @@ final class InstanceLifecycle {
                 key -> Link.create(Credentials.of(key.id(), key.secret()), new SecureRandom(), Instant.now()));
         SelfLauncher launcher = new SelfLauncher(StandaloneApplication.class);
         try {
-            ConsoleProcessSupervisor console = ConsoleProcessSupervisor.start(settings, secrets, launcher, metrics, link);
+            ConsoleProcessSupervisor console =
+                    ConsoleProcessSupervisor.start(settings, secrets, launcher, metrics, link);
             consoleProcess = Optional.of(components.add("console", console));
             console.follow(settings, secrets);
             return Optional.of(url.get() + link.map(Link::path).orElse(""));

@@ -39,8 +39,13 @@ class ConsoleProcessIT {
     @Test
     void consoleIsAProcessOfItsOwnThatRunsWhileItIsUsed() throws Exception {
         Path data = folder.resolve("data");
-        Map<String, String> settings =
-                Map.of("CONSOLE_BIND_ADDR", "127.0.0.1:" + FreePorts.one(), "ANVIL_CLUSTER_SECRET", CLUSTER_SECRET, "ANVIL_CONSOLE_JAVA_OPTS", "-Danvil.console-idle-seconds=2");
+        Map<String, String> settings = Map.of(
+                "CONSOLE_BIND_ADDR",
+                "127.0.0.1:" + FreePorts.one(),
+                "ANVIL_CLUSTER_SECRET",
+                CLUSTER_SECRET,
+                "ANVIL_CONSOLE_JAVA_OPTS",
+                "-Danvil.console-idle-seconds=2");
         try (Instance up = Instance.up(data, settings);
                 S3Client s3 = up.client()) {
 
@@ -53,8 +58,13 @@ class ConsoleProcessIT {
             try (HttpClient browser = HttpClient.newHttpClient()) {
                 HttpResponse<Void> signedIn = signIn(browser, link);
                 assertThat(signedIn.statusCode()).isEqualTo(302);
-                cookie = signedIn.headers().firstValue("Set-Cookie").orElseThrow().split(";", 2)[0];
-                assertThat(signIn(browser, link).statusCode()).as("the link works once").isEqualTo(401);
+                cookie = signedIn.headers()
+                        .firstValue("Set-Cookie")
+                        .orElseThrow()
+                        .split(";", 2)[0];
+                assertThat(signIn(browser, link).statusCode())
+                        .as("the link works once")
+                        .isEqualTo(401);
                 assertSecretsAreHidden(up, console(up));
                 await("the instance has the metrics of the console", () -> hasConsoleMetrics(up));
             }
@@ -66,10 +76,13 @@ class ConsoleProcessIT {
             HttpRequest buckets = HttpRequest.newBuilder(URI.create(link.group(1) + "/buckets"))
                     .header("Cookie", cookie)
                     .build();
-            assertThat(http.send(buckets, HttpResponse.BodyHandlers.discarding()).statusCode())
+            assertThat(http.send(buckets, HttpResponse.BodyHandlers.discarding())
+                            .statusCode())
                     .as("the session outlives the process")
                     .isEqualTo(200);
-            assertThat(signIn(http, link).statusCode()).as("the link stays used").isEqualTo(401);
+            assertThat(signIn(http, link).statusCode())
+                    .as("the link stays used")
+                    .isEqualTo(401);
 
             ProcessHandle hanging = console(up);
             await("the console has reported its start", () -> hasConsoleMetrics(up));
@@ -79,7 +92,9 @@ class ConsoleProcessIT {
                     .isZero();
             assertThat(s3.listBuckets().buckets()).isEmpty();
             await("the hanging console is killed", () -> !hanging.isAlive());
-            await("the console is restarted", () -> get(up, "ANVIL_CONSOLE", "/sign-in").isPresent());
+            await(
+                    "the console is restarted",
+                    () -> get(up, "ANVIL_CONSOLE", "/sign-in").isPresent());
             ProcessHandle restarted = console(up);
             assertThat(up.log())
                     .contains("The process of the console ended (exit code 137)", "Started ConsoleApplication");
@@ -134,8 +149,8 @@ class ConsoleProcessIT {
 
     private Optional<String> get(String url) {
         try {
-            HttpRequest page = HttpRequest.newBuilder(URI.create(url)).timeout(LIMIT)
-                    .build();
+            HttpRequest page =
+                    HttpRequest.newBuilder(URI.create(url)).timeout(LIMIT).build();
             return Optional.of(http.send(page, HttpResponse.BodyHandlers.ofString()))
                     .filter(response -> response.statusCode() == 200)
                     .map(HttpResponse::body);
@@ -146,7 +161,8 @@ class ConsoleProcessIT {
         }
     }
 
-    private static HttpResponse<Void> signIn(HttpClient browser, Matcher link) throws IOException, InterruptedException {
+    private static HttpResponse<Void> signIn(HttpClient browser, Matcher link)
+            throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(URI.create(link.group(1) + link.group(2)))
                 .headers("Origin", link.group(1), "Content-Type", "application/x-www-form-urlencoded")
                 .POST(HttpRequest.BodyPublishers.ofString(link.group(3)))

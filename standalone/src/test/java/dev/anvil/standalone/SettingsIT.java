@@ -48,7 +48,8 @@ class SettingsIT {
             assertThat(up.keys().id()).isEqualTo("key-of-the-file");
             assertThat(up.output()).containsOnlyOnce("Did you mean ANVIL_LOG_LEVEL?");
             assertThat(Path.of("/proc/" + up.pid(), "cmdline")).content().contains("-Dfrom=file");
-            long console = up.awaitConsole().process()
+            long console = up.awaitConsole()
+                    .process()
                     .process()
                     .children()
                     .filter(child -> child.info().commandLine().orElse("").contains("console-process"))

@@ -98,7 +98,11 @@ public final class ConsoleProcessSupervisor implements AutoCloseable {
     private boolean stopping;
 
     private ConsoleProcessSupervisor(
-            List<String> command, Map<String, String> environment, ActivationSocket socket, ConsoleProcessInput input, ConsoleMetrics metrics) {
+            List<String> command,
+            Map<String, String> environment,
+            ActivationSocket socket,
+            ConsoleProcessInput input,
+            ConsoleMetrics metrics) {
         this.command = List.copyOf(command);
         this.environment = Map.copyOf(environment);
         this.socket = socket;
@@ -114,11 +118,8 @@ public final class ConsoleProcessSupervisor implements AutoCloseable {
      * @param link the sign-in link that will be printed
      */
     public static ConsoleProcessSupervisor start(
-            UpSettings settings,
-            Secrets secrets,
-            SelfLauncher launcher,
-            ConsoleMetrics metrics,
-            Optional<Link> link) throws IOException {
+            UpSettings settings, Secrets secrets, SelfLauncher launcher, ConsoleMetrics metrics, Optional<Link> link)
+            throws IOException {
         Map<String, String> environment = new HashMap<>(settings.environment());
         environment
                 .keySet()

@@ -69,7 +69,10 @@ public final class RunningConsole implements AutoCloseable {
 
     /** @param link the link that the instance has printed */
     public static RunningConsole start(
-            Map<String, String> environment, Map<String, String> variables, Optional<OneTimeSignInLink.Link> link, SharedListener listener) {
+            Map<String, String> environment,
+            Map<String, String> variables,
+            Optional<OneTimeSignInLink.Link> link,
+            SharedListener listener) {
         OneTimeSignInLink links = new OneTimeSignInLink(link, InstantSource.system());
         TomcatConnectorCustomizer socket =
                 connector -> ((EvictingHttp11Protocol) connector.getProtocolHandler()).useInheritedSocket(listener);

@@ -43,8 +43,9 @@ record AttackedSuite(Instance process, Target target, SigV4 wellBehaved, SlowSer
 
     static AttackedSuite start(Path data) throws IOException, InterruptedException {
         SlowServer slowServer = new SlowServer();
-        Instance process =
-                Instance.up(data, settings(slowServer.address()), "--console", "127.0.0.1:" + FreePorts.one()).awaitConsole();
+        Instance process = Instance.up(
+                        data, settings(slowServer.address()), "--console", "127.0.0.1:" + FreePorts.one())
+                .awaitConsole();
         String[] gossip = process.value("ANVIL_CLUSTER").split("/", -1);
         SigV4 credentials = new SigV4(
                 process.s3Endpoint(),

@@ -86,7 +86,8 @@ public final class Instance implements Suite {
     /** Sends the first request to the console, which starts its process, and waits for the answer. */
     public Instance awaitConsole() {
         try {
-            URLConnection page = URI.create(value("ANVIL_CONSOLE") + "/sign-in").toURL().openConnection();
+            URLConnection page =
+                    URI.create(value("ANVIL_CONSOLE") + "/sign-in").toURL().openConnection();
             page.setRequestProperty("Connection", "close");
             page.setReadTimeout((int) Duration.ofMinutes(5).toMillis());
             try (InputStream body = page.getInputStream()) {

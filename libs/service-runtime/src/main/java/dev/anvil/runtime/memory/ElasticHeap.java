@@ -5,11 +5,13 @@ import com.sun.management.ThreadMXBean;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,12 +38,15 @@ public final class ElasticHeap {
     /** The pause grows with the content of the heap, which the indexes of drives can make very large. */
     private static final long MAX_COLLECTED_BYTES = 512 << 20;
 
+    /** Those of the serial collector, and of G1, which the JVM chooses in most containers. */
+    private static final Set<String> YOUNG_COLLECTORS = Set.of("Copy", "G1 Young Generation");
+
     private static final int IDLE_FREE_PERCENT = 10;
 
     /** The default of the JVM. */
     private static final int MIN_BUSY_FREE_PERCENT = 40;
 
-    private static final int MAX_BUSY_FREE_PERCENT = 90;
+    private static final int MAX_BUSY_FREE_PERCENT = 80;
     private static final String MIN_FREE = "MinHeapFreeRatio";
     private static final String MAX_FREE = "MaxHeapFreeRatio";
     private static final Logger LOG = LoggerFactory.getLogger(ElasticHeap.class);
@@ -49,6 +54,10 @@ public final class ElasticHeap {
     private final Runtime jvm = Runtime.getRuntime();
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private final List<BufferPoolMXBean> buffers = ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class);
+    private final MemoryPoolMXBean oldGeneration = ManagementFactory.getMemoryPoolMXBeans().stream()
+            .filter(pool -> pool.getName().endsWith(" Gen"))
+            .findFirst()
+            .orElseThrow();
     private final long busyOldBytes = usualBytes() / 2;
     private final Deque<Long> allocated = new ArrayDeque<>();
     private final GarbageCollectorMXBean young;
@@ -58,7 +67,7 @@ public final class ElasticHeap {
     private long youngMillis;
     private int busyIntervals;
     private boolean enlarged;
-    private long smallestFootprint = initialBytes();
+    private long smallestFootprint = JvmMemory.minHeapBytes();
 
     private ElasticHeap(GarbageCollectorMXBean young, Runnable emptyPools, BooleanSupplier mayPause) {
         this.young = young;
@@ -75,7 +84,8 @@ public final class ElasticHeap {
      */
     public static Optional<ElasticHeap> ofThisProcess(Runnable emptyPools, BooleanSupplier mayPause) {
         return ManagementFactory.getGarbageCollectorMXBeans().stream()
-                .filter(collector -> collector.getName().equals("Copy") && initialBytes() < usualBytes())
+                .filter(collector ->
+                        YOUNG_COLLECTORS.contains(collector.getName()) && JvmMemory.minHeapBytes() < usualBytes())
                 .findFirst()
                 .map(young -> new ElasticHeap(young, emptyPools, mayPause));
     }
@@ -102,27 +112,27 @@ public final class ElasticHeap {
     private void shrink() {
         if (usedBytes() <= MAX_COLLECTED_BYTES && mayPause.getAsBoolean()) {
             emptyPools.run();
-            resize(IDLE_FREE_PERCENT);
+            resize(IDLE_FREE_PERCENT, IDLE_FREE_PERCENT);
             smallestFootprint = footprint();
             enlarged = false;
         }
     }
 
-    /** The collector gives the young generation half of the size of the old one. */
+    /** The serial collector gives the young generation half of the size of the old one. */
     private void enlarge() {
-        long used = usedBytes();
+        long used = oldGeneration.getUsage().getUsed();
         if (used < busyOldBytes && mayPause.getAsBoolean()) {
-            resize(Math.clamp(100 - 100 * used / busyOldBytes, MIN_BUSY_FREE_PERCENT, MAX_BUSY_FREE_PERCENT));
+            resize(Math.clamp(100 - 100 * used / busyOldBytes, MIN_BUSY_FREE_PERCENT, MAX_BUSY_FREE_PERCENT), 100);
         }
     }
 
-    /** Runs a full collection, after which this part of the old generation is free. */
-    private void resize(int freePercent) {
+    /** Runs a full collection, after which the free part of the heap is within these limits. */
+    private void resize(int minFreePercent, int maxFreePercent) {
         HotSpotDiagnosticMXBean options = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
         String min = options.getVMOption(MIN_FREE).getValue();
         String max = options.getVMOption(MAX_FREE).getValue();
         long before = jvm.totalMemory();
-        setFreeRatios(options, String.valueOf(freePercent), String.valueOf(freePercent));
+        setFreeRatios(options, String.valueOf(minFreePercent), String.valueOf(maxFreePercent));
         System.gc();
         setFreeRatios(options, min, max);
         LOG.debug("Resized the heap: from {} to {} MiB", before >> 20, jvm.totalMemory() >> 20);
@@ -146,9 +156,5 @@ public final class ElasticHeap {
 
     private static long usualBytes() {
         return Math.min(JvmMemory.heapBytes(), MAX_COLLECTED_BYTES);
-    }
-
-    private static long initialBytes() {
-        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getInit();
     }
 }

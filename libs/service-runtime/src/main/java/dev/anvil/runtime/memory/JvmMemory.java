@@ -15,6 +15,10 @@ final class JvmMemory {
         return usualMib == null || fixed ? maxHeapBytes() : Math.min(usualMib << 20, maxHeapBytes());
     }
 
+    static long minHeapBytes() {
+        return option("MinHeapSize");
+    }
+
     static long maxHeapBytes() {
         return option("MaxHeapSize");
     }

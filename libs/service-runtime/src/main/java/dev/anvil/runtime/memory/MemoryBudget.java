@@ -49,11 +49,15 @@ public final class MemoryBudget {
         this(
                 new EnumMap<>(Map.of(MemoryArea.HEAP, heapBytes, MemoryArea.DIRECT, directBytes)),
                 new EnumMap<>(Map.of(MemoryArea.HEAP, processHeapBytes, MemoryArea.DIRECT, PROCESS_DIRECT_BYTES)),
-                new CopyOnWriteArrayList<>(), new CopyOnWriteArrayList<>());
+                new CopyOnWriteArrayList<>(),
+                new CopyOnWriteArrayList<>());
     }
 
     private MemoryBudget(
-            Map<MemoryArea, Long> sizes, Map<MemoryArea, Long> processBytes, List<MemoryAccount> allAccounts, List<Borrower> borrowers) {
+            Map<MemoryArea, Long> sizes,
+            Map<MemoryArea, Long> processBytes,
+            List<MemoryAccount> allAccounts,
+            List<Borrower> borrowers) {
         this.sizes = sizes;
         this.processBytes = processBytes;
         this.allAccounts = allAccounts;

@@ -14,17 +14,19 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @RunsIn(Level.CI)
 class ElasticHeapTest {
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void heapFollowsTheLoadOnlyIfTheProcessMayPause(boolean mayPause, @TempDir Path folder) {
+    @CsvSource({"standalone, Serial, true", "standalone, Serial, false", "deploy/images, G1, true"})
+    void heapFollowsTheLoadOnlyIfTheProcessMayPause(
+            String options, String collector, boolean mayPause, @TempDir Path folder) {
         new Tool(folder, Map.of())
                 .run(
                         ProcessHandle.current().info().command().orElseThrow(),
-                        "@" + Checkout.root().resolve("standalone/jvm-options"),
+                        "@" + Checkout.root().resolve(options + "/jvm-options"),
+                        "-XX:+Use" + collector + "GC",
                         "-XX:MaxRAM=4g",
                         "-cp",
                         System.getProperty("java.class.path"),
@@ -33,25 +35,28 @@ class ElasticHeapTest {
                 .succeeded();
     }
 
-    /** Runs in a JVM with the options of {@code anvil up}. */
+    /** Runs in a JVM with the options of {@code anvil up} or of the images. */
     static final class ChangingLoad {
         private final List<byte[]> pool = new ArrayList<>();
         private final byte[][] requests = new byte[8_000][];
-        private final GarbageCollectorMXBean young = collector("Copy");
-        private final GarbageCollectorMXBean full = collector("MarkSweepCompact");
+        private final GarbageCollectorMXBean young = collector("Copy|G1 Young Generation");
+        private final GarbageCollectorMXBean full = collector("MarkSweepCompact|G1 Old Generation");
 
         void main(String[] arguments) {
             boolean mayPause = Boolean.parseBoolean(arguments[0]);
             MemoryBudget budget = MemoryBudget.ofThisProcess();
             budget.forAnotherService().open("pool", MemoryArea.HEAP, 1).whenIdle(pool::clear);
-            ElasticHeap heap = ElasticHeap.ofThisProcess(budget::emptyPools, () -> mayPause).orElseThrow();
+            ElasticHeap heap = ElasticHeap.ofThisProcess(budget::emptyPools, () -> mayPause)
+                    .orElseThrow();
             for (int round = 0; round < 2; round++) {
-                while (pool.size() < 80) {
-                    pool.add(new byte[1 << 20]);
+                while (pool.size() < 640) {
+                    pool.add(new byte[128 << 10]);
                 }
                 assertThat(collections(heap, 4, this::work)).as("under load").isEqualTo(mayPause ? 1 : 0);
-                assertThat(heapMib()).isGreaterThan(mayPause ? 220 : 80);
-                assertThat(collections(heap, 5, () -> {})).as("in a short break").isZero();
+                assertThat(heapMib()).isGreaterThan(mayPause ? 200 : 80);
+                assertThat(collections(heap, 5, () -> {}))
+                        .as("in a short break")
+                        .isZero();
                 assertThat(collections(heap, 4 * ElasticHeap.IDLE_INTERVALS, () -> {}))
                         .as("when idle")
                         .isEqualTo(mayPause ? 1 : 0);
@@ -86,7 +91,7 @@ class ElasticHeapTest {
 
         private static GarbageCollectorMXBean collector(String name) {
             return ManagementFactory.getGarbageCollectorMXBeans().stream()
-                    .filter(collector -> collector.getName().equals(name))
+                    .filter(collector -> collector.getName().matches(name))
                     .findFirst()
                     .orElseThrow();
         }

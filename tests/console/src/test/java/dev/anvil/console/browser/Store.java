@@ -16,7 +16,13 @@ record Store(Instance instance) implements AutoCloseable {
     /** @param settings environment variables */
     static Store start(Path data, int drives, Map<String, String> settings) {
         return new Store(Instance.up(
-                data, settings, "--drives", Integer.toString(drives), "--console", "127.0.0.1:" + FreePorts.one()).awaitConsole());
+                        data,
+                        settings,
+                        "--drives",
+                        Integer.toString(drives),
+                        "--console",
+                        "127.0.0.1:" + FreePorts.one())
+                .awaitConsole());
     }
 
     String value(String name) {
