@@ -10,6 +10,7 @@ import org.apache.coyote.Processor;
 import org.apache.coyote.Request;
 import org.apache.coyote.http11.Http11NioProtocol;
 import org.apache.coyote.http11.Http11Processor;
+import org.apache.tomcat.util.collections.SynchronizedStack;
 import org.apache.tomcat.util.net.AbstractEndpoint.Handler.SocketState;
 import org.apache.tomcat.util.net.NioChannel;
 import org.apache.tomcat.util.net.NioEndpoint;
@@ -63,6 +64,12 @@ public class EvictingHttp11Protocol extends Http11NioProtocol {
         endpoint.sharedListener = listener;
     }
 
+    /** Drops the buffers that Tomcat keeps for later connections and requests. */
+    public void emptyPools() {
+        ((EvictingEndpoint) getEndpoint()).dropUnusedChannels();
+        getHandler().recycle();
+    }
+
     /** Returns the connection of a request. */
     public static ClientConnectionActivity connection(Request request) {
         return (ClientConnectionActivity) request.getNote(CONNECTION_NOTE);
@@ -110,6 +117,12 @@ public class EvictingHttp11Protocol extends Http11NioProtocol {
 
         EvictingEndpoint(HttpConnectionLimiter connectionLimiter) {
             this.connectionLimiter = connectionLimiter;
+        }
+
+        void dropUnusedChannels() {
+            if (getNioChannels() instanceof SynchronizedStack<NioChannel> unused) {
+                unused.clear();
+            }
         }
 
         @Override

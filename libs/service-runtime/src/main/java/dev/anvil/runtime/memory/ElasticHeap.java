@@ -1,6 +1,7 @@
 package dev.anvil.runtime.memory;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
+import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.ThreadMXBean;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.GarbageCollectorMXBean;
@@ -24,10 +25,12 @@ public final class ElasticHeap {
     /** How often {@link #adjust} must be called. */
     public static final Duration INTERVAL = Duration.ofSeconds(1);
 
-    /** The process is idle if it has allocated less than {@link #IDLE_BYTES} in this number of intervals. */
+    /** The process is idle if it has allocated and computed little, and has not grown, in this number of intervals. */
     static final int IDLE_INTERVALS = 15;
 
     private static final long IDLE_BYTES = 32 << 20;
+    private static final long IDLE_GROWTH_BYTES = 4 << 20;
+    private static final Duration IDLE_CPU_TIME = Duration.ofSeconds(2);
 
     /** The young generation is too small if its collections take this long in two intervals in a row. */
     static final long BUSY_MILLIS = 20;
@@ -51,6 +54,15 @@ public final class ElasticHeap {
     private static final String MAX_FREE = "MaxHeapFreeRatio";
     private static final Logger LOG = LoggerFactory.getLogger(ElasticHeap.class);
 
+    private record Sample(long allocatedBytes, long cpuNanos, long footprint) {
+        boolean isIdleSince(Sample earlier) {
+            return allocatedBytes - earlier.allocatedBytes < IDLE_BYTES
+                    && cpuNanos - earlier.cpuNanos < IDLE_CPU_TIME.toNanos()
+                    && footprint - earlier.footprint < IDLE_GROWTH_BYTES;
+        }
+    }
+
+    private final OperatingSystemMXBean system = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
     private final Runtime jvm = Runtime.getRuntime();
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private final List<BufferPoolMXBean> buffers = ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class);
@@ -59,7 +71,7 @@ public final class ElasticHeap {
             .findFirst()
             .orElseThrow();
     private final long busyOldBytes = usualBytes() / 2;
-    private final Deque<Long> allocated = new ArrayDeque<>();
+    private final Deque<Sample> samples = new ArrayDeque<>();
     private final GarbageCollectorMXBean young;
     private final Runnable emptyPools;
     private final BooleanSupplier mayPause;
@@ -94,14 +106,14 @@ public final class ElasticHeap {
         long before = youngMillis;
         youngMillis = young.getCollectionTime();
         busyIntervals = youngMillis - before >= BUSY_MILLIS ? busyIntervals + 1 : 0;
-        long total = threads.getTotalThreadAllocatedBytes();
-        allocated.addLast(total);
-        boolean idle = allocated.size() > IDLE_INTERVALS && total - allocated.removeFirst() < IDLE_BYTES;
+        Sample now = new Sample(threads.getTotalThreadAllocatedBytes(), system.getProcessCpuTime(), footprint());
+        samples.addLast(now);
+        boolean idle = samples.size() > IDLE_INTERVALS && now.isIdleSince(samples.removeFirst());
         // Direct buffers are freed a moment after the collection.
-        smallestFootprint = Math.min(smallestFootprint, footprint());
+        smallestFootprint = Math.min(smallestFootprint, now.footprint());
 
-        if (idle && footprint() > smallestFootprint + MIN_GAIN_BYTES) {
-            allocated.clear();
+        if (idle && now.footprint() > smallestFootprint + MIN_GAIN_BYTES) {
+            samples.clear();
             shrink();
         } else if (busyIntervals >= 2 && !enlarged) {
             enlarged = true;
