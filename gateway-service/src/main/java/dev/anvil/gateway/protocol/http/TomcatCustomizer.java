@@ -57,7 +57,8 @@ final class TomcatCustomizer implements WebServerFactoryCustomizer<TomcatServlet
         int maxConnections = ports(bundles) * connectionSettings.maxConnections();
         memory.open("connections", MemoryArea.HEAP, maxConnections * ConcurrencyLimits.CONNECTION_HEAP_BYTES)
                 .countOutside(() -> openConnections() * ConcurrencyLimits.CONNECTION_HEAP_BYTES);
-        MemoryAccount buffers = memory.open("connection-buffers", MemoryArea.DIRECT, maxConnections * ConcurrencyLimits.CONNECTION_DIRECT_BYTES);
+        MemoryAccount buffers = memory.open(
+                "connection-buffers", MemoryArea.DIRECT, maxConnections * ConcurrencyLimits.CONNECTION_DIRECT_BYTES);
         buffers.countOutside(() -> openConnections() * ConcurrencyLimits.CONNECTION_DIRECT_BYTES);
         buffers.whenIdle(this::emptyPools);
     }
