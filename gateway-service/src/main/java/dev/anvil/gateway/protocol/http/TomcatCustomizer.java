@@ -1,5 +1,6 @@
 package dev.anvil.gateway.protocol.http;
 
+import dev.anvil.runtime.memory.MemoryAccount;
 import dev.anvil.runtime.memory.MemoryArea;
 import dev.anvil.runtime.memory.MemoryBudget;
 import dev.anvil.runtime.tls.PublicTlsBundleName;
@@ -56,8 +57,18 @@ final class TomcatCustomizer implements WebServerFactoryCustomizer<TomcatServlet
         int maxConnections = ports(bundles) * connectionSettings.maxConnections();
         memory.open("connections", MemoryArea.HEAP, maxConnections * ConcurrencyLimits.CONNECTION_HEAP_BYTES)
                 .countOutside(() -> openConnections() * ConcurrencyLimits.CONNECTION_HEAP_BYTES);
-        memory.open("connection-buffers", MemoryArea.DIRECT, maxConnections * ConcurrencyLimits.CONNECTION_DIRECT_BYTES)
-                .countOutside(() -> openConnections() * ConcurrencyLimits.CONNECTION_DIRECT_BYTES);
+        MemoryAccount buffers = memory.open(
+                "connection-buffers", MemoryArea.DIRECT, maxConnections * ConcurrencyLimits.CONNECTION_DIRECT_BYTES);
+        buffers.countOutside(() -> openConnections() * ConcurrencyLimits.CONNECTION_DIRECT_BYTES);
+        buffers.whenIdle(this::emptyPools);
+    }
+
+    private void emptyPools() {
+        for (Connector connector : connectors) {
+            if (connector.getProtocolHandler() instanceof S3Http11Protocol protocol) {
+                protocol.emptyPools();
+            }
+        }
     }
 
     /** With TLS, the shared port needs a port without TLS for its requests. */
