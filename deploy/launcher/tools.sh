@@ -122,6 +122,8 @@ fetch_isal() {
         cp usr/lib/*/libisal.so.2 usr/share/doc/libisal2/copyright isa-l) >/dev/null 2>&1 </dev/null; then
         mv "$work/isa-l" "$tools/"
         echo "anvil: downloaded ISA-L, for fast erasure coding, into $tools/isa-l" >&2
+    else
+        echo "anvil: building without ISA-L; for faster erasure coding, install the package libisal2" >&2
     fi
     rm -rf "$work"
     [ -e "$tools/isa-l" ]

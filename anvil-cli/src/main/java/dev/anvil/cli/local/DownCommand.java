@@ -2,6 +2,7 @@ package dev.anvil.cli.local;
 
 import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.instance.DataFolderOwner;
+import dev.anvil.cli.instance.EphemeralFolders;
 import dev.anvil.cli.instance.InstanceLock;
 import dev.anvil.cli.instance.PostgresProcesses;
 import dev.anvil.cli.instance.SupervisorPidFile;
@@ -67,6 +68,7 @@ public final class DownCommand implements Callable<Integer> {
                     supervised
                             ? "stopped: the instance had crashed and will not be restarted"
                             : "no running instance in " + folder);
+            mentionEphemeralStores();
             return 0;
         }
         Instant stoppedAt = Instant.now().truncatedTo(ChronoUnit.MILLIS);
@@ -79,6 +81,12 @@ public final class DownCommand implements Callable<Integer> {
         }
         repeatOutageWarning(folder, stoppedAt);
         return 0;
+    }
+
+    private static void mentionEphemeralStores() throws IOException {
+        for (DataFolder other : new EphemeralFolders(System.getenv()).list()) {
+            System.out.println("to stop an ephemeral store, add --data " + other);
+        }
     }
 
     private static void repeatOutageWarning(DataFolder folder, Instant since) {

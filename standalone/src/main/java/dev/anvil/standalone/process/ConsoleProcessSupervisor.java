@@ -81,6 +81,8 @@ public final class ConsoleProcessSupervisor implements AutoCloseable {
     /** Intervals are counted instead of seconds, because this process may have been suspended. */
     private static final int MAX_SILENT_INTERVALS = 4;
 
+    private static final int MAX_SILENT_INTERVALS_AT_START = 150;
+
     private final List<String> command;
     private final Map<String, String> environment;
     private final ActivationSocket socket;
@@ -222,8 +224,24 @@ public final class ConsoleProcessSupervisor implements AutoCloseable {
                 return Optional.empty();
             }
             return Optional.of("exit code " + exitCode);
-        } catch (IOException e) {
+        } catch (IOException | RuntimeException e) {
+            abandonProcess();
             return Optional.of(FailureMessage.of(e));
+        }
+    }
+
+    /** Browsers would otherwise wait for a process that could not start, or whose output is no longer read. */
+    private synchronized void abandonProcess() {
+        if (stopping) {
+            return;
+        }
+        if (process != null) {
+            process.destroyForcibly();
+        }
+        try {
+            socket.rejectWaiting();
+        } catch (IOException e) {
+            LOG.warn("Cannot close the connections that wait for the console: {}", FailureMessage.of(e));
         }
     }
 
@@ -233,6 +251,7 @@ public final class ConsoleProcessSupervisor implements AutoCloseable {
         }
         Process started = socket.start(command, environment);
         process = started;
+        silentIntervals.set(0);
         sendInput(started);
         return started;
     }
@@ -276,7 +295,8 @@ public final class ConsoleProcessSupervisor implements AutoCloseable {
     }
 
     private synchronized void killIfSilent() {
-        if (ready && !stopping && process != null && silentIntervals.incrementAndGet() == MAX_SILENT_INTERVALS + 1) {
+        int limit = ready ? MAX_SILENT_INTERVALS : MAX_SILENT_INTERVALS_AT_START;
+        if (!stopping && process != null && process.isAlive() && silentIntervals.incrementAndGet() == limit + 1) {
             LOG.error("The process of the console does not react any more and is killed");
             // Process.destroyForcibly() would also close the output, which another thread reads.
             process.toHandle().destroyForcibly();

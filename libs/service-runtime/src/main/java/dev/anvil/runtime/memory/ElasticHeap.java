@@ -122,7 +122,7 @@ public final class ElasticHeap {
     }
 
     private void shrink() {
-        if (usedBytes() <= MAX_COLLECTED_BYTES && mayPause.getAsBoolean()) {
+        if (oldGeneration.getUsage().getUsed() <= MAX_COLLECTED_BYTES && mayPause.getAsBoolean()) {
             emptyPools.run();
             resize(IDLE_FREE_PERCENT, IDLE_FREE_PERCENT);
             smallestFootprint = footprint();
@@ -160,10 +160,6 @@ public final class ElasticHeap {
     private long footprint() {
         return jvm.totalMemory()
                 + buffers.stream().mapToLong(BufferPoolMXBean::getMemoryUsed).sum();
-    }
-
-    private long usedBytes() {
-        return jvm.totalMemory() - jvm.freeMemory();
     }
 
     private static long usualBytes() {
