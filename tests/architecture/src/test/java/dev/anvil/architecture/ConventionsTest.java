@@ -57,6 +57,7 @@ class ConventionsTest {
             Map.entry("UserRateLimiter", "two numbers for each app"),
             Map.entry("QuotaGuard", "two numbers for each bucket"),
             Map.entry("PasswordAttemptLimit", "a number for each hash of a name"),
+            Map.entry("SharedPolls", "1,000 cursors; pages with events have the account feed-pages"),
             Map.entry("TokenSignatureVerifier", "50 documents of at most 64 KiB"),
             Map.entry("Replicator", "targets that administrators define"),
             Map.entry("TargetClients", "targets that administrators define"),
