@@ -51,6 +51,9 @@ class HostileClientsIT {
 
     private static final int BUSY_FACTOR = 10;
 
+    /** A user's burst of thousands of requests is executed, which takes seconds on two slow cores. */
+    private static final int BUSY_FACTOR_WITH_CREDENTIALS = 40;
+
     /**
      * {@code -Xmx} and {@code -XX:MaxDirectMemorySize} of 512 MiB each, and 300 MiB for code, classes, stacks and the
      * garbage collector.
@@ -173,16 +176,17 @@ class HostileClientsIT {
         awaitRecovery(attacked, before);
         awaitConsole(attacked);
         // Last, because only this failure may be caused by other programs on the machine.
-        requireInTime(attackedClient, attacked);
+        requireInTime(scenario, attackedClient, attacked);
     }
 
-    private static void requireInTime(WellBehavedClient.Outcome during, AttackedSuite attacked)
+    private static void requireInTime(Scenario scenario, WellBehavedClient.Outcome during, AttackedSuite attacked)
             throws InterruptedException {
         if (during.percentile(99).compareTo(TIMEOUT) < 0) {
             return;
         }
         WellBehavedClient.Outcome quiet = withoutAttack(attacked);
-        Duration busy = quiet.percentile(99).multipliedBy(BUSY_FACTOR);
+        int factor = scenario.attacker() == Attacker.ANONYMOUS ? BUSY_FACTOR : BUSY_FACTOR_WITH_CREDENTIALS;
+        Duration busy = quiet.percentile(99).multipliedBy(factor);
         TooSlow.assertAtMost(
                 "The 99th percentile (without the attack: " + quiet + ")",
                 during.percentile(99),

@@ -298,6 +298,10 @@ enum Scenario {
         return attack.apply(target, violations);
     }
 
+    Attacker attacker() {
+        return attacker;
+    }
+
     List<String> entryPoints() {
         return entryPoints;
     }
