@@ -1,6 +1,7 @@
 package dev.anvil.gc.rebalance;
 
 import dev.anvil.gc.lease.UrgentWork;
+import dev.anvil.gc.move.RepairPace;
 import dev.anvil.runtime.background.BackgroundTask;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -17,8 +18,13 @@ class RebalanceConfiguration {
 
     @Bean
     RebalanceThrottle pace(
-            RebalanceCatalogue catalogue, UrgentWork urgentWork, RebalanceSettings settings, InstantSource clock) {
-        return new RebalanceThrottle(catalogue, urgentWork::isRunning, settings.share(), clock, Thread::sleep);
+            RebalanceCatalogue catalogue,
+            UrgentWork urgentWork,
+            RepairPace repairPace,
+            RebalanceSettings settings,
+            InstantSource clock) {
+        return new RebalanceThrottle(
+                catalogue, urgentWork::isRunning, settings.share(), repairPace, clock, Thread::sleep);
     }
 
     @Bean

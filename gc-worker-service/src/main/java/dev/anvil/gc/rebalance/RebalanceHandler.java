@@ -37,7 +37,7 @@ import org.springframework.stereotype.Component;
 
 /**
  * Rebalances one range of blobs in rounds, until a round moves nothing. A round first adds up the bytes of the range on
- * each drive. If blobs can get a safer or smaller layout, the round does that; otherwise it evens out the drives.
+ * each drive. It then pursues the first {@link Goal} for which it can move a blob.
  *
  * <p>The loads come from the catalogue and not from the drives, whose used space still includes replaced shards. The
  * task keeps nothing but these sums in memory, so an interrupted task starts again and skips what has been moved.
@@ -49,8 +49,11 @@ final class RebalanceHandler implements TaskHandler {
     private static final int PAGE = 1_000;
     private static final Duration PAUSED_DELAY = Duration.ofSeconds(10);
 
-    /** What a scan improves. */
+    /** What a scan improves, the most important first. */
     private enum Goal {
+        /** Blobs survive the loss of one node or disk. This goal has the pace of repairs. */
+        SURVIVAL,
+        /** Blobs get a safer or smaller layout. */
         LAYOUT,
         EVEN_DRIVES
     }
@@ -128,6 +131,7 @@ final class RebalanceHandler implements TaskHandler {
         private long plannedBytes;
         private long movedBlobs;
         private Instant workingSince = clock.instant();
+        private boolean hasExposedBlobs;
         private boolean stopped;
 
         Run(RebalanceRangeId id, UnfinishedBlobRange range, LeaseCheck lease) {
@@ -143,7 +147,13 @@ final class RebalanceHandler implements TaskHandler {
                 movedBefore = movedBlobs;
                 failedBlobs.clear();
                 survey();
-                move(Goal.LAYOUT);
+                if (hasExposedBlobs) {
+                    move(Goal.SURVIVAL);
+                    hasExposedBlobs = false;
+                }
+                if (movedBlobs == movedBefore) {
+                    move(Goal.LAYOUT);
+                }
                 if (movedBlobs == movedBefore) {
                     estimateEvening();
                     move(Goal.EVEN_DRIVES);
@@ -182,6 +192,8 @@ final class RebalanceHandler implements TaskHandler {
                     add(layout, loads);
                     if (relocation.isEmpty()) {
                         add(layout, settledLoads);
+                    } else if (planner.isExposed(layout)) {
+                        hasExposedBlobs = true;
                     }
                 }
                 return true;
@@ -217,13 +229,13 @@ final class RebalanceHandler implements TaskHandler {
             }
             reporter.startMoving(plannedBytes);
             // Relocations that fail remain in this copy, so a drive that refuses shards is not chosen again and again.
-            Map<DriveId, Long> plannedLoads = new HashMap<>(goal == Goal.LAYOUT ? settledLoads : loads);
+            Map<DriveId, Long> plannedLoads = new HashMap<>(goal == Goal.EVEN_DRIVES ? loads : settledLoads);
             scan(page -> {
                 Iterator<BlobStatus.Live> rest = page.iterator();
                 while (rest.hasNext() && !stopped) {
                     moveNextBatch(goal, rest, plannedLoads);
                 }
-                return goal == Goal.LAYOUT
+                return goal != Goal.EVEN_DRIVES
                         || !planner(drives.get(), plannedLoads).isEven();
             });
             reporter.endMoving();
@@ -237,6 +249,8 @@ final class RebalanceHandler implements TaskHandler {
             while (rest.hasNext() && batch.size() < settings.concurrency()) {
                 BlobStatus.Live blob = rest.next();
                 Optional<Relocation> relocation = switch (goal) {
+                    case SURVIVAL ->
+                        Optional.of(blob.layout()).filter(planner::isExposed).flatMap(planner::improveLayout);
                     case LAYOUT -> planner.improveLayout(blob.layout());
                     case EVEN_DRIVES -> planner.evenOut(blob.layout());
                 };
@@ -285,7 +299,7 @@ final class RebalanceHandler implements TaskHandler {
             meters.countFailure();
         }
 
-        /** Both scans of a round may fail for the same blob. */
+        /** Several scans of a round may fail for the same blob. */
         private long failures() {
             return failedBlobs.values().stream().max(Long::compare).orElse(0L);
         }
@@ -314,7 +328,12 @@ final class RebalanceHandler implements TaskHandler {
 
         /** Pauses as long as the pace requires for the work since the last call. */
         private void giveWay(long bytes) throws InterruptedException {
-            throttle.addWork(Duration.between(workingSince, clock.instant()), bytes);
+            Duration work = Duration.between(workingSince, clock.instant());
+            if (hasExposedBlobs) {
+                throttle.addUrgentWork(work, bytes);
+            } else {
+                throttle.addWork(work, bytes);
+            }
             do {
                 lease.requireHeld();
                 stopped = stopped || !reporter.reportIfDue(throttle.isWaitingForUrgentWork());

@@ -1,5 +1,6 @@
 package dev.anvil.gc.rebalance;
 
+import dev.anvil.gc.move.RepairPace;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -34,6 +35,7 @@ final class RebalanceThrottle {
     private final RebalanceCatalogue catalogue;
     private final BooleanSupplier isUrgentWorkRunning;
     private final double share;
+    private final RepairPace repairPace;
     private final InstantSource clock;
     private final Sleeper sleeper;
     private Duration owed = Duration.ZERO;
@@ -44,19 +46,30 @@ final class RebalanceThrottle {
             RebalanceCatalogue catalogue,
             BooleanSupplier isUrgentWorkRunning,
             double share,
+            RepairPace repairPace,
             InstantSource clock,
             Sleeper sleeper) {
         this.catalogue = catalogue;
         this.isUrgentWorkRunning = isUrgentWorkRunning;
         this.share = share;
+        this.repairPace = repairPace;
         this.clock = clock;
         this.sleeper = sleeper;
     }
 
-    /** Waiting does not count: a timeout of 30 seconds would otherwise stop the rebalancing for ten minutes. */
     void addWork(Duration duration, long bytes) {
+        addWork(duration, bytes, share);
+    }
+
+    /** Adds work on blobs that one failure would make unreadable, which is as urgent as a repair. */
+    void addUrgentWork(Duration duration, long bytes) {
+        addWork(duration, bytes, Math.max(share, repairPace.currentShare()));
+    }
+
+    /** Waiting does not count: a timeout of 30 seconds would otherwise stop the rebalancing for ten minutes. */
+    private void addWork(Duration duration, long bytes, double allowedShare) {
         long maxNanos = LONGEST_SMALL_WORK.plusSeconds(bytes >> 20).toNanos();
-        owed = owed.plusNanos((long) (Math.clamp(duration.toNanos(), 0, maxNanos) * (1 / share - 1)));
+        owed = owed.plusNanos((long) (Math.clamp(duration.toNanos(), 0, maxNanos) * (1 / allowedShare - 1)));
     }
 
     boolean isWaitingForUrgentWork() {

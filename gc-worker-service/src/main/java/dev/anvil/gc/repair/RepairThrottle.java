@@ -1,5 +1,6 @@
 package dev.anvil.gc.repair;
 
+import dev.anvil.gc.move.RepairPace;
 import dev.anvil.gc.rebalance.RebalanceCatalogue;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * to the traffic, so that a few requests hardly delay a repair. Workers with the same time pause together, which
  * matters because all of them use the same drives. Thread-safe.
  */
-final class RepairThrottle {
+final class RepairThrottle implements RepairPace {
     private static final Logger LOG = LoggerFactory.getLogger(RepairThrottle.class);
     private static final long PERIOD_MILLIS = 1_000;
     private static final Duration TRAFFIC_CHECK_INTERVAL = Duration.ofSeconds(2);
@@ -61,7 +62,8 @@ final class RepairThrottle {
         }
     }
 
-    private synchronized double currentShare() {
+    @Override
+    public synchronized double currentShare() {
         Instant now = clock.instant();
         if (Duration.between(trafficChecked, now).abs().compareTo(TRAFFIC_CHECK_INTERVAL) >= 0) {
             try {

@@ -45,6 +45,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RebalanceTest {
     private static final long BLOB_BYTES = 4_000;
     private static final long CAPACITY = 2_000_000;
+    private static final double REPAIR_SHARE = 0.5;
     private static final Duration WRITE = Duration.ofMillis(100);
     private static final RedundancyScheme FOUR_TWO = new RedundancyScheme(4, 2);
     private static final RebalanceRangeId RANGE = new RebalanceRangeId(1, 0);
@@ -71,7 +72,12 @@ class RebalanceTest {
             writes.mover(catalogue),
             drives,
             new RebalanceThrottle(
-                    rebalancing, () -> now.isBefore(repairsUntil), SETTINGS.share(), () -> now, duration -> {
+                    rebalancing,
+                    () -> now.isBefore(repairsUntil),
+                    SETTINGS.share(),
+                    () -> REPAIR_SHARE,
+                    () -> now,
+                    duration -> {
                         now = now.plus(duration);
                         slept = slept.plus(duration);
                     }),
@@ -129,6 +135,29 @@ class RebalanceTest {
         assertThat(rebalancing.movedBytes()).isPositive();
         assertThat((double) slept.toMillis() / Duration.between(start, now).toMillis())
                 .isBetween(0.949, 0.951);
+    }
+
+    @Test
+    void blobsThatSurviveNoFailureMoveFirstAndAtThePaceOfRepairs() throws InterruptedException {
+        List<DriveId> six = addDrives(6, 0);
+        store(10, new RedundancyScheme(2, 2), six.subList(0, 4));
+        now = now.plusSeconds(1);
+        store(10, RedundancyScheme.copies(1), six.subList(0, 1));
+        rebalancing.traffic = new RebalanceCatalogue.Traffic(1_000, 0);
+        List<Duration> sleptWhileExposed = new ArrayList<>();
+        writes.onWrite = (_, _) -> {
+            now = now.plus(WRITE);
+            if (layouts().stream().anyMatch(blob -> blob.scheme().parity() == 0)) {
+                sleptWhileExposed.add(slept);
+            }
+        };
+
+        run();
+
+        assertThat(sleptWhileExposed).as("three copies of each exposed blob").hasSize(30);
+        assertThat(sleptWhileExposed.getLast()).isEqualTo(WRITE.multipliedBy(27));
+        assertThat(slept).as("the other blobs keep their pace").isGreaterThan(WRITE.multipliedBy(60 * 19));
+        assertThat(layouts()).allMatch(blob -> blob.scheme().parity() == 2);
     }
 
     @Test
@@ -305,7 +334,12 @@ class RebalanceTest {
     void timeoutCausesNoLongPause() throws InterruptedException {
         rebalancing.traffic = new RebalanceCatalogue.Traffic(1_000, 0);
         RebalanceThrottle throttle = new RebalanceThrottle(
-                rebalancing, () -> false, SETTINGS.share(), () -> now, pause -> slept = slept.plus(pause));
+                rebalancing,
+                () -> false,
+                SETTINGS.share(),
+                () -> REPAIR_SHARE,
+                () -> now,
+                pause -> slept = slept.plus(pause));
 
         throttle.addWork(Duration.ofSeconds(30), BLOB_BYTES);
 

@@ -145,6 +145,17 @@ public final class RebalancePlanner {
                 .noneMatch(drive -> drive.hasRoomFor(0) && fullest - drive.fill() > allowedDifference);
     }
 
+    /** Returns whether the loss of one node or disk makes the blob unreadable, although new blobs would survive it. */
+    public boolean isExposed(BlobLayout blob) {
+        List<Drive> holders = holders(blob);
+        if (holders.isEmpty()) {
+            return false;
+        }
+        ToleratedFailures now = tolerance(holders, blob.scheme());
+        ToleratedFailures possible = reachable(widest);
+        return (now.nodes == 0 && possible.nodes > 0) || (now.disks == 0 && possible.disks > 0);
+    }
+
     /**
      * Plans a wider scheme for the blob, or else drives with which it survives more failures. The loads should not
      * contain blobs that need such a change, because drives that are about to be emptied would be avoided. A planned
