@@ -150,6 +150,10 @@ final class RebalanceHandler implements TaskHandler {
                 if (hasExposedBlobs) {
                     move(Goal.SURVIVAL);
                     hasExposedBlobs = false;
+                    if (movedBlobs > movedBefore && range.ranges() > 1 && !stopped) {
+                        reporter.reportInterruption();
+                        return new TaskOutcome.Postponed(PAUSED_DELAY, "other ranges may have more urgent blobs");
+                    }
                 }
                 if (movedBlobs == movedBefore) {
                     move(Goal.LAYOUT);

@@ -68,6 +68,12 @@ final class RebalanceProgressReporter {
                 || report(waiting, false).filter(open -> !open.paused()).isPresent();
     }
 
+    /** The catalogue adds up the speeds of all unfinished ranges, so one that waits for its next turn has none. */
+    void reportInterruption() {
+        startMoving(0);
+        var _ = report(false, false);
+    }
+
     void reportEnd() {
         var _ = report(false, true);
     }

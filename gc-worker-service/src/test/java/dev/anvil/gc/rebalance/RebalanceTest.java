@@ -161,6 +161,21 @@ class RebalanceTest {
     }
 
     @Test
+    void otherRangesGetTheirTurnBeforeTheLessUrgentMoves() throws InterruptedException {
+        List<DriveId> six = addDrives(6, 0);
+        store(10, new RedundancyScheme(2, 2), six.subList(0, 4));
+        store(10, RedundancyScheme.copies(1), six.subList(0, 1));
+        rebalancing.ranges = 2;
+
+        assertThat(run()).isInstanceOf(TaskOutcome.Postponed.class);
+        assertThat(rebalancing.movedBytes()).isEqualTo(10 * 3 * BLOB_BYTES);
+        assertThat(rebalancing.reports.getLast().bytesPerSecond()).isZero();
+
+        assertThat(run()).isInstanceOf(TaskOutcome.Done.class);
+        assertThat(layouts()).extracting(BlobLayout::scheme).containsOnly(FOUR_TWO, RedundancyScheme.copies(3));
+    }
+
+    @Test
     void movesNothingWhileRepairsAreRunning() throws InterruptedException {
         store(200, FOUR_TWO, addDrives(6, 0));
         addDrives(1, 0);
@@ -401,6 +416,7 @@ class RebalanceTest {
         private RebalanceCatalogue.Traffic traffic = new RebalanceCatalogue.Traffic(0, 0);
         private Duration maxAgeOfPass = Duration.ZERO;
         private List<RebalanceRangeId> openRanges = List.of(RANGE);
+        private int ranges = 1;
         private long failedBlobs;
         private boolean concentrated;
         private boolean paused;
@@ -428,7 +444,8 @@ class RebalanceTest {
         @Override
         public Optional<UnfinishedBlobRange> report(RebalanceRangeId range, RangeProgress progress) {
             reports.add(progress);
-            return Optional.of(new UnfinishedBlobRange(BlobId.create(Instant.EPOCH), BlobId.create(now), 1, paused));
+            return Optional.of(
+                    new UnfinishedBlobRange(BlobId.create(Instant.EPOCH), BlobId.create(now), ranges, paused));
         }
 
         @Override

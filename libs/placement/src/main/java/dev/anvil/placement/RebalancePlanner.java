@@ -6,6 +6,7 @@ import dev.anvil.model.RedundancyScheme;
 import dev.anvil.model.ShardPlacement;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -33,12 +34,17 @@ import java.util.stream.Stream;
  *       allowed difference, and that is still not the fuller one afterwards.
  * </ol>
  *
+ * <p>There is one exception, which applies to a blob at most once: in order to survive the loss of one of three or more
+ * nodes, it may get a narrower scheme or tolerate fewer disks, as new blobs do.
+ *
  * <p>All three are bounded, so for the same drives the relocations end, and none is ever reversed. Drives on one disk
  * share their load and count as one failure, so moving shards between them improves nothing.
  */
 public final class RebalancePlanner {
     /** How many of the emptiest drives of the region, the zone and the node are considered for a shard. */
     private static final int MAX_CANDIDATES = 16;
+
+    private static final int NODES_TO_SURVIVE_ONE = 3;
 
     private static final int ZONE = 0;
     private static final int NODE = 1;
@@ -99,7 +105,14 @@ public final class RebalancePlanner {
     private final int smallBytes;
     private final int domainCount;
     private final int writableDrives;
+    private final int nodeCount;
+
+    /** The scheme for the drives that have room. */
     private final RedundancyScheme widest;
+
+    /** The scheme for all drives. Clients still fill those on which rebalancing has no more room. */
+    private final RedundancyScheme ofNewBlobs;
+
     private final Map<RedundancyScheme, ToleratedFailures> reachable = new HashMap<>();
     private final Map<Integer, List<Drive>> emptiestByDomain = new HashMap<>();
     private List<Drive> emptiest = List.of();
@@ -130,12 +143,22 @@ public final class RebalancePlanner {
             drives.put(given.id(), drive);
         }
         this.domainCount = numbers.size();
-        Map<Integer, Integer> writablePerNode = drives.values().stream()
-                .filter(drive -> drive.hasRoomFor(0))
-                .collect(Collectors.toMap(drive -> drive.domains[NODE], _ -> 1, Integer::sum));
-        this.writableDrives =
-                writablePerNode.values().stream().mapToInt(Integer::intValue).sum();
-        this.widest = RedundancyScheme.forDrives(Math.max(1, writableDrives)).forNodes(writablePerNode.values());
+        List<Drive> writable =
+                drives.values().stream().filter(drive -> drive.hasRoomFor(0)).toList();
+        this.writableDrives = writable.size();
+        this.nodeCount = drivesPerNode(drives.values()).size();
+        this.widest = schemeFor(writable);
+        this.ofNewBlobs = schemeFor(drives.values());
+    }
+
+    private static RedundancyScheme schemeFor(Collection<Drive> usable) {
+        return RedundancyScheme.forDrives(Math.max(1, usable.size())).forNodes(drivesPerNode(usable));
+    }
+
+    private static Collection<Integer> drivesPerNode(Collection<Drive> counted) {
+        return counted.stream()
+                .collect(Collectors.toMap(drive -> drive.domains[NODE], _ -> 1, Integer::sum))
+                .values();
     }
 
     /** Returns whether no disk with room is emptier than another one by more than the allowed difference. */
@@ -152,7 +175,7 @@ public final class RebalancePlanner {
             return false;
         }
         ToleratedFailures now = tolerance(holders, blob.scheme());
-        ToleratedFailures possible = reachable(widest);
+        ToleratedFailures possible = reachable(ofNewBlobs);
         return (now.nodes == 0 && possible.nodes > 0) || (now.disks == 0 && possible.disks > 0);
     }
 
@@ -167,20 +190,47 @@ public final class RebalancePlanner {
             return Optional.empty();
         }
         ToleratedFailures tolerance = tolerance(holders, blob.scheme());
-        return widen(blob, tolerance).or(() -> spread(blob, holders, tolerance));
+        return widen(blob, tolerance)
+                .or(() -> spread(blob, holders, tolerance))
+                .or(() -> surviveANode(blob, holders, tolerance));
+    }
+
+    /** For nodes with very different numbers of disks, on which the blob cannot keep its tolerance of disks. */
+    private Optional<Relocation> surviveANode(BlobLayout blob, List<Drive> holders, ToleratedFailures before) {
+        if (before.nodes > 0
+                || nodeCount < NODES_TO_SURVIVE_ONE
+                || blob.scheme().parity() == 0) {
+            return Optional.empty();
+        }
+        int disks = Math.min(before.disks, Math.max(1, reachable(ofNewBlobs).disks));
+        Predicate<ToleratedFailures> suffices = after -> after.nodes > 0 && after.disks >= disks;
+        return suffices.test(reachable(blob.scheme()))
+                ? moveShards(blob, holders, suffices)
+                : rewrite(blob, schemeOf(blob, ofNewBlobs), suffices);
+    }
+
+    private RedundancyScheme schemeOf(BlobLayout blob, RedundancyScheme ofLargeBlobs) {
+        return blob.scheme().isCopies() && blob.length() <= smallBytes ? ofLargeBlobs.asCopies() : ofLargeBlobs;
     }
 
     private Optional<Relocation> widen(BlobLayout blob, ToleratedFailures before) {
         RedundancyScheme old = blob.scheme();
-        RedundancyScheme scheme = old.isCopies() && blob.length() <= smallBytes ? widest.asCopies() : widest;
+        RedundancyScheme scheme = schemeOf(blob, widest);
         boolean savesSpace = scheme.shards() * old.data() < old.shards() * scheme.data();
         Predicate<ToleratedFailures> isGain =
                 after -> after.isAtLeast(before) && (savesSpace || after.exceedsInAnyRespect(before));
-        if (scheme.shards() <= old.shards() || scheme.parity() < old.parity() || !isGain.test(reachable(scheme))) {
+        return scheme.shards() > old.shards() && scheme.parity() >= old.parity()
+                ? rewrite(blob, scheme, isGain)
+                : Optional.empty();
+    }
+
+    private Optional<Relocation> rewrite(
+            BlobLayout blob, RedundancyScheme scheme, Predicate<ToleratedFailures> isGain) {
+        if (!isGain.test(reachable(scheme))) {
             return Optional.empty();
         }
         long bytes = scheme.shardBytes(blob.length());
-        List<Drive> chosen = choose(scheme.shards(), List.of(), drive -> drive.hasRoomFor(bytes));
+        List<Drive> chosen = choose(scheme, List.of(), drive -> drive.hasRoomFor(bytes));
         if (chosen.size() < scheme.shards() || !isGain.test(tolerance(chosen, scheme))) {
             return Optional.empty();
         }
@@ -193,14 +243,16 @@ public final class RebalancePlanner {
     }
 
     private Optional<Relocation> spread(BlobLayout blob, List<Drive> holders, ToleratedFailures before) {
+        return reachable(blob.scheme()).exceedsInAnyRespect(before)
+                ? moveShards(blob, holders, after -> after.isAtLeast(before) && after.exceedsInAnyRespect(before))
+                : Optional.empty();
+    }
+
+    private Optional<Relocation> moveShards(BlobLayout blob, List<Drive> holders, Predicate<ToleratedFailures> isGain) {
         RedundancyScheme scheme = blob.scheme();
-        if (!reachable(scheme).exceedsInAnyRespect(before)) {
-            return Optional.empty();
-        }
         long bytes = scheme.shardBytes(blob.length());
-        List<Drive> chosen = choose(scheme.shards(), holders, drive -> drive.hasRoomFor(bytes));
-        ToleratedFailures after = tolerance(chosen, scheme);
-        if (!after.isAtLeast(before) || !after.exceedsInAnyRespect(before)) {
+        List<Drive> chosen = choose(scheme, holders, drive -> drive.hasRoomFor(bytes));
+        if (!isGain.test(tolerance(chosen, scheme))) {
             return Optional.empty();
         }
         Iterator<Drive> added =
@@ -304,19 +356,22 @@ public final class RebalancePlanner {
     /** The tolerance of a well distributed blob. Blobs that have it need no search through all drives. */
     private ToleratedFailures reachable(RedundancyScheme scheme) {
         return reachable.computeIfAbsent(scheme, _ -> {
-            List<Drive> chosen = choose(scheme.shards(), List.of(), _ -> true);
+            List<Drive> chosen = choose(scheme, List.of(), _ -> true);
             return chosen.size() < scheme.shards() ? new ToleratedFailures(0, 0, 0) : tolerance(chosen, scheme);
         });
     }
 
     /**
      * Chooses drives one by one from the zone, node and disk with the fewest chosen ones. Among these, a drive that
-     * already has a shard comes first, and then the emptiest.
+     * already has a shard comes first, and then the emptiest. Nodes that have as many shards as the blob can lose come
+     * last, because equal shares for two zones could put half of the shards on one node.
      */
-    private List<Drive> choose(int count, List<Drive> holders, Predicate<Drive> accepts) {
+    private List<Drive> choose(RedundancyScheme scheme, List<Drive> holders, Predicate<Drive> accepts) {
         int[] chosenPerDomain = new int[domainCount];
         Set<Drive> held = Set.copyOf(holders);
-        Comparator<Drive> order = Comparator.<Drive>comparingInt(drive -> chosenPerDomain[drive.domains[ZONE]])
+        Comparator<Drive> order = Comparator.<Drive, Boolean>comparing(
+                        drive -> chosenPerDomain[drive.domains[NODE]] >= scheme.parity())
+                .thenComparingInt(drive -> chosenPerDomain[drive.domains[ZONE]])
                 .thenComparingInt(drive -> chosenPerDomain[drive.domains[NODE]])
                 .thenComparingInt(drive -> chosenPerDomain[drive.domains[DISK]])
                 .thenComparing(drive -> !held.contains(drive))
@@ -325,7 +380,7 @@ public final class RebalancePlanner {
                 .filter(drive -> accepts.test(drive) || held.contains(drive))
                 .collect(Collectors.toCollection(ArrayList::new));
         List<Drive> chosen = new ArrayList<>();
-        while (chosen.size() < count && !candidates.isEmpty()) {
+        while (chosen.size() < scheme.shards() && !candidates.isEmpty()) {
             Drive best = Collections.min(candidates, order);
             candidates.remove(best);
             chosen.add(best);

@@ -30,6 +30,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RebalancePlannerTest {
@@ -82,6 +83,40 @@ class RebalancePlannerTest {
 
         assertThat(blobs).allMatch(blob -> tolerated(blob, RebalanceDrive::node) == 1);
         assertThat(rebalance()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"6, 6, b, 8+4, 4", "6, 2, a, 4+2, 2", "6, 1, a, 2+2, 2", "1, 1, a, 2+2, 2"})
+    void blobsSurviveTheLossOfAnyOfThreeUnequalNodes(
+            int second, int third, String zoneOfThird, String scheme, int disks) {
+        addNode("a", 6);
+        addNode("a", second);
+        fillTo(0.1);
+        addNode(zoneOfThird, third);
+
+        rebalance();
+
+        assertThat(blobs).allSatisfy(blob -> {
+            assertThat(blob.scheme()).hasToString(scheme);
+            assertThat(tolerated(blob, RebalanceDrive::node)).isOne();
+            assertThat(tolerated(blob, RebalanceDrive::disk)).isEqualTo(disks);
+        });
+    }
+
+    @Test
+    void fullDrivesOfTheThirdNodeCauseNoNarrowerScheme() {
+        addNode("", 6);
+        addNode("", 6);
+        fillTo(0.1);
+        NodeId third = addNode("", 2);
+        for (int disk = 0; disk < 4; disk++) {
+            DriveId full = new DriveId(id());
+            drives.put(full, new RebalanceDrive(full, third, "", disk, CAPACITY, 0));
+        }
+
+        rebalance();
+
+        assertThat(blobs).extracting(BlobLayout::scheme).containsOnly(new RedundancyScheme(8, 4));
     }
 
     @Test
@@ -204,7 +239,7 @@ class RebalancePlannerTest {
 
     /** {@link #rebalance} checks every relocation. */
     @Test
-    void randomGrowthEndsAndNeverLowersTheToleranceOfABlob() {
+    void randomGrowthEndsAndEveryBlobSurvivesOneOfThreeNodes() {
         for (int cluster = 0; cluster < 20; cluster++) {
             drives.clear();
             blobs.clear();
@@ -213,7 +248,7 @@ class RebalancePlannerTest {
                 NodeId node = new NodeId(id());
                 String zone = "zone-" + random.nextInt(zones);
                 long disk = random.nextLong();
-                for (int drive = random.nextInt(5); drive >= 0; drive--) {
+                for (int drive = random.nextInt(8); drive >= 0; drive--) {
                     disk += random.nextInt(4) == 0 ? 0 : 1;
                     addDrive(node, zone, disk, CAPACITY / (1 + random.nextInt(4)));
                 }
@@ -224,6 +259,9 @@ class RebalancePlannerTest {
                 store(random.nextInt(SMALL), scheme.asCopies());
                 rebalance();
                 assertThat(rebalance()).isZero();
+                if (nodeCount() >= 3) {
+                    assertThat(blobs).allMatch(blob -> tolerated(blob, RebalanceDrive::node) > 0);
+                }
             }
         }
     }
@@ -270,8 +308,19 @@ class RebalancePlannerTest {
                         .distinct()
                         .count())
                 .isEqualTo(after.scheme().shards());
-        LEVELS.forEach(level -> assertThat(tolerated(after, level)).isGreaterThanOrEqualTo(tolerated(before, level)));
+        if (nodeCount() >= 3
+                && tolerated(before, RebalanceDrive::node) == 0
+                && tolerated(after, RebalanceDrive::node) > 0) {
+            assertThat(tolerated(after, RebalanceDrive::disk)).isPositive();
+        } else {
+            LEVELS.forEach(
+                    level -> assertThat(tolerated(after, level)).isGreaterThanOrEqualTo(tolerated(before, level)));
+        }
         return after;
+    }
+
+    private long nodeCount() {
+        return drives.values().stream().map(RebalanceDrive::node).distinct().count();
     }
 
     private int tolerated(BlobLayout blob, Function<RebalanceDrive, Object> level) {

@@ -62,7 +62,10 @@ public final class RebalancingPassStore {
         this.database = database;
     }
 
-    /** Starts a pass if the last one is finished, and it was for other drives or is older than {@code repeat}. */
+    /**
+     * Starts a pass if the last one was for other drives or is older than {@code repeat}. An unfinished pass is
+     * replaced only if both are true.
+     */
     public void startIfDue(long drivesHash, Duration repeat, long rangeBlobs) {
         if (rangeBlobs < 1) {
             throw ServiceFailure.invalid("a range needs at least one blob, not " + rangeBlobs);

@@ -149,6 +149,22 @@ class RebalancingIT {
     }
 
     @Test
+    void passThatBeganBeforeTheDrivesChangedIsReplaced() {
+        put("k");
+        passes.startIfDue(71, DAY, 1_000);
+        long first = passes.current().number();
+
+        passes.startIfDue(71, Duration.ZERO, 1_000);
+        passes.startIfDue(72, DAY, 1_000);
+        assertThat(passes.current().number()).isEqualTo(first);
+
+        passes.startIfDue(72, Duration.ZERO, 1_000);
+        assertThat(passes.current().number()).isEqualTo(first + 1);
+        assertThat(passes.report(new RebalanceRangeId(first, 0), RangeProgress.STARTED))
+                .isEmpty();
+    }
+
+    @Test
     void rangesContainEveryLiveBlobOnce() {
         List<BlobId> stored =
                 IntStream.range(0, 60).mapToObj(i -> put("k" + i).blob()).toList();

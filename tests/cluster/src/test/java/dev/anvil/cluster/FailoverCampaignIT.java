@@ -13,6 +13,7 @@ import dev.anvil.testkit.SeededTest;
 import dev.anvil.testkit.TimingSensitive;
 import dev.anvil.testkit.TooSlow;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,6 +27,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -116,6 +118,28 @@ class FailoverCampaignIT {
     }
 
     @Test
+    void existingObjectsSurviveTheLossOfALargeNodeAfterASmallThirdOneHasJoined() {
+        StoredObjects objects = new StoredObjects("existing");
+        try (JoinedCluster cluster = new JoinedCluster(folder, "")) {
+            Machine first = cluster.add();
+            Machine second = cluster.add();
+            try (S3Client s3 = second.node().client()) {
+                objects.createBucket(s3);
+                IntStream.range(0, 20).forEach(i -> objects.put(s3, "object-" + i, 100 + i * i * 5_000));
+                cluster.useDisks(2);
+                cluster.add();
+                cluster.awaitHealthy();
+
+                cluster.remove(first);
+
+                await().atMost(JoinedCluster.LIMIT)
+                        .ignoreExceptions()
+                        .untilAsserted(() -> objects.allReadBack(s3, "without the first node"));
+            }
+        }
+    }
+
+    @Test
     void theCheckNoticesStaleReadsWithoutTheLease() throws IOException {
         try (JoinedCluster cluster = new JoinedCluster(folder, LeaseRemovingAgent.javaOption(folder))) {
             startFirstMachine(cluster);
@@ -141,16 +165,20 @@ class FailoverCampaignIT {
     void nodesThatAnEarlierVersionHasJoinedSurviveTheLossOfTheFirstAfterTheirUpgrade() {
         Random random = Seed.random();
         try (JoinedCluster cluster = new JoinedCluster(folder, "")) {
-            cluster.installFrom(
-                    Path.of(System.getProperty("anvil.previous", Checkout.root().toString())));
+            Path previous =
+                    Path.of(System.getProperty("anvil.previous", Checkout.root().toString()));
+            boolean hasFailover = Files.exists(previous.resolve("libs/failover"));
+            cluster.installFrom(previous);
             startFirstMachine(cluster);
             cluster.addTwo();
             try (RecordedLoad load = new RecordedLoad(cluster::nextNode, random, CLIENT_PAUSE.multipliedBy(8))) {
                 for (Machine machine : cluster.machines()) {
                     load.awaitChanges(8);
-                    cluster.avoid(machine);
-                    machine.node().of(Checkout.root()).close();
-                    machine.start();
+                    if (hasFailover) {
+                        upgradeWithoutErrors(cluster, machine);
+                    } else {
+                        upgrade(cluster, machine);
+                    }
                 }
                 cluster.awaitHealthy();
 
@@ -160,6 +188,23 @@ class FailoverCampaignIT {
             }
         }
         assertThat(wrongAnswers).isEmpty();
+    }
+
+    private static void upgradeWithoutErrors(JoinedCluster cluster, Machine machine) {
+        cluster.awaitHealthy();
+        try (PauseMeter others = new PauseMeter(cluster.except(machine))) {
+            var _ = others.awaitRounds(ROUNDS_WITHOUT_FAULT);
+            upgrade(cluster, machine);
+            Duration pause = others.awaitRounds(ROUNDS_WITHOUT_FAULT);
+            System.out.printf("The upgrade of %s ends after a pause of %s%n", machine.name(), seconds(pause));
+            assertThat(others.errors()).isEmpty();
+        }
+    }
+
+    private static void upgrade(JoinedCluster cluster, Machine machine) {
+        cluster.avoid(machine);
+        machine.node().of(Checkout.root()).close();
+        machine.start();
     }
 
     /** A busy machine can cause a failover during these reads. A lost change would stay lost. */
