@@ -16,13 +16,14 @@ program_for() {
 }
 
 # stored_java_options COMMAND ARGUMENT...: prints the ANVIL_JAVA_OPTS of settings.env if the command starts a node.
+# An ephemeral store has no such file. It rarely runs long enough for the second compiler of the JVM to pay off.
 stored_java_options() {
     case $1 in up | join | server | --init-cluster) ;; *) return 0 ;; esac
     data=${ANVIL_DATA:-anvil-data} previous=
     for argument; do
         case "$previous $argument" in
             "--data "* | "server "[!-]*) data=$argument ;;
-            *" --ephemeral") return 0 ;;
+            *" --ephemeral") echo -XX:TieredStopAtLevel=1 && return ;;
             *" --data="*) data=${argument#--data=} ;;
         esac
         previous=$argument
@@ -32,6 +33,12 @@ stored_java_options() {
     if [ -O "$data" ] && [ -r "$data/settings.env" ]; then
         sed -nE 's/[[:space:]]+(#.*)?$//; s/^[[:space:]]*(export +)?ANVIL_JAVA_OPTS *=//p' "$data/settings.env" | tail -n 1 | tr -d "\"'"
     fi
+}
+
+# detaching_java_options ARGUMENT...: prints the last options for a JVM that only starts the server and waits for it.
+# They leave the processor to the server, which does not inherit them (DetachedProcessLauncher).
+detaching_java_options() {
+    case " $* " in *" --detach "*) echo -Danvil.detaching -XX:AOTMode=off -XX:TieredStopAtLevel=1 ;; esac
 }
 
 # cache_key JAR: an AOT cache is only valid for a jar with the same path and time of modification.

@@ -8,12 +8,13 @@ if [[ $OSTYPE == linux* ]]; then server_options+=(-XX:+UseTransparentHugePages -
 
 # The jar is unpacked once, because nested jars slow every start down by a second and cannot be used with an AOT cache.
 start_server() {
-    local aot
+    local aot options
     if is_packed "$server_jar"; then unpack "$server_jar"; fi
     aot=$root/standalone/target/jvm-cache/aot-$(cut -d' ' -f1 "$app/.unpacked")-$(cache_key "$app/standalone.jar")
     [ -e "$aot" ] || "$root/standalone/create-aot-cache" "$aot" "$jdk" "$app" "$benchmarks_jar" "$*" "${server_options[@]}" || true
     if [ -O "$aot" ]; then server_options+=(-XX:AOTCache="$aot/services.aot" -Xlog:aot=off); fi
-    exec "$jdk/bin/java" "${server_options[@]}" ${ANVIL_JAVA_OPTS:-$(stored_java_options "$@")} -jar "$app/standalone.jar" "$@"
+    options="${ANVIL_JAVA_OPTS:-$(stored_java_options "$@")} $(detaching_java_options "$@")"
+    exec "$jdk/bin/java" "${server_options[@]}" $options -jar "$app/standalone.jar" "$@"
 }
 
 start_client() {

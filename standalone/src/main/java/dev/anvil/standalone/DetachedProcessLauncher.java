@@ -34,6 +34,9 @@ final class DetachedProcessLauncher {
 
     private static final String SUPERVISOR_SCRIPT = "supervise.sh";
 
+    /** The script {@code anvil} puts this before the options that are meant for the waiting JVM only. */
+    private static final String OWN_OPTIONS_MARK = "-Danvil.detaching";
+
     /** The exit code of the previous process, set by the supervisor when it restarts the instance. */
     private static final String LAST_EXIT_VARIABLE = "ANVIL_LAST_EXIT";
 
@@ -139,7 +142,9 @@ final class DetachedProcessLauncher {
 
     private List<String> command() throws IOException {
         List<String> command = new ArrayList<>(SelfLauncher.inOwnSession());
-        List<String> options = new ArrayList<>(SelfLauncher.ownJvmOptions());
+        List<String> options = new ArrayList<>(SelfLauncher.ownJvmOptions().stream()
+                .takeWhile(option -> !option.equals(OWN_OPTIONS_MARK))
+                .toList());
         options.add("-D" + DETACHED_PROPERTY + "=true");
         if (Files.exists(folder.ephemeralMark())) {
             // A crash deletes the folder, so there is nothing to restart.

@@ -43,7 +43,20 @@ final class EphemeralStart {
                 System.getenv(),
                 name -> System.out.println("anvil: an ephemeral store ignores the variable " + name));
         EphemeralMode.enable();
-        return UpCommand.run(settings, lifecycle -> lifecycle.closeLast("temporary folder", remover));
+        try {
+            return UpCommand.run(settings, lifecycle -> lifecycle.closeLast("temporary folder", remover));
+        } catch (IOException | ClientFailure e) {
+            printLog(folder);
+            throw e;
+        }
+    }
+
+    /** The message of a failed start refers to the log, which is about to be deleted. */
+    private static void printLog(DataFolder folder) throws IOException {
+        if (Files.exists(folder.log())) {
+            System.err.println("The start has failed. This is " + folder.log() + ", which will be deleted:");
+            Files.copy(folder.log(), System.err);
+        }
     }
 
     private DataFolder folderOfLauncher() throws IOException {

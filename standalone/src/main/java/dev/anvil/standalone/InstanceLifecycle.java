@@ -35,6 +35,7 @@ import dev.anvil.standalone.process.HangWatchdogScript;
 import dev.anvil.standalone.process.SelfLauncher;
 import dev.anvil.standalone.rotation.NodeSecrets;
 import dev.anvil.standalone.service.ServiceLauncher;
+import dev.anvil.standalone.service.ServiceSettingsCheck;
 import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.setting.ServiceRole;
 import dev.anvil.standalone.setting.SettingsFile;
@@ -268,6 +269,10 @@ final class InstanceLifecycle {
         if (url.isEmpty()) {
             return url;
         }
+        ServiceSettingsCheck.invalidForConsole(settings).forEach(invalid -> {
+            LOG.error("The console will not start: {}", invalid.getMessage());
+            progress.print("WARNING: the console will not start: " + invalid.getMessage());
+        });
         Optional<Link> link = firstSignIn.map(
                 key -> Link.create(Credentials.of(key.id(), key.secret()), new SecureRandom(), Instant.now()));
         SelfLauncher launcher = new SelfLauncher(StandaloneApplication.class);

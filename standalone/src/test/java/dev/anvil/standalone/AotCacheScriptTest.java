@@ -44,6 +44,19 @@ class AotCacheScriptTest {
     }
 
     @Test
+    void nearlyFullDiskIsLeftToTheStore() throws IOException {
+        script("sleep", "");
+        script("df", "touch asked; echo header; echo disk 9000000 8400000 600000");
+        script("training-run", "touch runs");
+
+        assertThat(start("true").exitCode()).isZero();
+
+        await().until(() -> Files.exists(folder.resolve("asked")));
+        new Tool(folder, Map.of()).run("flock", "caches/aot.lock", "true").succeeded();
+        assertThat(folder.resolve("runs")).doesNotExist();
+    }
+
+    @Test
     void concurrentStartsWaitForOneRun() throws IOException {
         script("training-run", "echo run >>runs; touch \"$1\"");
 
@@ -67,6 +80,7 @@ class AotCacheScriptTest {
         script("training-run", "echo run >>runs; touch \"$1\"; exit 1");
 
         assertThat(List.of(start("wait").exitCode(), start("wait").exitCode())).containsOnly(0);
+        assertThat(cache().resolveSibling("aot-new")).doesNotExist();
         assertThat(cache()).doesNotExist();
         assertThat(folder.resolve("runs")).hasContent("run");
     }

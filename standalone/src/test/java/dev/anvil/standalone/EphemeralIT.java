@@ -35,12 +35,17 @@ class EphemeralIT {
                             .succeeded()
                             .output())
                     .contains("is ephemeral", "ignores the variable GLOBAL_DATABASE_URL", "greeting.txt")
+                    .doesNotContain("/udp/7443/")
                     .containsPattern("drives +1 in");
             assertThat(abandoned.root()).doesNotExist();
             DataFolder folder = folders.list().getFirst();
             assertThat(EnvFile.read(folder.env()).values())
                     .containsEntry("AWS_ACCESS_KEY_ID", "anvil-test")
                     .containsEntry("AWS_SECRET_ACCESS_KEY", "anvil-test-secret");
+            assertThat(Path.of("/proc", Files.readString(folder.pid()).strip(), "cmdline"))
+                    .content()
+                    .contains("-XX:TieredStopAtLevel=1")
+                    .doesNotContain("-XX:AOTMode=off");
             assertThat(folder.postgres().resolve("data/anvil.conf")).content().contains("fsync = off");
             assertThat(shell.run("./anvil", "status").succeeded().output()).contains("keeps nothing");
             assertThat(shell.run("./anvil", "admin", "nodes", "invite", "--data", folder.toString())
@@ -69,6 +74,29 @@ class EphemeralIT {
     }
 
     @Test
+    void failedStartPrintsItsLog(@TempDir Path temporary) throws IOException {
+        Tool.Outcome failed = shellIn(temporary)
+                .run("env", "MANAGEMENT_ENDPOINT_HEALTH_GROUP_X_INCLUDE=missing", "./anvil", "up", "--ephemeral");
+
+        assertThat(failed.status()).isEqualTo(1);
+        assertThat(failed.output()).contains("anvil.log, which will be deleted", "MembershipApplication");
+    }
+
+    @Test
+    void invalidSettingOfTheConsoleIsReportedAtTheStart(@TempDir Path temporary) throws IOException {
+        try (ChildProcess up = shellIn(temporary)
+                .start(List.of(
+                        "env",
+                        "ANVIL_CONSOLE_SESSION_LIFETIME=1s",
+                        "./anvil",
+                        "up",
+                        "--ephemeral",
+                        "--console=127.0.0.1:0"))) {
+            up.awaitOutput("the console will not start: ANVIL_CONSOLE_SESSION_LIFETIME");
+        }
+    }
+
+    @Test
     void dataFolderIsRefused(@TempDir Path temporary) throws IOException {
         Tool.Outcome refused = shellIn(temporary).run("./anvil", "up", "--ephemeral", "--data", temporary.toString());
 
@@ -81,13 +109,13 @@ class EphemeralIT {
         return new Tool(
                 folder,
                 Map.of(
+                        "ANVIL_JAVA_OPTS", "",
                         "TMPDIR", folder.toString(),
                         "XDG_CONFIG_HOME", folder.toString(),
                         "GLOBAL_DATABASE_URL", "postgres://anvil:secret@127.0.0.1:1/of_a_real_store",
                         "HTTP_BIND_ADDR", "127.0.0.1:0",
                         "API_LISTEN_ADDR", "127.0.0.1:0",
                         "MANAGEMENT_BIND_ADDR", "127.0.0.1:0",
-                        "CLUSTER_LISTEN_ADDR", "/ip4/127.0.0.1/udp/0/quic-v1",
                         "CONSOLE_BIND_ADDR", "off"));
     }
 }

@@ -29,10 +29,15 @@ public final class EphemeralFolders {
 
     /**
      * Returns the folder for a command without {@code --data}: that of the only ephemeral instance, or else the default
-     * one. A store in the default folder wins even while it is stopped, so that its uploads are never diverted.
+     * one. A store in the default folder wins even while it is stopped, and {@code ANVIL_DATA} even while its disk is
+     * not mounted, so that their uploads are never diverted.
      */
     public static Path onlyOrDefault(Map<String, String> environment) {
         Path usual = DataFolder.defaultPath(environment);
+        return environment.containsKey(DataFolder.VARIABLE) ? usual : onlyOr(usual, environment);
+    }
+
+    static Path onlyOr(Path usual, Map<String, String> environment) {
         if (!Files.notExists(new DataFolder(usual).lock())) {
             return usual;
         }

@@ -17,14 +17,17 @@ class EphemeralFoldersTest {
             throws IOException {
         Map<String, String> environment = Map.of("TMPDIR", temporary.toString(), "ANVIL_DATA", usual.toString());
         DataFolder ephemeral = new EphemeralFolders(environment).create();
-        assertThat(EphemeralFolders.onlyOrDefault(environment)).isEqualTo(ephemeral.root());
+        assertThat(EphemeralFolders.onlyOr(usual, environment)).isEqualTo(ephemeral.root());
+        assertThat(EphemeralFolders.onlyOrDefault(environment))
+                .as("with ANVIL_DATA")
+                .isEqualTo(usual);
 
         Path lockOfStoppedStore = Files.createFile(new DataFolder(usual).lock());
-        assertThat(EphemeralFolders.onlyOrDefault(environment)).isEqualTo(usual);
+        assertThat(EphemeralFolders.onlyOr(usual, environment)).isEqualTo(usual);
 
         Files.delete(lockOfStoppedStore);
         new EphemeralFolders(environment).create();
-        assertThat(EphemeralFolders.onlyOrDefault(environment)).isEqualTo(usual);
+        assertThat(EphemeralFolders.onlyOr(usual, environment)).isEqualTo(usual);
     }
 
     @Test

@@ -49,7 +49,17 @@ public final class ServiceSettingsCheck {
     public static List<InvalidSettingException> invalidIn(UpSettings settings) {
         ServiceSettingsCheck check = new ServiceSettingsCheck(settings);
         check.services();
+        check.console();
         check.others();
+        return List.copyOf(check.invalid.values());
+    }
+
+    /** The console starts with its first request, which may be days after the operator has changed a setting. */
+    public static List<InvalidSettingException> invalidForConsole(UpSettings settings) {
+        ServiceSettingsCheck check = new ServiceSettingsCheck(settings);
+        if (settings.environment().keySet().stream().anyMatch(name -> name.startsWith("ANVIL_CONSOLE_"))) {
+            check.console();
+        }
         return List.copyOf(check.invalid.values());
     }
 
@@ -67,6 +77,9 @@ public final class ServiceSettingsCheck {
         service(ServiceLauncher.STORAGE, () -> variables.storage(addresses));
         service(ServiceLauncher.GC_WORKER, () -> variables.worker(addresses));
         service(ServiceLauncher.GATEWAY, () -> variables.gateway(addresses));
+    }
+
+    private void console() {
         bind("console", Map.of(), ConsoleApplication.class.getPackageName());
     }
 

@@ -46,6 +46,8 @@ public final class EphemeralSettings {
         }
         Map<String, String> defaults = new HashMap<>(
                 Map.of("ANVIL_DRIVES", "1", "ANVIL_STORAGE_DIRECT_WRITES", "false", "ENABLE_MDNS", "false"));
+        // Stores that start together would all find the usual port free.
+        defaults.put("CLUSTER_LISTEN_ADDR", "/ip4/127.0.0.1/udp/0/quic-v1");
         boolean hasOwnKey = SettingValue.of(variables, KEY_ID).isPresent()
                 || SettingValue.of(variables, SECRET).isPresent();
         if (!hasOwnKey) {

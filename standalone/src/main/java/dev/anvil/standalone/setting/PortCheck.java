@@ -59,7 +59,26 @@ public final class PortCheck {
         try (ServerSocket socket = new ServerSocket()) {
             socket.setReuseAddress(true);
             socket.bind(new InetSocketAddress(InetAddress.getByName(requested.host()), requested.port()));
+            if (requested.port() == 0) {
+                reserve(socket);
+            }
             return new HostPort(requested.host(), socket.getLocalPort());
+        }
+    }
+
+    /**
+     * Leaves a closed connection on the port. For a minute, Linux then gives it only to a server that asks for its
+     * number, and not to the next one that asks for any free port.
+     */
+    private static void reserve(ServerSocket server) {
+        InetAddress bound = server.getInetAddress();
+        InetAddress host = bound.isAnyLocalAddress() ? InetAddress.getLoopbackAddress() : bound;
+        try (Socket client = new Socket()) {
+            client.connect(new InetSocketAddress(host, server.getLocalPort()), RETRY_MILLIS);
+            server.setSoTimeout(RETRY_MILLIS);
+            server.accept().close();
+        } catch (IOException _) {
+            // A firewall may prevent the connection. The port is free all the same.
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.anvil.standalone.setting;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.runtime.setting.HostPort;
@@ -8,6 +9,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class PortCheckTest {
@@ -21,6 +24,17 @@ class PortCheckTest {
                     }))
                     .hasMessageContaining("port " + server.getLocalPort() + " is already in use");
         }
+    }
+
+    @Test
+    void chosenPortIsNotChosenAgainButCanBeUsed() throws IOException {
+        List<HostPort> chosen = new ArrayList<>();
+        for (int i = 0; i < 300; i++) {
+            chosen.add(PortCheck.bind(new HostPort("127.0.0.1", 0)));
+        }
+
+        assertThat(chosen).doesNotHaveDuplicates();
+        assertThat(PortCheck.bind(chosen.getLast())).isEqualTo(chosen.getLast());
     }
 
     @Test
