@@ -1,21 +1,17 @@
 -- Starts a pass if the last one is finished, and it was for other drives or started more than p_repeat ago. The blobs
 -- are divided into at most 256 ranges with about the same number of blobs, at least p_range_blobs. The bounds come from
 -- a sample of about 2,000 pages, so the cost does not depend on the size of the table.
--- An unfinished pass is replaced if both conditions hold. After a change of its drives, a worker passes the time since
--- that change, so workers that see different drives do not replace each other's passes again and again.
 create or replace function start_rebalancing(p_drives_hash bigint, p_repeat interval, p_range_blobs bigint) returns void
 language plpgsql as $$
 declare
     ranges integer;
     percent real;
     newest uuid;
-    outdated boolean;
 begin
-    select drives_hash is distinct from p_drives_hash and started < clock_timestamp() - p_repeat into outdated
-    from rebalancing
+    perform from rebalancing
     where not paused and (drives_hash is distinct from p_drives_hash or started < clock_timestamp() - p_repeat)
     for update;
-    if not found or (outdated is not true and exists (select from rebalance_range where not finished)) then
+    if not found or exists (select from rebalance_range where not finished) then
         return;
     end if;
     update rebalancing set pass = pass + 1, drives_hash = p_drives_hash, started = clock_timestamp();

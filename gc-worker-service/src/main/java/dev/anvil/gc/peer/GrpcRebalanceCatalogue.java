@@ -51,10 +51,20 @@ final class GrpcRebalanceCatalogue implements RebalanceCatalogue {
 
     @Override
     public RebalanceCatalogue.Pass startIfDue(long drivesHash, Duration repeat, long rangeBlobs) {
+        return start(drivesHash, repeat, rangeBlobs, false);
+    }
+
+    @Override
+    public RebalanceCatalogue.Pass restartIfDue(long drivesHash, Duration repeat, long rangeBlobs) {
+        return start(drivesHash, repeat, rangeBlobs, true);
+    }
+
+    private RebalanceCatalogue.Pass start(long drivesHash, Duration repeat, long rangeBlobs, boolean urgent) {
         StartRebalancingRequest request = StartRebalancingRequest.newBuilder()
                 .setDrivesHash(drivesHash)
                 .setRepeatMillis(repeat.toMillis())
                 .setRangeBlobs(rangeBlobs)
+                .setUrgent(urgent)
                 .build();
         StartRebalancingResponse response = CatalogueCallExecutor.callOnce(() -> stub.startRebalancing(request));
         return new RebalanceCatalogue.Pass(

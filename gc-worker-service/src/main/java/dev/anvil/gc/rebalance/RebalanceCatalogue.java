@@ -10,11 +10,11 @@ import java.util.Optional;
 
 /** The state of the rebalancing in the catalogue, and the traffic that determines its pace. */
 public interface RebalanceCatalogue {
-    /**
-     * Starts a pass if the last one was for other drives or is older than {@code repeat}. An unfinished pass is
-     * replaced only if both are true.
-     */
+    /** Starts a pass if the last one is finished, and it was for other drives or is older than {@code repeat}. */
     Pass startIfDue(long drivesHash, Duration repeat, long rangeBlobs);
+
+    /** Does the same, but also replaces an unfinished pass of that age. */
+    Pass restartIfDue(long drivesHash, Duration repeat, long rangeBlobs);
 
     /** Returns whether the census has complete blobs that would not survive the loss of a node. */
     boolean hasConcentratedBlobs();

@@ -28,6 +28,7 @@ final class RebalanceScheduler {
 
     private static final Duration SHORTEST_CHECK_INTERVAL = Duration.ofSeconds(30);
     private static final Duration LONGEST_CHECK_INTERVAL = Duration.ofHours(1);
+    private static final Duration TIME_FOR_RUNNING_PUTS = Duration.ofSeconds(20);
     private static final int NODES_TO_SURVIVE_ONE = 3;
 
     private final Supplier<List<RebalanceDrive>> drives;
@@ -69,9 +70,11 @@ final class RebalanceScheduler {
         long rangeBlobs = RANGE_BLOBS_PER_DRIVE * available.size();
         pass = catalogue.startIfDue(hash, maxAgeOfPass(now), rangeBlobs);
         Duration interval = checkInterval(now);
-        if (pass.openRanges().isEmpty() && Duration.between(checked, now).abs().compareTo(interval) >= 0) {
+        if (Duration.between(checked, now).abs().compareTo(interval) >= 0) {
             checked = now;
-            if (isWorkLeft(available)) {
+            if (!pass.openRanges().isEmpty()) {
+                restartForConcentratedBlobs(available, rangeBlobs, now);
+            } else if (pass.failedBlobs() > 0 || hasConcentratedBlobs(available)) {
                 pass = catalogue.startIfDue(hash, interval, rangeBlobs);
             }
         }
@@ -81,6 +84,17 @@ final class RebalanceScheduler {
                 catalogue.requestTask(range);
                 requested.put(range, now);
             }
+        }
+    }
+
+    /**
+     * A pass can take weeks, and covers only the blobs and drives of its start. It is replaced once for each change of
+     * the drives, so blobs that cannot be moved do not keep it from ending.
+     */
+    private void restartForConcentratedBlobs(List<RebalanceDrive> available, long rangeBlobs, Instant now) {
+        Duration sinceChange = Duration.between(changed.plus(TIME_FOR_RUNNING_PUTS), now);
+        if (sinceChange.isPositive() && hasConcentratedBlobs(available)) {
+            pass = catalogue.restartIfDue(drivesHash, sinceChange, rangeBlobs);
         }
     }
 
@@ -99,9 +113,9 @@ final class RebalanceScheduler {
     }
 
     /** A pass misses blobs that are committed after its start, and nodes that its worker does not see yet. */
-    private boolean isWorkLeft(List<RebalanceDrive> available) {
+    private boolean hasConcentratedBlobs(List<RebalanceDrive> available) {
         long nodes = available.stream().map(RebalanceDrive::node).distinct().count();
-        return pass.failedBlobs() > 0 || (nodes >= NODES_TO_SURVIVE_ONE && catalogue.hasConcentratedBlobs());
+        return nodes >= NODES_TO_SURVIVE_ONE && catalogue.hasConcentratedBlobs();
     }
 
     /** Returns the pass as it was at the last run. */

@@ -326,11 +326,7 @@ class RebalanceTest {
 
     @Test
     void passIsRepeatedAtGrowingIntervalsWhileItLeavesWork() {
-        List<RebalanceDrive> threeNodes = Stream.generate(
-                        () -> new RebalanceDrive(DriveId.create(), NodeId.create(), "", 1, CAPACITY, CAPACITY))
-                .limit(3)
-                .toList();
-        RebalanceScheduler scheduler = new RebalanceScheduler(() -> threeNodes, rebalancing, SETTINGS, () -> now);
+        RebalanceScheduler scheduler = schedulerOfThreeNodes();
         rebalancing.openRanges = List.of();
         scheduler.requestDueTasks();
 
@@ -343,6 +339,19 @@ class RebalanceTest {
 
         rebalancing.failedBlobs = 1;
         assertThat(maxAgeOfPassAfter(Duration.ofHours(3), scheduler)).hasHours(1);
+    }
+
+    @Test
+    void concentratedBlobsDoNotWaitForAPassFromBeforeTheLastChange() {
+        RebalanceScheduler scheduler = schedulerOfThreeNodes();
+        Instant afterChange = now.plusSeconds(20);
+        for (boolean concentrated : List.of(false, false, true, true)) {
+            rebalancing.concentrated = concentrated;
+            scheduler.requestDueTasks();
+            now = now.plus(Duration.ofHours(1));
+        }
+
+        assertThat(rebalancing.replacedIfStartedBefore).containsExactly(afterChange, afterChange);
     }
 
     @Test
@@ -362,6 +371,14 @@ class RebalanceTest {
             assertThat(slept).isLessThan(Duration.ofMinutes(1));
         }
         assertThat(slept).isPositive();
+    }
+
+    private RebalanceScheduler schedulerOfThreeNodes() {
+        List<RebalanceDrive> threeNodes = Stream.generate(
+                        () -> new RebalanceDrive(DriveId.create(), NodeId.create(), "", 1, CAPACITY, CAPACITY))
+                .limit(3)
+                .toList();
+        return new RebalanceScheduler(() -> threeNodes, rebalancing, SETTINGS, () -> now);
     }
 
     private Duration maxAgeOfPassAfter(Duration time, RebalanceScheduler scheduler) {
@@ -413,6 +430,7 @@ class RebalanceTest {
     private final class FakeRebalancing implements RebalanceCatalogue {
         private final List<RangeProgress> reports = new ArrayList<>();
         private final List<RebalanceRangeId> requested = new ArrayList<>();
+        private final List<Instant> replacedIfStartedBefore = new ArrayList<>();
         private RebalanceCatalogue.Traffic traffic = new RebalanceCatalogue.Traffic(0, 0);
         private Duration maxAgeOfPass = Duration.ZERO;
         private List<RebalanceRangeId> openRanges = List.of(RANGE);
@@ -429,6 +447,12 @@ class RebalanceTest {
         public RebalanceCatalogue.Pass startIfDue(long drivesHash, Duration repeat, long rangeBlobs) {
             maxAgeOfPass = repeat;
             return new RebalanceCatalogue.Pass(openRanges, 0, failedBlobs, paused);
+        }
+
+        @Override
+        public RebalanceCatalogue.Pass restartIfDue(long drivesHash, Duration repeat, long rangeBlobs) {
+            replacedIfStartedBefore.add(now.minus(repeat));
+            return startIfDue(drivesHash, repeat, rangeBlobs);
         }
 
         @Override

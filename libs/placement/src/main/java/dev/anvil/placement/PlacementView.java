@@ -26,6 +26,11 @@ public final class PlacementView {
     private final Collection<Integer> writablePerNode;
 
     public PlacementView(List<PlacementDrive> drives) {
+        this(drives, false);
+    }
+
+    /** @param lacksANode whether the cluster has a further node, whose drives are not listed */
+    public PlacementView(List<PlacementDrive> drives, boolean lacksANode) {
         this.drives = List.copyOf(drives);
         long listed = drives.stream()
                 .filter(drive -> drive.state() != DriveState.DECOMMISSIONED)
@@ -35,10 +40,12 @@ public final class PlacementView {
                 .count();
         this.drivesInService = (int) (draining < listed ? listed - draining : listed);
         this.nodesInService = drives.stream()
-                .filter(drive -> drive.state() != DriveState.DECOMMISSIONED && drive.state() != DriveState.DRAINING)
-                .map(PlacementDrive::node)
-                .distinct()
-                .count();
+                        .filter(drive ->
+                                drive.state() != DriveState.DECOMMISSIONED && drive.state() != DriveState.DRAINING)
+                        .map(PlacementDrive::node)
+                        .distinct()
+                        .count()
+                + (lacksANode ? 1 : 0);
         this.writablePerNode = drives.stream()
                 .filter(PlacementDrive::takesNewShards)
                 .collect(Collectors.toMap(PlacementDrive::node, _ -> 1, Integer::sum))

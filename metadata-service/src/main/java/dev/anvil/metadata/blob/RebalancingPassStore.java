@@ -62,10 +62,7 @@ public final class RebalancingPassStore {
         this.database = database;
     }
 
-    /**
-     * Starts a pass if the last one was for other drives or is older than {@code repeat}. An unfinished pass is
-     * replaced only if both are true.
-     */
+    /** Starts a pass if the last one is finished, and it was for other drives or is older than {@code repeat}. */
     public void startIfDue(long drivesHash, Duration repeat, long rangeBlobs) {
         if (rangeBlobs < 1) {
             throw ServiceFailure.invalid("a range needs at least one blob, not " + rangeBlobs);
@@ -76,6 +73,14 @@ public final class RebalancingPassStore {
                 drivesHash,
                 SqlValues.interval(repeat),
                 rangeBlobs);
+    }
+
+    /** Makes way for a new pass. The running tasks end with their next report. */
+    public void abandonIfOlderThan(Duration age) {
+        database.update("""
+                update rebalance_range set finished = true from rebalancing
+                where not finished and not paused
+                    and started < clock_timestamp() - ?::interval""", SqlValues.interval(age));
     }
 
     /** Records the progress. Returns empty if the range is finished or belongs to an earlier pass. */

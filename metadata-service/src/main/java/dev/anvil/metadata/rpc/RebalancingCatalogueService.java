@@ -45,8 +45,11 @@ final class RebalancingCatalogueService extends RebalancingCatalogueImplBase {
     @Override
     public void startRebalancing(StartRebalancingRequest request, StreamObserver<StartRebalancingResponse> observer) {
         respond(observer, () -> {
-            passes.startIfDue(
-                    request.getDrivesHash(), Duration.ofMillis(request.getRepeatMillis()), request.getRangeBlobs());
+            Duration repeat = Duration.ofMillis(request.getRepeatMillis());
+            if (request.getUrgent()) {
+                passes.abandonIfOlderThan(repeat);
+            }
+            passes.startIfDue(request.getDrivesHash(), repeat, request.getRangeBlobs());
             RebalancingPassStore.Pass pass = passes.current();
             return StartRebalancingResponse.newBuilder()
                     .setPass(pass.number())

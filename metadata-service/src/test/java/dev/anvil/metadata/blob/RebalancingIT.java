@@ -149,17 +149,15 @@ class RebalancingIT {
     }
 
     @Test
-    void passThatBeganBeforeTheDrivesChangedIsReplaced() {
+    void abandonedPassMakesWayForTheNext() {
         put("k");
-        passes.startIfDue(71, DAY, 1_000);
-        long first = passes.current().number();
+        long first = start(5, DAY);
 
-        passes.startIfDue(71, Duration.ZERO, 1_000);
-        passes.startIfDue(72, DAY, 1_000);
-        assertThat(passes.current().number()).isEqualTo(first);
+        passes.abandonIfOlderThan(DAY);
+        assertThat(start(5, Duration.ZERO)).isEqualTo(first);
 
-        passes.startIfDue(72, Duration.ZERO, 1_000);
-        assertThat(passes.current().number()).isEqualTo(first + 1);
+        passes.abandonIfOlderThan(Duration.ZERO);
+        assertThat(start(5, Duration.ZERO)).isEqualTo(first + 1);
         assertThat(passes.report(new RebalanceRangeId(first, 0), RangeProgress.STARTED))
                 .isEmpty();
     }

@@ -240,6 +240,13 @@ public final class InstanceDatabases implements MovedDatabaseUrls, PrimaryWait, 
         }
     }
 
+    /** Returns 0 if this node takes no part in an included catalogue of a cluster. */
+    public int memberCount() {
+        return node.isPresent() && external == null
+                ? node.get().roster().members().size()
+                : 0;
+    }
+
     @Override
     public int awaitPrimary() throws SQLException {
         return node.isPresent() && external == null ? node.get().awaitPrimary() : 0;

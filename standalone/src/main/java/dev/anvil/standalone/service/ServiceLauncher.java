@@ -2,6 +2,7 @@ package dev.anvil.standalone.service;
 
 import dev.anvil.client.ClientFailure;
 import dev.anvil.gateway.GatewayApplication;
+import dev.anvil.gateway.backend.cluster.CatalogueMemberCount;
 import dev.anvil.gateway.background.redundancy.RedundancyReporter;
 import dev.anvil.gateway.protocol.grpc.NodeInviter;
 import dev.anvil.gateway.protocol.http.ReadinessCondition;
@@ -242,6 +243,8 @@ public final class ServiceLauncher implements AutoCloseable {
             RunningService.register(context, "adminKeyWatcher", AdminKeyWatcher.class, () -> adminKeyWatcher);
             RunningService.register(context, "firstStart", ReadinessCondition.class, () -> this::firstStartProblem);
             RunningService.register(context, "certificateRenewal", CertificateRenewal.class, () -> renewal);
+            RunningService.register(
+                    context, "catalogueMembers", CatalogueMemberCount.class, () -> databases.join()::memberCount);
         }
         if (name.equals(METADATA)) {
             RunningService.register(context, "movedDatabases", MovedDatabaseUrls.class, () -> databases.join()::of);

@@ -7,6 +7,7 @@ import dev.anvil.placement.PlacementView;
 import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.membership.DriveView;
 import dev.anvil.runtime.membership.NodeRole;
+import dev.anvil.runtime.membership.NodeState;
 import dev.anvil.runtime.membership.NodeView;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,7 +15,16 @@ import java.util.Map;
 
 /** Converts each new view of membership to the view that placement uses. */
 public final class MembershipPlacementViewSource implements PlacementViewSource {
+    private final CatalogueMemberCount members;
     private volatile PlacementView current = new PlacementView(List.of());
+
+    public MembershipPlacementViewSource() {
+        this(() -> 0);
+    }
+
+    MembershipPlacementViewSource(CatalogueMemberCount members) {
+        this.members = members;
+    }
 
     @Override
     public PlacementView current() {
@@ -38,7 +48,19 @@ public final class MembershipPlacementViewSource implements PlacementViewSource 
                 }
             }
         }
-        current = new PlacementView(List.copyOf(drives.values()));
+        current = new PlacementView(List.copyOf(drives.values()), lacksANode(view));
+    }
+
+    /** The view omits a node that has been silent for long, or that has not returned after a stop of all nodes. */
+    private boolean lacksANode(ClusterView view) {
+        return view.lostSince().keySet().stream()
+                        .anyMatch(drive -> !view.draining().contains(drive)
+                                && !view.givenUp().contains(drive))
+                || (view.draining().isEmpty()
+                        && view.nodes(NodeRole.STORAGE).stream()
+                                        .filter(node -> node.state() != NodeState.DECOMMISSIONED)
+                                        .count()
+                                < members.get());
     }
 
     private DriveState state(ClusterView view, NodeView node, DriveView drive) {

@@ -13,6 +13,9 @@ import dev.anvil.runtime.membership.NodeView;
 import dev.anvil.runtime.setting.HostPort;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class MembershipPlacementViewSourceTest {
@@ -58,6 +61,38 @@ final class MembershipPlacementViewSourceTest {
         for (NodeState state : List.of(NodeState.DRAINING, NodeState.SUSPECT, NodeState.SUSPECT)) {
             assertThat(stateOf(node(state, true, true))).isEqualTo(DriveState.DRAINING);
         }
+    }
+
+    @Test
+    void eitherOfTwoNodesGetsEnoughShardsWhileTheViewOmitsTheThird() {
+        List<NodeView> two = List.of(nodeWithSixDrives(), nodeWithSixDrives());
+        ClusterView withLostNode = ClusterView.of(1, false, two, Set.of(), Map.of(drive, Instant.EPOCH));
+
+        assertThat(schemeOf(ClusterView.of(1, false, two), 1)).isEqualTo("8+4");
+        assertThat(schemeOf(ClusterView.of(1, false, two), 3)).isEqualTo("4+4");
+        assertThat(schemeOf(withLostNode, 0)).isEqualTo("4+4");
+        assertThat(schemeOf(withLostNode.withDraining(Set.of(drive)), 3)).isEqualTo("8+4");
+    }
+
+    private static String schemeOf(ClusterView view, int members) {
+        MembershipPlacementViewSource source = new MembershipPlacementViewSource(() -> members);
+        source.accept(view);
+        return source.current().schemeForWriting().orElseThrow().toString();
+    }
+
+    private static NodeView nodeWithSixDrives() {
+        List<DriveView> drives = Stream.generate(() -> new DriveView(DriveId.create(), 100, 0, true, true))
+                .limit(6)
+                .toList();
+        return new NodeView(
+                NodeId.create(),
+                NodeRole.STORAGE,
+                new HostPort("127.0.0.1", 1),
+                "",
+                NodeState.UP,
+                Instant.EPOCH,
+                drives,
+                false);
     }
 
     @Test
