@@ -1,6 +1,6 @@
 package dev.anvil.gc.blob;
 
-import dev.anvil.model.BlobId;
+import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
 import dev.anvil.placement.DriveState;
 import dev.anvil.placement.PlacementDrive;
@@ -28,7 +28,7 @@ public final class HealthyDriveSelector implements TargetDriveSelector {
     }
 
     @Override
-    public List<DriveId> candidates(BlobId blob, Set<DriveId> others) {
+    public List<DriveId> candidates(BlobLayout blob, Set<DriveId> others) {
         ClusterView view = views.get();
         Converted converted = latest;
         if (converted == null || !converted.view().equals(view)) {
@@ -36,7 +36,10 @@ public final class HealthyDriveSelector implements TargetDriveSelector {
             latest = converted;
         }
         // A worker on an unreachable node can write there, but other nodes could not read the shard.
-        return converted.placement().drivesForAdditionalShard(blob, others).stream()
+        return converted
+                .placement()
+                .drivesForAdditionalShard(blob.blob(), blob.scheme().parity(), others)
+                .stream()
                 .sorted(Comparator.comparing(drive ->
                         view.nodeOf(drive).filter(NodeView::unreachable).isPresent()))
                 .toList();

@@ -1,6 +1,6 @@
 package dev.anvil.gc.blob;
 
-import dev.anvil.model.BlobId;
+import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
 import java.util.List;
 import java.util.Set;
@@ -9,5 +9,5 @@ import java.util.Set;
 @FunctionalInterface
 public interface TargetDriveSelector {
     /** Returns drives that take new shards and hold none of the blob's other shards, best first. */
-    List<DriveId> candidates(BlobId blob, Set<DriveId> others);
+    List<DriveId> candidates(BlobLayout blob, Set<DriveId> others);
 }

@@ -111,7 +111,7 @@ final class ShardMover {
     private MoveResult rewrite(BlobStatus.Live live, RedundancyScheme scheme, ClusterView view) {
         BlobLayout layout = live.layout();
         long bytes = scheme.shardBytes(layout.length());
-        List<DriveId> candidates = targets.candidates(layout.blob(), Set.of()).stream()
+        List<DriveId> candidates = targets.candidates(layout, Set.of()).stream()
                 .filter(drive -> find(view, drive).anyMatch(found -> found.freeBytesAbove(MIN_FREE_SHARE) >= bytes))
                 .toList();
         WritePlan plan =
@@ -138,7 +138,7 @@ final class ShardMover {
 
     private MoveResult move(BlobStatus.Live live, int slot, Set<DriveId> usedDrives) {
         BlobLayout layout = live.layout();
-        List<DriveId> candidates = targets.candidates(layout.blob(), usedDrives).stream()
+        List<DriveId> candidates = targets.candidates(layout, usedDrives).stream()
                 .limit(MAX_TARGETS)
                 .toList();
         if (candidates.isEmpty()) {

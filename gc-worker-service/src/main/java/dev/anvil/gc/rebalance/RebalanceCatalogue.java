@@ -3,6 +3,7 @@ package dev.anvil.gc.rebalance;
 import dev.anvil.catalogue.rebalancing.RangeProgress;
 import dev.anvil.catalogue.rebalancing.UnfinishedBlobRange;
 import dev.anvil.model.task.RebalanceRangeId;
+import dev.anvil.placement.RebalanceDrive;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -18,6 +19,11 @@ public interface RebalanceCatalogue {
 
     /** Returns whether the census has complete blobs that would not survive the loss of a node. */
     boolean hasConcentratedBlobs();
+
+    /** Returns whether there are such blobs although the drives are in three or more nodes. */
+    default boolean hasExposedBlobs(List<RebalanceDrive> drives) {
+        return drives.stream().map(RebalanceDrive::node).distinct().count() > 2 && hasConcentratedBlobs();
+    }
 
     /** Creates the task for a range, unless it exists already. */
     void requestTask(RebalanceRangeId range);

@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -48,6 +49,9 @@ final class RebalanceHandler implements TaskHandler {
 
     private static final int PAGE = 1_000;
     private static final Duration PAUSED_DELAY = Duration.ofSeconds(10);
+
+    /** While blobs elsewhere are exposed, the other goals get this much time in a row, or as much as the scans took. */
+    private static final Duration MIN_TURN = Duration.ofMinutes(1);
 
     /** What a scan improves, the most important first. */
     private enum Goal {
@@ -121,6 +125,7 @@ final class RebalanceHandler implements TaskHandler {
         private final UnfinishedBlobRange range;
         private final LeaseCheck lease;
         private final RebalanceProgressReporter reporter;
+        private final Instant began = clock.instant();
         private final Map<DriveId, Long> loads = new HashMap<>();
 
         /** The loads without the blobs that need a better layout. */
@@ -132,6 +137,8 @@ final class RebalanceHandler implements TaskHandler {
         private long movedBlobs;
         private Instant workingSince = clock.instant();
         private boolean hasExposedBlobs;
+        private Instant turnEnds = Instant.MAX;
+        private boolean hasEndedTurn;
         private boolean stopped;
 
         Run(RebalanceRangeId id, UnfinishedBlobRange range, LeaseCheck lease) {
@@ -150,9 +157,8 @@ final class RebalanceHandler implements TaskHandler {
                 if (hasExposedBlobs) {
                     move(Goal.SURVIVAL);
                     hasExposedBlobs = false;
-                    if (movedBlobs > movedBefore && range.ranges() > 1 && !stopped) {
-                        reporter.reportInterruption();
-                        return new TaskOutcome.Postponed(PAUSED_DELAY, "other ranges may have more urgent blobs");
+                    if (movedBlobs > movedBefore && range.ranges() > 1) {
+                        endTurn();
                     }
                 }
                 if (movedBlobs == movedBefore) {
@@ -163,6 +169,10 @@ final class RebalanceHandler implements TaskHandler {
                     move(Goal.EVEN_DRIVES);
                 }
             } while (movedBlobs > movedBefore && !stopped);
+            if (hasEndedTurn) {
+                reporter.reportInterruption();
+                return new TaskOutcome.Postponed(PAUSED_DELAY, "other ranges may have more urgent blobs");
+            }
             if (stopped) {
                 return new TaskOutcome.Postponed(PAUSED_DELAY, "rebalancing is paused");
             }
@@ -238,11 +248,31 @@ final class RebalanceHandler implements TaskHandler {
                 Iterator<BlobStatus.Live> rest = page.iterator();
                 while (rest.hasNext() && !stopped) {
                     moveNextBatch(goal, rest, plannedLoads);
+                    if (goal != Goal.SURVIVAL && movedBlobs > 0 && range.ranges() > 1) {
+                        endTurnIfDue();
+                    }
                 }
                 return goal != Goal.EVEN_DRIVES
                         || !planner(drives.get(), plannedLoads).isEven();
             });
             reporter.endMoving();
+        }
+
+        private void endTurnIfDue() {
+            Instant now = clock.instant();
+            if (turnEnds.equals(Instant.MAX)) {
+                turnEnds = now.plus(Collections.max(List.of(MIN_TURN, Duration.between(began, now))));
+            } else if (now.isAfter(turnEnds)) {
+                turnEnds = now.plus(MIN_TURN);
+                if (catalogue.hasExposedBlobs(drives.get())) {
+                    endTurn();
+                }
+            }
+        }
+
+        private void endTurn() {
+            hasEndedTurn = true;
+            stopped = true;
         }
 
         /** Each batch is planned with the drives as they are now, since a page can take hours. */

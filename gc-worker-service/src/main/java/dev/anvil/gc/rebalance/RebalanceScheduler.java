@@ -29,7 +29,6 @@ final class RebalanceScheduler {
     private static final Duration SHORTEST_CHECK_INTERVAL = Duration.ofSeconds(30);
     private static final Duration LONGEST_CHECK_INTERVAL = Duration.ofHours(1);
     private static final Duration TIME_FOR_RUNNING_PUTS = Duration.ofSeconds(20);
-    private static final int NODES_TO_SURVIVE_ONE = 3;
 
     private final Supplier<List<RebalanceDrive>> drives;
     private final RebalanceCatalogue catalogue;
@@ -73,13 +72,15 @@ final class RebalanceScheduler {
         if (Duration.between(checked, now).abs().compareTo(interval) >= 0) {
             checked = now;
             if (!pass.openRanges().isEmpty()) {
-                restartForConcentratedBlobs(available, rangeBlobs, now);
-            } else if (pass.failedBlobs() > 0 || hasConcentratedBlobs(available)) {
+                restartForExposedBlobs(available, rangeBlobs, now);
+            } else if (pass.failedBlobs() > 0 || catalogue.hasExposedBlobs(available)) {
+                // A pass misses blobs that are committed after its start, and nodes that its worker does not see yet.
                 pass = catalogue.startIfDue(hash, interval, rangeBlobs);
             }
         }
         requested.values().removeIf(at -> at.plus(REQUEST_AGAIN).isBefore(now));
-        for (RebalanceRangeId range : pass.openRanges()) {
+        // The blobs from an outage are the newest, and the most urgent.
+        for (RebalanceRangeId range : pass.openRanges().reversed()) {
             if (!requested.containsKey(range)) {
                 catalogue.requestTask(range);
                 requested.put(range, now);
@@ -91,9 +92,9 @@ final class RebalanceScheduler {
      * A pass can take weeks, and covers only the blobs and drives of its start. It is replaced once for each change of
      * the drives, so blobs that cannot be moved do not keep it from ending.
      */
-    private void restartForConcentratedBlobs(List<RebalanceDrive> available, long rangeBlobs, Instant now) {
+    private void restartForExposedBlobs(List<RebalanceDrive> available, long rangeBlobs, Instant now) {
         Duration sinceChange = Duration.between(changed.plus(TIME_FOR_RUNNING_PUTS), now);
-        if (sinceChange.isPositive() && hasConcentratedBlobs(available)) {
+        if (sinceChange.isPositive() && catalogue.hasExposedBlobs(available)) {
             pass = catalogue.restartIfDue(drivesHash, sinceChange, rangeBlobs);
         }
     }
@@ -110,12 +111,6 @@ final class RebalanceScheduler {
                 Duration.between(changed, now).toSeconds() / 2,
                 SHORTEST_CHECK_INTERVAL.toSeconds(),
                 LONGEST_CHECK_INTERVAL.toSeconds()));
-    }
-
-    /** A pass misses blobs that are committed after its start, and nodes that its worker does not see yet. */
-    private boolean hasConcentratedBlobs(List<RebalanceDrive> available) {
-        long nodes = available.stream().map(RebalanceDrive::node).distinct().count();
-        return nodes >= NODES_TO_SURVIVE_ONE && catalogue.hasConcentratedBlobs();
     }
 
     /** Returns the pass as it was at the last run. */

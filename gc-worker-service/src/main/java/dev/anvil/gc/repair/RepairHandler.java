@@ -192,7 +192,7 @@ final class RepairHandler {
                 usedDrives.add(shard.drive());
             }
         });
-        return targets.candidates(layout.blob(), usedDrives).stream()
+        return targets.candidates(layout, usedDrives).stream()
                 .limit(MAX_TARGETS)
                 .toList();
     }

@@ -61,8 +61,8 @@ class RebalanceTest {
     private final FakeShardWrites writes = new FakeShardWrites();
     private final FakeRebalancing rebalancing = new FakeRebalancing();
 
-    /** All drives are in one machine, and each addition is announced separately. */
-    private final NodeId machine = NodeId.create();
+    /** New drives are in this machine, and each addition is announced separately. */
+    private NodeId machine = NodeId.create();
 
     private final List<NodeView> nodes = new ArrayList<>();
     private final AvailableDrives drives = new AvailableDrives(() -> ClusterView.of(1, false, nodes));
@@ -173,6 +173,28 @@ class RebalanceTest {
 
         assertThat(run()).isInstanceOf(TaskOutcome.Done.class);
         assertThat(layouts()).extracting(BlobLayout::scheme).containsOnly(FOUR_TWO, RedundancyScheme.copies(3));
+    }
+
+    @Test
+    void eveningOutTakesTurnsWhileOtherRangesHaveExposedBlobs() throws InterruptedException {
+        List<DriveId> six = new ArrayList<>();
+        for (int node = 0; node < 3; node++) {
+            machine = NodeId.create();
+            six.addAll(addDrives(2, 0));
+        }
+        store(400, FOUR_TWO, six);
+        addDrives(1, 0);
+        rebalancing.ranges = 2;
+        rebalancing.traffic = new RebalanceCatalogue.Traffic(1_000, 0);
+        rebalancing.concentrated = true;
+
+        assertThat(run()).isInstanceOf(TaskOutcome.Postponed.class);
+        assertThat(rebalancing.movedBytes()).isPositive();
+        assertThat(slept).isLessThan(Duration.ofMinutes(2));
+
+        rebalancing.concentrated = false;
+        assertThat(run()).isInstanceOf(TaskOutcome.Done.class);
+        assertThat(slept).isGreaterThan(Duration.ofMinutes(5));
     }
 
     @Test

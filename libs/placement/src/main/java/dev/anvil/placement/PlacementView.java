@@ -79,8 +79,10 @@ public final class PlacementView {
      * Returns drives for an additional shard of an existing blob, best first: it prefers zones and then nodes that hold
      * the fewest shards of the blob, and excludes drives that already hold one. Repair needs this because the existing
      * shards may no longer lie on the first drives of {@link #drivesFor}.
+     *
+     * @param parity a node that has this many shards comes last, even if its zone has the fewest
      */
-    public List<DriveId> drivesForAdditionalShard(BlobId blob, Collection<DriveId> others) {
+    public List<DriveId> drivesForAdditionalShard(BlobId blob, int parity, Collection<DriveId> others) {
         Map<String, Long> perZone = new HashMap<>();
         Map<NodeId, Long> perNode = new HashMap<>();
         for (DriveId other : others) {
@@ -93,7 +95,8 @@ public final class PlacementView {
         return drivesFor(blob).stream()
                 .filter(id -> !others.contains(id))
                 .map(byId::get)
-                .sorted(Comparator.comparingLong((PlacementDrive drive) -> perZone.getOrDefault(drive.zone(), 0L))
+                .sorted(Comparator.comparing((PlacementDrive drive) -> perNode.getOrDefault(drive.node(), 0L) >= parity)
+                        .thenComparingLong(drive -> perZone.getOrDefault(drive.zone(), 0L))
                         .thenComparingLong(drive -> perNode.getOrDefault(drive.node(), 0L)))
                 .map(PlacementDrive::id)
                 .toList();

@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -196,7 +197,9 @@ final class PlacementTest {
             PlacementView view = new PlacementView(drives);
 
             DriveId best = view.drivesForAdditionalShard(
-                            blob, holders.stream().map(PlacementDrive::id).toList())
+                            blob,
+                            RedundancyScheme.MAX_SHARDS,
+                            holders.stream().map(PlacementDrive::id).toList())
                     .getFirst();
 
             assertThat(view.drive(best).orElseThrow())
@@ -227,6 +230,23 @@ final class PlacementTest {
     }
 
     @Test
+    void repairDoesNotOverloadTheOnlyNodeOfASecondZone() {
+        List<PlacementDrive> drives = IntStream.range(0, 18)
+                .mapToObj(i -> new PlacementDrive(
+                        drive(), new NodeId(new UUID(1, i % 3)), i % 3 == 2 ? "b" : "a", 1, DriveState.UP))
+                .toList();
+        PlacementView view = new PlacementView(drives);
+        List<DriveId> others =
+                drives.subList(1, 12).stream().map(PlacementDrive::id).toList();
+        for (BlobId blob : blobs(20)) {
+            DriveId best = view.drivesForAdditionalShard(blob, 4, others).getFirst();
+
+            assertThat(view.drive(best).orElseThrow().node())
+                    .isEqualTo(drives.getFirst().node());
+        }
+    }
+
+    @Test
     void repairedShardKeepsTheDistribution() {
         List<PlacementDrive> drives = cluster(2, 3, 2);
         PlacementView view = new PlacementView(drives);
@@ -235,7 +255,7 @@ final class PlacementTest {
             PlacementDrive lost = view.drive(chosen.get(random.nextInt(SHARDS))).orElseThrow();
             List<DriveId> others =
                     chosen.stream().filter(id -> !id.equals(lost.id())).toList();
-            List<DriveId> candidates = view.drivesForAdditionalShard(blob, others);
+            List<DriveId> candidates = view.drivesForAdditionalShard(blob, 2, others);
             assertThat(candidates).hasSize(7).doesNotContainAnyElementsOf(others);
             PlacementDrive best = view.drive(candidates.stream()
                             .filter(id -> !id.equals(lost.id()))
