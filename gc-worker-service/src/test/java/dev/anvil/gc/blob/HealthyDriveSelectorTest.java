@@ -3,8 +3,10 @@ package dev.anvil.gc.blob;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.model.BlobId;
+import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
+import dev.anvil.model.RedundancyScheme;
 import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.membership.DriveView;
 import dev.anvil.runtime.membership.NodeRole;
@@ -13,6 +15,7 @@ import dev.anvil.runtime.membership.NodeView;
 import dev.anvil.runtime.setting.HostPort;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -24,8 +27,9 @@ class HealthyDriveSelectorTest {
         DriveId reachable = DriveId.create();
         DriveId unreachable = DriveId.create();
         ClusterView view = ClusterView.of(1, false, List.of(node(false, held, reachable), node(true, unreachable)));
+        BlobLayout blob = new BlobLayout(BlobId.create(Instant.EPOCH), 1, RedundancyScheme.copies(2), 1_024, Map.of());
 
-        assertThat(new HealthyDriveSelector(() -> view).candidates(BlobId.create(Instant.EPOCH), Set.of(held)))
+        assertThat(new HealthyDriveSelector(() -> view).candidates(blob, Set.of(held)))
                 .containsExactly(reachable, unreachable);
     }
 
