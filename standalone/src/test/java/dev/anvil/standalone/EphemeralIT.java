@@ -75,8 +75,8 @@ class EphemeralIT {
 
     @Test
     void failedStartPrintsItsLog(@TempDir Path temporary) throws IOException {
-        Tool.Outcome failed = shellIn(temporary)
-                .run("env", "MANAGEMENT_ENDPOINT_HEALTH_GROUP_X_INCLUDE=missing", "./anvil", "up", "--ephemeral");
+        Tool.Outcome failed =
+                shellIn(temporary).run("env", "SPRING_MAIN_SOURCES=missing", "./anvil", "up", "--ephemeral");
 
         assertThat(failed.status()).isEqualTo(1);
         assertThat(failed.output()).contains("anvil.log, which will be deleted", "MembershipApplication");
