@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /** The drives that rebalancing uses: the readable ones of nodes that are up, unless they are drained. */
@@ -37,14 +38,31 @@ final class AvailableDrives implements Supplier<List<RebalanceDrive>> {
         return view.nodes(NodeRole.STORAGE).stream()
                 // A worker on an unreachable node could move shards there, which other nodes could not read.
                 .filter(node -> node.state() == NodeState.UP && !node.unreachable())
-                .flatMap(node -> node.drives().stream()
+                .flatMap(node -> drivesOf(node, view)
                         .filter(drive -> drive.readable() && drive.capacityBytes() > 0)
                         .filter(drive -> !view.draining().contains(drive.id()))
-                        // A drive that was moved belongs to its new node.
-                        .filter(drive ->
-                                view.nodeOf(drive.id()).filter(node::equals).isPresent())
                         .map(drive -> drive(node, drive)))
                 .toList();
+    }
+
+    /** Returns how many drives each node has, including failed ones that nobody has drained or removed. */
+    List<Integer> inServicePerNode() {
+        ClusterView view = views.get();
+        Stream<Stream<DriveId>> ofListedNodes = view.nodes(NodeRole.STORAGE).stream()
+                .filter(node -> node.state() != NodeState.DRAINING && node.state() != NodeState.DECOMMISSIONED)
+                .map(node -> drivesOf(node, view).map(DriveView::id));
+        // The view does not tell to which nodes the lost drives belong, so they count as one.
+        return Stream.concat(ofListedNodes, Stream.of(view.lostSince().keySet().stream()))
+                .map(ids -> (int) ids.filter(id -> !view.draining().contains(id) && !view.isRemoved(id))
+                        .count())
+                .filter(count -> count > 0)
+                .toList();
+    }
+
+    /** A drive that was moved belongs to its new node. */
+    private static Stream<DriveView> drivesOf(NodeView node, ClusterView view) {
+        return node.drives().stream()
+                .filter(drive -> view.nodeOf(drive.id()).filter(node::equals).isPresent());
     }
 
     /** Returns the drives that cannot afford to keep replaced shards. */

@@ -17,7 +17,6 @@ import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.task.RebalanceRangeId;
 import dev.anvil.model.task.TaskType;
-import dev.anvil.placement.RebalanceDrive;
 import dev.anvil.placement.RebalancePlanner;
 import dev.anvil.placement.Relocation;
 import java.time.Duration;
@@ -198,7 +197,7 @@ final class RebalanceHandler implements TaskHandler {
             settledLoads.clear();
             plannedBytes = 0;
             scan(page -> {
-                RebalancePlanner planner = planner(drives.get(), new HashMap<>());
+                RebalancePlanner planner = planner(new HashMap<>());
                 for (BlobStatus.Live blob : page) {
                     BlobLayout layout = blob.layout();
                     Optional<Relocation> relocation = planner.improveLayout(layout);
@@ -223,9 +222,9 @@ final class RebalanceHandler implements TaskHandler {
         private void estimateEvening() throws InterruptedException {
             plannedBytes = 0;
             Map<DriveId, Long> plannedLoads = new HashMap<>(loads);
-            if (!planner(drives.get(), plannedLoads).isEven()) {
+            if (!planner(plannedLoads).isEven()) {
                 scan(page -> {
-                    RebalancePlanner planner = planner(drives.get(), plannedLoads);
+                    RebalancePlanner planner = planner(plannedLoads);
                     page.forEach(blob -> estimate(planner.evenOut(blob.layout()), blob.layout()));
                     return !planner.isEven();
                 });
@@ -252,10 +251,12 @@ final class RebalanceHandler implements TaskHandler {
                         endTurnIfDue();
                     }
                 }
-                return goal != Goal.EVEN_DRIVES
-                        || !planner(drives.get(), plannedLoads).isEven();
+                return goal != Goal.EVEN_DRIVES || !planner(plannedLoads).isEven();
             });
-            reporter.endMoving();
+            // The planned bytes include the less urgent layouts, which remain after the urgent ones.
+            if (!stopped && goal != Goal.SURVIVAL) {
+                reporter.endMoving();
+            }
         }
 
         private void endTurnIfDue() {
@@ -278,7 +279,7 @@ final class RebalanceHandler implements TaskHandler {
         /** Each batch is planned with the drives as they are now, since a page can take hours. */
         private void moveNextBatch(Goal goal, Iterator<BlobStatus.Live> rest, Map<DriveId, Long> plannedLoads)
                 throws InterruptedException {
-            RebalancePlanner planner = planner(drives.get(), plannedLoads);
+            RebalancePlanner planner = planner(plannedLoads);
             List<Move> batch = new ArrayList<>();
             while (rest.hasNext() && batch.size() < settings.concurrency()) {
                 BlobStatus.Live blob = rest.next();
@@ -339,9 +340,10 @@ final class RebalanceHandler implements TaskHandler {
         }
 
         /** The range has only a part of the blobs, so it gets the same part of the allowed difference. */
-        private RebalancePlanner planner(List<RebalanceDrive> available, Map<DriveId, Long> plannedLoads) {
+        private RebalancePlanner planner(Map<DriveId, Long> plannedLoads) {
             return new RebalancePlanner(
-                    available,
+                    drives.get(),
+                    drives.inServicePerNode(),
                     plannedLoads,
                     settings.difference() / range.ranges(),
                     BlobIoSettings.DEFAULT.smallBytes());

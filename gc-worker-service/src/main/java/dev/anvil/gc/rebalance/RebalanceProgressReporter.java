@@ -70,11 +70,12 @@ final class RebalanceProgressReporter {
 
     /** The catalogue adds up the speeds of all unfinished ranges, so one that waits for its next turn has none. */
     void reportInterruption() {
-        startMoving(0);
+        startMoving(remainingBytes.orElse(0));
         var _ = report(false, false);
     }
 
     void reportEnd() {
+        endMoving();
         var _ = report(false, true);
     }
 

@@ -170,6 +170,7 @@ class RebalanceTest {
         assertThat(run()).isInstanceOf(TaskOutcome.Postponed.class);
         assertThat(rebalancing.movedBytes()).isEqualTo(10 * 3 * BLOB_BYTES);
         assertThat(rebalancing.reports.getLast().bytesPerSecond()).isZero();
+        assertThat(rebalancing.reports.getLast().remainingBytes()).hasValue(10 * BLOB_BYTES * 3 / 2);
 
         assertThat(run()).isInstanceOf(TaskOutcome.Done.class);
         assertThat(layouts()).extracting(BlobLayout::scheme).containsOnly(FOUR_TWO, RedundancyScheme.copies(3));
@@ -191,10 +192,28 @@ class RebalanceTest {
         assertThat(run()).isInstanceOf(TaskOutcome.Postponed.class);
         assertThat(rebalancing.movedBytes()).isPositive();
         assertThat(slept).isLessThan(Duration.ofMinutes(2));
+        assertThat(rebalancing.reports.getLast().remainingBytes().orElseThrow()).isPositive();
 
         rebalancing.concentrated = false;
         assertThat(run()).isInstanceOf(TaskOutcome.Done.class);
         assertThat(slept).isGreaterThan(Duration.ofMinutes(5));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"DOWN, 8+4", "SUSPECT, 8+4", "DRAINING, 4+2", "DECOMMISSIONED, 4+2"})
+    void failedNodeIsNoReasonToNarrowAScheme(NodeState stateOfLargeNode, String scheme) throws InterruptedException {
+        List<DriveId> twelve = new ArrayList<>(addDrives(6, 0));
+        machine = NodeId.create();
+        twelve.addAll(addDrives(6, 0));
+        store(10, new RedundancyScheme(8, 4), twelve);
+        machine = NodeId.create();
+        addDrives(2, 0);
+        machine = NodeId.create();
+        addNode(stateOfLargeNode, false, 6, 0);
+
+        run();
+
+        assertThat(layouts()).extracting(blob -> blob.scheme().toString()).containsOnly(scheme);
     }
 
     @Test

@@ -113,6 +113,9 @@ public final class RebalancePlanner {
     /** The scheme for all drives. Clients still fill those on which rebalancing has no more room. */
     private final RedundancyScheme ofNewBlobs;
 
+    /** The scheme that new blobs would get if no drive had failed. A failure must not narrow a stored blob. */
+    private final RedundancyScheme withoutFailures;
+
     private final Map<RedundancyScheme, ToleratedFailures> reachable = new HashMap<>();
     private final Map<Integer, List<Drive>> emptiestByDomain = new HashMap<>();
     private List<Drive> emptiest = List.of();
@@ -120,12 +123,17 @@ public final class RebalancePlanner {
 
     /**
      * @param available the drives that can be read. Blobs with shards on other drives are left as they are
+     * @param inService how many drives each node has, including failed ones that nobody has drained or removed
      * @param loads the bytes of shards on each drive. Every planned relocation is added to this map
      * @param allowedDifference the difference of load / capacity between two disks up to which no shard is moved
      * @param smallBytes the size up to which blobs remain whole copies
      */
     public RebalancePlanner(
-            List<RebalanceDrive> available, Map<DriveId, Long> loads, double allowedDifference, int smallBytes) {
+            List<RebalanceDrive> available,
+            Collection<Integer> inService,
+            Map<DriveId, Long> loads,
+            double allowedDifference,
+            int smallBytes) {
         this.loads = loads;
         this.allowedDifference = allowedDifference;
         this.smallBytes = smallBytes;
@@ -147,12 +155,14 @@ public final class RebalancePlanner {
                 drives.values().stream().filter(drive -> drive.hasRoomFor(0)).toList();
         this.writableDrives = writable.size();
         this.nodeCount = drivesPerNode(drives.values()).size();
-        this.widest = schemeFor(writable);
-        this.ofNewBlobs = schemeFor(drives.values());
+        this.widest = schemeFor(drivesPerNode(writable));
+        this.ofNewBlobs = schemeFor(drivesPerNode(drives.values()));
+        this.withoutFailures = schemeFor(inService);
     }
 
-    private static RedundancyScheme schemeFor(Collection<Drive> usable) {
-        return RedundancyScheme.forDrives(Math.max(1, usable.size())).forNodes(drivesPerNode(usable));
+    private static RedundancyScheme schemeFor(Collection<Integer> drivesPerNode) {
+        int count = drivesPerNode.stream().mapToInt(Integer::intValue).sum();
+        return RedundancyScheme.forDrives(Math.max(1, count)).forNodes(drivesPerNode);
     }
 
     private static Collection<Integer> drivesPerNode(Collection<Drive> counted) {
@@ -206,7 +216,7 @@ public final class RebalancePlanner {
         Predicate<ToleratedFailures> suffices = after -> after.nodes > 0 && after.disks >= disks;
         return suffices.test(reachable(blob.scheme()))
                 ? moveShards(blob, holders, suffices)
-                : rewrite(blob, schemeOf(blob, ofNewBlobs), suffices);
+                : rewrite(blob, schemeOf(blob, withoutFailures), suffices);
     }
 
     private RedundancyScheme schemeOf(BlobLayout blob, RedundancyScheme ofLargeBlobs) {

@@ -26,6 +26,7 @@ import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -281,7 +282,7 @@ class RebalancePlannerTest {
     }
 
     private long round(BiFunction<RebalancePlanner, BlobLayout, Optional<Relocation>> plan, Map<DriveId, Long> loads) {
-        RebalancePlanner planner = new RebalancePlanner(List.copyOf(drives.values()), loads, DIFFERENCE, SMALL);
+        RebalancePlanner planner = planner(loads);
         long written = 0;
         for (int i = 0; i < blobs.size(); i++) {
             BlobLayout before = blobs.get(i);
@@ -340,8 +341,7 @@ class RebalancePlannerTest {
     }
 
     private Map<DriveId, Long> settledLoads() {
-        RebalancePlanner planner =
-                new RebalancePlanner(List.copyOf(drives.values()), new HashMap<>(), DIFFERENCE, SMALL);
+        RebalancePlanner planner = planner(new HashMap<>());
         return loads(blobs.stream()
                 .filter(blob -> planner.improveLayout(blob).isEmpty())
                 .toList());
@@ -417,5 +417,10 @@ class RebalancePlannerTest {
 
     private UUID id() {
         return TimeOrderedUuid.create(Instant.EPOCH, random.nextLong(), random.nextLong());
+    }
+
+    private RebalancePlanner planner(Map<DriveId, Long> loads) {
+        var perNode = drives.values().stream().collect(Collectors.toMap(RebalanceDrive::node, _ -> 1, Integer::sum));
+        return new RebalancePlanner(List.copyOf(drives.values()), perNode.values(), loads, DIFFERENCE, SMALL);
     }
 }

@@ -56,7 +56,7 @@ public final class MembershipPlacementViewSource implements PlacementViewSource 
         return view.lostSince().keySet().stream()
                         .anyMatch(drive -> !view.draining().contains(drive)
                                 && !view.givenUp().contains(drive))
-                || (view.draining().isEmpty()
+                || (view.nodesByDrive().keySet().containsAll(view.draining())
                         && view.nodes(NodeRole.STORAGE).stream()
                                         .filter(node -> node.state() != NodeState.DECOMMISSIONED)
                                         .count()

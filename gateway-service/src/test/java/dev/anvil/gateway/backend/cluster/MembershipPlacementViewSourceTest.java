@@ -74,6 +74,15 @@ final class MembershipPlacementViewSourceTest {
         assertThat(schemeOf(withLostNode.withDraining(Set.of(drive)), 3)).isEqualTo("8+4");
     }
 
+    @Test
+    void drainOfAListedDriveDoesNotExplainTheMissingNode() {
+        List<NodeView> two = List.of(nodeWithSixDrives(), nodeWithSixDrives());
+        ClusterView view = ClusterView.of(1, false, two)
+                .withDraining(Set.of(two.getFirst().drives().getFirst().id()));
+
+        assertThat(schemeOf(view, 3)).isEqualTo("2+2");
+    }
+
     private static String schemeOf(ClusterView view, int members) {
         MembershipPlacementViewSource source = new MembershipPlacementViewSource(() -> members);
         source.accept(view);
