@@ -64,9 +64,11 @@ spec:
       terminationGracePeriodSeconds: 60
       securityContext:
         runAsNonRoot: true
+        {{- if not (.Capabilities.APIVersions.Has "security.openshift.io/v1") }}
         runAsUser: 999
         runAsGroup: 999
         fsGroup: 999
+        {{- end }}
         seccompProfile: { type: RuntimeDefault }
       containers:
         - name: postgres

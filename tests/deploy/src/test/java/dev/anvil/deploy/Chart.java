@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -40,12 +41,25 @@ final class Chart {
 
     /** The library omits hooks, so this renders a copy of the chart in which they are ordinary objects. */
     static String renderWithHooks(Path copy, String... settings) throws IOException {
+        return renderCopy(copy, Chart::withoutHooks, settings);
+    }
+
+    /** The library cannot announce further APIs, so the copy takes one that every cluster has for OpenShift's. */
+    static String renderForOpenShift(Path copy, String... settings) throws IOException {
+        return renderCopy(copy, text -> withoutHooks(text).replace("security.openshift.io/v1", "apps/v1"), settings);
+    }
+
+    private static String withoutHooks(String template) {
+        return template.replace("helm.sh/hook:", "hook:");
+    }
+
+    private static String renderCopy(Path copy, UnaryOperator<String> edit, String... settings) throws IOException {
         Path chart = DeployFolder.chart();
         try (Stream<Path> files = Files.walk(chart, FileVisitOption.FOLLOW_LINKS)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 Path target = copy.resolve(chart.relativize(file));
                 Files.createDirectories(target.resolveSibling(""));
-                Files.writeString(target, Files.readString(file).replace("helm.sh/hook:", "hook:"));
+                Files.writeString(target, edit.apply(Files.readString(file)));
             }
         }
         return renderWith(new Helm(copy), settings);

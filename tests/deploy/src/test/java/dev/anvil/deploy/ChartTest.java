@@ -185,6 +185,15 @@ class ChartTest {
                 .hasMessageContaining("tls.clients does not apply");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"compact.enabled=true", "postgresql.mode=bundled"})
+    void openShiftChoosesTheUsersAndGroups(String setting, @TempDir Path copy) throws IOException {
+        assertThat(Chart.renderWith(setting)).contains("fsGroup:");
+        assertThat(Chart.renderForOpenShift(copy, setting))
+                .contains("runAsNonRoot: true")
+                .doesNotContain("runAsUser:", "runAsGroup:", "fsGroup:");
+    }
+
     @Test
     void onlyTheAdminGatewayServesAdministration() {
         List<HasMetadata> objects = Chart.objects(Chart.render("production.yaml"));
