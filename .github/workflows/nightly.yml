@@ -27,7 +27,7 @@ jobs:
     with:
       name: ${{ matrix.part }}
       install: long
-      command: ./anvil test --long ${{ matrix.part }} -Danvil.failovers.minutes=120
+      command: ./anvil test --long ${{ matrix.part }}
 
   coverage:
     uses: ./.github/workflows/tests.yml

@@ -30,7 +30,7 @@ public enum Level {
     DATABASES("databases that are full, fail over, or are restored"),
     KILLS("processes that are killed under load", "-Danvil.linearizability.steps=2000"),
     NODES("nodes that join, leave and are cut off"),
-    FAILOVERS("three joined machines, of which any one fails in any way", "-Danvil.failovers.minutes=20"),
+    FAILOVERS("three joined machines, of which any one fails in any way", "-Danvil.failovers.minutes=120"),
     REBALANCING("objects that move to new drives and nodes", "-Danvil.campaign.seconds=60"),
     OPERATIONS("the tasks of an operator, by the commands in the documents"),
     SITES("random changes, replication and regions", "-Danvil.campaign.seconds=180"),
