@@ -121,7 +121,7 @@ final class InviteCommand implements Callable<Integer> {
                     + " `anvil config set ANVIL_NETWORK="
                     + address + " --data " + folder + "` and restart it");
         }
-        System.err.println("The instance listens for this machine only. It restarts with the address " + address
+        System.err.println("No other machine can connect yet. Anvil restarts with the address " + address
                 + ", which takes a few seconds. Other machines then also reach its S3 port.");
         new RestartForRemoteAccess(folder, RESTART_TIMEOUT).run(address);
     }

@@ -222,8 +222,10 @@ class HistoryCommandsIT {
         Map<String, String> damaged = content("team-files");
 
         String bursts = anvil(list);
-        assertThat(bursts).containsPattern("ci-job +" + keyId + " +4 +1");
-        Matcher last = Pattern.compile("the last one: \\S+ (undo team-files --by [^: ]+ --since) '(.+?)'")
+        assertThat(bursts)
+                .containsPattern("ci-job +" + keyId + " +4 +1")
+                .contains("to undo the last changes by ci-job: ");
+        Matcher last = Pattern.compile("changes by \\S+: \\S+ (undo team-files --by [^: ]+ --since) '(.+?)'.*$")
                 .matcher(bursts);
         assertThat(last.find()).as(bursts).isTrue();
         assertThat(anvil(last.group(1), last.group(2), "--dry-run")).containsPattern("replaced .* conflict");

@@ -20,7 +20,9 @@ import dev.anvil.client.history.PlannedChange;
 import dev.anvil.model.PointInTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.SequencedMap;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -44,6 +46,8 @@ import picocli.CommandLine.Parameters;
             "  anvil undo photos --by ci-job --since '2h ago'"
         })
 public final class UndoCommand implements Callable<Integer> {
+    private static final int MAX_SUGGESTIONS = 3;
+
     private static final Duration DEFAULT_PERIOD = Duration.ofDays(1);
 
     @Mixin
@@ -125,15 +129,27 @@ public final class UndoCommand implements Callable<Integer> {
                     burst.getWritten(),
                     burst.getDeleted());
         }
-        Burst last = bursts.getFirst();
-        // Whole seconds are exact enough, because a minute lies between two bursts of an author.
-        String start = HistoryOutputFormatter.point(PointInTime.parse(last.getSince()));
-        String author = HistoryOutputFormatter.filter(
-                last.getAuthor(), bursts.stream().map(Burst::getAuthor).toList());
-        String undo = history.undoCommand(objects.undo(author, start).build());
         return table.render()
                 + (objects.prefix().isEmpty() ? "" : "these are the changes of the whole bucket\n")
-                + (last.hasAuthor() ? "to undo the last one: " + undo : "");
+                + suggestions(bursts, objects);
+    }
+
+    /** The newest changes are often good ones that followed the damage, so several authors get a command. */
+    private String suggestions(List<Burst> newestFirst, ObjectSelection objects) {
+        var authors = newestFirst.stream().map(Burst::getAuthor).toList();
+        SequencedMap<String, String> byAuthor = new LinkedHashMap<>();
+        for (Burst burst : newestFirst) {
+            if (burst.hasAuthor() && byAuthor.size() < MAX_SUGGESTIONS) {
+                // Whole seconds are exact enough, because a minute lies between two bursts of an author.
+                String start = HistoryOutputFormatter.point(PointInTime.parse(burst.getSince()));
+                String author = HistoryOutputFormatter.filter(burst.getAuthor(), authors);
+                String undo = history.undoCommand(objects.undo(author, start).build());
+                byAuthor.putIfAbsent(
+                        author,
+                        "to undo the last changes by " + HistoryOutputFormatter.name(burst.getAuthor()) + ": " + undo);
+            }
+        }
+        return String.join("\n", byAuthor.reversed().values());
     }
 
     private int undo(HistoryServiceBlockingStub server, ObjectSelection objects) {

@@ -428,8 +428,9 @@ public final class ClusterGossip implements AutoCloseable {
                         ? "this node is not in the cluster: the peers at " + settings.bootstrap()
                                 + " have a different ANVIL_CLUSTER_SECRET or REGION: set the same values on this node"
                                 + " and restart it"
-                        : "this node is not in the cluster: no answer from " + settings.bootstrap()
-                                + "; if other nodes run, check BOOTSTRAP_ADDRS, and that UDP is allowed");
+                        : "this node is alone: no answer from " + settings.bootstrap()
+                                + ". Start the other nodes. If they run, check BOOTSTRAP_ADDRS,"
+                                + " and that UDP is allowed");
     }
 
     /** Sends a leave message, so that the others need not wait for a timeout. */
