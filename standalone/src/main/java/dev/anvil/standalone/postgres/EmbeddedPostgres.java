@@ -62,7 +62,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
             reserve.prepareStart();
             tools.start(START_TIMEOUT);
         });
-        this.space = new SpaceMonitor(reserve, full, settings::setFull);
+        this.space = new SpaceMonitor(reserve, full, Duration.ZERO, settings::setFull);
         space.start();
     }
 

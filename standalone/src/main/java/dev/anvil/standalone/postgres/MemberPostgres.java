@@ -16,6 +16,9 @@ public final class MemberPostgres {
     private static final Duration START_TIMEOUT = Duration.ofHours(1);
     private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
 
+    /** A primary whose disk is nearly full hands over. Until then it accepts additions, because SDKs do not retry 507. */
+    private static final Duration TIME_FOR_HANDOVER = Duration.ofSeconds(10);
+
     private final PostgresTools tools;
     private final PrimarySettingsFile settings;
     private final SpaceMonitor space;
@@ -40,7 +43,7 @@ public final class MemberPostgres {
         settings.write();
         tools.start(START_TIMEOUT, "port=" + port, "restart_after_crash=off");
         process = folder.process().orElseThrow(() -> new IOException("PostgreSQL has ended, see " + folder.log()));
-        space = new SpaceMonitor(reserve, full, settings::setFull);
+        space = new SpaceMonitor(reserve, full, TIME_FOR_HANDOVER, settings::setFull);
         space.start();
     }
 
@@ -50,7 +53,7 @@ public final class MemberPostgres {
     }
 
     public boolean isFull() {
-        return settings.isFull();
+        return space.isFull();
     }
 
     /** Does not touch the disk, which may hang. */

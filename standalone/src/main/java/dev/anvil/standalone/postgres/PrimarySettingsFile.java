@@ -17,7 +17,7 @@ final class PrimarySettingsFile {
     private final PostgresTools tools;
     private final int port;
     private final SpaceReserve reserve;
-    private volatile boolean full;
+    private boolean full;
     private StandbySettings standbys;
 
     PrimarySettingsFile(PostgresTools tools, int port, SpaceReserve reserve, boolean full, StandbySettings standbys) {
@@ -26,10 +26,6 @@ final class PrimarySettingsFile {
         this.reserve = reserve;
         this.full = full;
         this.standbys = standbys;
-    }
-
-    boolean isFull() {
-        return full;
     }
 
     synchronized void setFull(boolean nowFull) throws IOException, InterruptedException {

@@ -27,14 +27,22 @@ final class SpaceMonitor implements AutoCloseable {
     }
 
     private final SpaceReserve reserve;
+    private final long checksBeforeRefusal;
     private final Settings settings;
     private final BackgroundTask task;
-    private boolean full;
+    private volatile boolean full;
+    private boolean refusing;
+    private long checksWhileFull;
 
-    /** @param full the state with which the server was started */
-    SpaceMonitor(SpaceReserve reserve, boolean full, Settings settings) {
+    /**
+     * @param full the state with which the server was started
+     * @param refusalDelay for how long additions are still accepted when the file system has become nearly full
+     */
+    SpaceMonitor(SpaceReserve reserve, boolean full, Duration refusalDelay, Settings settings) {
         this.reserve = reserve;
         this.full = full;
+        this.refusing = full;
+        this.checksBeforeRefusal = refusalDelay.dividedBy(INTERVAL);
         this.settings = settings;
         this.task = new BackgroundTask("postgres-disk-space", () -> {
             check();
@@ -46,6 +54,11 @@ final class SpaceMonitor implements AutoCloseable {
         return reserve.available() < LIMIT;
     }
 
+    /** Thread-safe. Additions may not be refused yet. */
+    boolean isFull() {
+        return full;
+    }
+
     void start() {
         task.start();
     }
@@ -53,11 +66,13 @@ final class SpaceMonitor implements AutoCloseable {
     void check() throws InterruptedException {
         try {
             reserve.adjust();
-            boolean nowFull = reserve.available() < (full ? LIMIT + HYSTERESIS : LIMIT);
-            if (nowFull != full) {
-                settings.apply(nowFull);
-                full = nowFull;
-                if (nowFull) {
+            full = reserve.available() < (full ? LIMIT + HYSTERESIS : LIMIT);
+            checksWhileFull = full ? checksWhileFull + 1 : 0;
+            boolean refuses = full && (refusing || checksWhileFull > checksBeforeRefusal);
+            if (refuses != refusing) {
+                settings.apply(refuses);
+                refusing = refuses;
+                if (refuses) {
                     LOG.warn(
                             "The file system of PostgreSQL is nearly full; additions are refused until {} MB are free",
                             (LIMIT + HYSTERESIS) >> 20);

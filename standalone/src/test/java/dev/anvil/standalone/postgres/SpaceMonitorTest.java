@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,12 +22,12 @@ class SpaceMonitorTest {
     private long unusedByOthers = 1_000 * MEGABYTE;
     private final List<Boolean> applied = new ArrayList<>();
     private SpaceReserve reserve = new SpaceReserve(Path.of("unused"), () -> 0);
-    private SpaceMonitor monitor = new SpaceMonitor(reserve, false, applied::add);
+    private SpaceMonitor monitor = new SpaceMonitor(reserve, false, Duration.ZERO, applied::add);
 
     @BeforeEach
     void start() {
         reserve = new SpaceReserve(folder.resolve("reserve"), this::free);
-        monitor = new SpaceMonitor(reserve, false, applied::add);
+        monitor = new SpaceMonitor(reserve, false, Duration.ZERO, applied::add);
     }
 
     private long free() throws IOException {
@@ -65,6 +66,26 @@ class SpaceMonitorTest {
         unusedByOthers = 1_000 * MEGABYTE;
         checkRepeatedly();
         assertThat(applied).containsExactly(true, false);
+    }
+
+    @Test
+    void aMemberKnowsThatItsDiskIsFullBeforeItRefusesAdditions() throws Exception {
+        monitor = new SpaceMonitor(reserve, false, Duration.ofSeconds(4), applied::add);
+        unusedByOthers = SpaceMonitor.LIMIT - MEGABYTE;
+        checkRepeatedly();
+        assertThat(monitor.isFull()).isTrue();
+        assertThat(applied).isEmpty();
+
+        monitor.check();
+        assertThat(applied).containsExactly(true);
+    }
+
+    @Test
+    void aServerThatStartsOnAFullDiskKeepsRefusing() throws Exception {
+        monitor = new SpaceMonitor(reserve, true, Duration.ofSeconds(10), applied::add);
+        unusedByOthers = SpaceMonitor.LIMIT - MEGABYTE;
+        checkRepeatedly();
+        assertThat(applied).isEmpty();
     }
 
     @Test
