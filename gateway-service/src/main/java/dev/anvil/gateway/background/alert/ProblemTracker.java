@@ -116,9 +116,9 @@ final class ProblemTracker {
             case CATALOGUE_UNREACHABLE, REDUNDANCY_UNKNOWN -> true;
             case NODE_DOWN -> (problem.subject() + ":").startsWith(other.subject() + ":");
             case COUNTING, OBJECTS_UNREADABLE ->
-                EnumSet.of(Kind.OBJECTS_DEGRADED, Kind.OBJECTS_UNREADABLE, Kind.NO_REDUNDANCY)
+                EnumSet.of(Kind.OBJECTS_DEGRADED, Kind.OBJECTS_UNREADABLE, Kind.NO_REDUNDANCY, Kind.NO_NODE_REDUNDANCY)
                         .contains(problem.kind());
-            case OBJECTS_DEGRADED -> problem.kind() == Kind.NO_REDUNDANCY;
+            case OBJECTS_DEGRADED -> problem.kind() == Kind.NO_REDUNDANCY || problem.kind() == Kind.NO_NODE_REDUNDANCY;
             default -> false;
         };
     }

@@ -365,16 +365,23 @@ final class RedundancyAssessment {
                             "Anvil runs on a single disk",
                             "If this disk fails, the objects are lost. For important data, give each drive a disk of its own."));
         }
-        return limitOfObjects()
-                .filter(_ -> weakestDegraded() == 0)
-                .map(limit -> objects.disks() == 0
-                        ? new Finding(
-                                Kind.NO_REDUNDANCY,
-                                Severity.WARN,
-                                "The failure of one disk can lose objects",
-                                limit + ".")
-                        : new Finding(
-                                Kind.LIMITED_REDUNDANCY, Severity.INFO, "The redundancy is limited", limit + "."));
+        return limitOfObjects().filter(_ -> weakestDegraded() == 0).map(this::findingOfLimit);
+    }
+
+    /** Operators of three nodes rely on {@code anvil status --check} before they stop one, and it ignores notices. */
+    private Finding findingOfLimit(String limit) {
+        if (objects.disks() == 0) {
+            return new Finding(
+                    Kind.NO_REDUNDANCY, Severity.WARN, "The failure of one disk can lose objects", limit + ".");
+        }
+        if (objects.nodes() == 0 && drives.writableNodes() >= NODES_TO_SURVIVE_ONE) {
+            return new Finding(
+                    Kind.NO_NODE_REDUNDANCY,
+                    Severity.WARN,
+                    "The failure of one node can make objects unreadable",
+                    limit + ". Do not stop a node until rebalancing has spread the shards.");
+        }
+        return new Finding(Kind.LIMITED_REDUNDANCY, Severity.INFO, "The redundancy is limited", limit + ".");
     }
 
     private void addCatalogue(CatalogueServer server, List<Finding> findings) {

@@ -248,6 +248,13 @@ class RedundancyReporterTest {
         servers = List.of(external(1, new Standby("a", "", Standby.State.SYNCHRONOUS, 0L, false)));
         assertThat(reporter.report().nodes()).isZero();
         assertThat(reporter.report().weakestPart()).contains("500 objects have too many shards on one node");
+        assertThat(reporter.report().warnings()).extracting(Finding::kind).contains(Finding.Kind.NO_NODE_REDUNDANCY);
+
+        view = view(2, 3, false, 0);
+        assertThat(reporter.report().warnings())
+                .as("two nodes cannot do better")
+                .extracting(Finding::kind)
+                .doesNotContain(Finding.Kind.NO_NODE_REDUNDANCY);
     }
 
     @Test

@@ -27,6 +27,7 @@ public record Finding(Kind kind, String subject, Severity severity, String title
         OBJECTS_DEGRADED,
         REDUNDANCY_UNKNOWN,
         NO_REDUNDANCY,
+        NO_NODE_REDUNDANCY,
         LIMITED_REDUNDANCY,
         COUNTING,
         CATALOGUE_COPIES,
