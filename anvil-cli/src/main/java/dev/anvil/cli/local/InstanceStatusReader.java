@@ -116,14 +116,16 @@ final class InstanceStatusReader {
                         .orElse(health.warnings()));
     }
 
-    private static String stateAfter(StatusRuntimeException failure, boolean viewWasRead) {
+    static String stateAfter(StatusRuntimeException failure, boolean viewWasRead) {
         Optional<String> reason = RefusalReasonTrailer.whyNoPrimary(failure);
         if (Set.of(Status.Code.UNAUTHENTICATED, Status.Code.PERMISSION_DENIED)
                 .contains(failure.getStatus().getCode())) {
             return "running, but it refuses the key in anvil.env: see `anvil rotate admin-key --help`";
         }
         if (!viewWasRead && reason.isEmpty()) {
-            return "not responding";
+            return failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED
+                    ? "running, but its health is unknown, because ANVIL_ADMIN_API is false"
+                    : "not responding";
         }
         return failure.getStatus().getCode() == Status.Code.UNAVAILABLE
                 ? "refusing requests: " + reason.orElse("the metadata service or its database does not answer")

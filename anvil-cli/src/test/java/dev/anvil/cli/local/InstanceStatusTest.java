@@ -15,6 +15,7 @@ import dev.anvil.model.redundancy.RedundancyReport.State;
 import dev.anvil.model.redundancy.RedundancyReport.StoredObjects;
 import dev.anvil.status.DriveSpace;
 import dev.anvil.status.NodeInfo;
+import io.grpc.Status;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -42,6 +43,14 @@ class InstanceStatusTest {
         assertThat(with(new Finding(Kind.OBJECTS_DEGRADED, Severity.INFO, "Muted", ""))
                         .exitCode(true))
                 .isZero();
+    }
+
+    @Test
+    void aNodeWithoutTheAdminApiIsNotCalledUnresponsive() {
+        assertThat(InstanceStatusReader.stateAfter(Status.UNIMPLEMENTED.asRuntimeException(), false))
+                .contains("running", "ANVIL_ADMIN_API");
+        assertThat(InstanceStatusReader.stateAfter(Status.UNAVAILABLE.asRuntimeException(), false))
+                .isEqualTo("not responding");
     }
 
     @Test
