@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import dev.anvil.cli.local.DownCommand;
 import dev.anvil.failover.CatalogueMember;
 import dev.anvil.failover.Roster;
 import dev.anvil.model.redundancy.CatalogueServer;
@@ -32,6 +36,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 import org.springframework.util.FileSystemUtils;
 
 /** Real servers and real Raft in one process, while a client on each node writes. */
@@ -88,6 +93,37 @@ class CatalogueNodeIT {
 
         PostgresTools.kill(primary().postgres().process().orElseThrow());
         awaitWrites();
+    }
+
+    @Test
+    void aStopWarnsOnlyIfTheCatalogueNeedsTheNode() throws Exception {
+        TestNode primary = primary();
+        List<TestNode> standbys =
+                nodes.stream().filter(node -> !node.equals(primary)).toList();
+        ListAppender<ILoggingEvent> log = new ListAppender<>();
+        Logger logger = (Logger) LoggerFactory.getLogger(CatalogueNode.class);
+        log.start();
+        logger.addAppender(log);
+        try {
+            standbys.getFirst().node().handOver();
+            standbys.getFirst().close();
+            await().atMost(LIMIT)
+                    .ignoreExceptions()
+                    .until(() -> !primary.copies().survivesLossOfANode());
+            assertThat(List.copyOf(log.list)).noneMatch(CatalogueNodeIT::warnsOfOutage);
+
+            primary.node().handOver();
+            assertThat(List.copyOf(log.list)).anyMatch(CatalogueNodeIT::warnsOfOutage);
+        } finally {
+            logger.detachAppender(log);
+        }
+        primary.close();
+        primary.start();
+        standbys.getFirst().start();
+    }
+
+    private static boolean warnsOfOutage(ILoggingEvent event) {
+        return event.getFormattedMessage().startsWith(DownCommand.OUTAGE_WARNING);
     }
 
     @Test

@@ -162,6 +162,7 @@ class FailoverCampaignIT {
     /** {@code -Danvil.previous=FOLDER} names a checkout with a build of an earlier version. */
     @Test
     @RunsIn(Level.UPGRADES)
+    @TimingSensitive("It limits the pauses of an upgrade")
     void nodesThatAnEarlierVersionHasJoinedSurviveTheLossOfTheFirstAfterTheirUpgrade() {
         Random random = Seed.random();
         try (JoinedCluster cluster = new JoinedCluster(folder, "")) {
@@ -198,6 +199,7 @@ class FailoverCampaignIT {
             Duration pause = others.awaitRounds(ROUNDS_WITHOUT_FAULT);
             System.out.printf("The upgrade of %s ends after a pause of %s%n", machine.name(), seconds(pause));
             assertThat(others.errors()).isEmpty();
+            TooSlow.assertAtMost("The pause of an upgrade", pause, MAX_PLANNED_PAUSE);
         }
     }
 
