@@ -235,11 +235,11 @@ async function occupy(task, upload) {
   }
 }
 
-/** Requests that list the parts of an upload need memory, and are refused while the console is busy. */
-async function callUntilServed(method, path) {
+/** Requests that list parts or files need memory, and are refused while the console is busy. */
+async function callUntilServed(method, path, body) {
   for (let attempts = 1; ; attempts++) {
     try {
-      return await call(method, path);
+      return await call(method, path, body);
     } catch (failure) {
       if (failure.status !== 503 || attempts === ATTEMPTS) {
         throw failure;
@@ -318,7 +318,8 @@ async function findExisting(bucket, keys) {
   draw();
   try {
     for (let start = 0; start < keys.length; start += CHECKED) {
-      (await call('POST', `/buckets/${bucket}/uploads/existing`, keys.slice(start, start + CHECKED))).forEach(key => existing.add(key));
+      const found = await callUntilServed('POST', `/buckets/${bucket}/uploads/existing`, keys.slice(start, start + CHECKED));
+      found.forEach(key => existing.add(key));
     }
     return existing;
   } catch (failure) {

@@ -846,6 +846,9 @@ class ConsoleIT {
         page.waitForFileChooser(() -> click("Upload a folder")).setFiles(trip);
         assertThat(page.locator(".transfers")).containsText("2 done");
         assertThat(heading("This bucket is empty")).hasCount(0);
+        // Otherwise the page could repeat a request while it is unloaded, which the route might not see.
+        click("Pause");
+        assertThat(page.locator(".transfers")).containsText("Paused");
 
         page.onDialog(Dialog::accept);
         page.reload();
@@ -853,7 +856,7 @@ class ConsoleIT {
         assertThat(page.getByText("3 of 5 files are missing")).isVisible();
         page.waitForFileChooser(() -> click("Choose the folder again")).setFiles(trip);
 
-        assertThat(page.getByText("Uploaded 3 files")).isVisible();
+        assertThat(page.locator(".transfers")).containsText("Uploaded 3 files");
         assertThat(page.locator(".folder-table td.number")).containsText("5 files");
         page.reload();
         assertThat(page.evaluate("localStorage.getItem('anvil.batches')")).isNull();
