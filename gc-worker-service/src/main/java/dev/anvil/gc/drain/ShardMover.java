@@ -16,8 +16,10 @@ import dev.anvil.model.ShardPlacement;
 import dev.anvil.placement.Relocation;
 import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.membership.DriveView;
+import dev.anvil.runtime.membership.NodeState;
 import dev.anvil.runtime.membership.NodeView;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -42,13 +44,40 @@ final class ShardMover {
     /** With less free space, replaced shards are not kept for backups, because further rewrites need their room. */
     private static final double AMPLE_FREE_SHARE = 2 * DriveView.SCARCE_SHARE;
 
-    private record Drives(ClusterView view, RemainingDrives remaining) {}
+    private static final String NODE_IS_NEEDED = "a node is down, and without it the blob would not survive the loss"
+            + " of another one: bring the node back, or drain or decommission it";
+
+    /** @param awaitsANode whether three or more nodes remain, and one of them is unavailable but not yet lost */
+    private record Drives(ClusterView view, RemainingDrives remaining, boolean awaitsANode) {
+        static Drives of(ClusterView view) {
+            RemainingDrives remaining = new RemainingDrives(view);
+            List<NodeState> states = remaining.listed().values().stream()
+                    .filter(node -> node.state() != NodeState.LOST && node.state() != NodeState.DRAINING)
+                    .distinct()
+                    .map(NodeView::state)
+                    .toList();
+            return new Drives(
+                    view, remaining, states.size() > 2 && states.stream().anyMatch(state -> state != NodeState.UP));
+        }
+
+        /** Returns whether the node of the target would get too many shards while another node is awaited. */
+        boolean mustWait(RedundancyScheme scheme, DriveId target, Collection<DriveId> others) {
+            if (!awaitsANode || scheme.parity() == 0) {
+                return false;
+            }
+            Optional<NodeView> node = view.nodeOf(target);
+            long neighbours = others.stream()
+                    .filter(other -> !other.equals(target) && view.nodeOf(other).equals(node))
+                    .count();
+            return neighbours >= scheme.parity();
+        }
+    }
 
     private final BlobCatalogue catalogue;
     private final BlobMover mover;
     private final TargetDriveSelector targets;
     private final Supplier<ClusterView> views;
-    private volatile Drives latest = new Drives(ClusterView.EMPTY, new RemainingDrives(ClusterView.EMPTY));
+    private volatile Drives latest = Drives.of(ClusterView.EMPTY);
 
     ShardMover(BlobCatalogue catalogue, BlobMover mover, TargetDriveSelector targets, Supplier<ClusterView> views) {
         this.catalogue = catalogue;
@@ -80,20 +109,20 @@ final class ShardMover {
             Set<DriveId> staying = new HashSet<>(slots.keySet());
             staying.remove(drive);
             staying.removeAll(view.draining());
-            return Optional.of(move(live, slot, staying));
+            return Optional.of(move(live, slot, staying, drives));
         }
         return slots.keySet().stream()
                 .filter(view.draining()::contains)
                 .findFirst()
                 .filter(drive::equals)
-                .map(_ -> rewrite(live, scheme, view));
+                .map(_ -> rewrite(live, scheme, drives));
     }
 
     private Drives drives() {
         ClusterView view = views.get();
         Drives drives = latest;
         if (!drives.view().equals(view)) {
-            drives = new Drives(view, new RemainingDrives(view));
+            drives = Drives.of(view);
             latest = drives;
         }
         return drives;
@@ -108,7 +137,8 @@ final class ShardMover {
                                 || view.isRemoved(drive));
     }
 
-    private MoveResult rewrite(BlobStatus.Live live, RedundancyScheme scheme, ClusterView view) {
+    private MoveResult rewrite(BlobStatus.Live live, RedundancyScheme scheme, Drives drives) {
+        ClusterView view = drives.view();
         BlobLayout layout = live.layout();
         long bytes = scheme.shardBytes(layout.length());
         List<DriveId> candidates = targets.candidates(layout, Set.of()).stream()
@@ -119,6 +149,9 @@ final class ShardMover {
         if (!plan.scheme().equals(scheme) || plan.drives().size() < scheme.shards()) {
             return new MoveResult.Failed("too few drives work and have room for " + scheme
                     + ": bring back or add drives, or delete objects or old backups");
+        }
+        if (plan.drives().stream().anyMatch(drive -> drives.mustWait(scheme, drive, plan.drives()))) {
+            return new MoveResult.Failed(NODE_IS_NEEDED);
         }
         Map<Integer, DriveId> slots = new HashMap<>();
         plan.drives().forEach(drive -> slots.put(slots.size(), drive));
@@ -136,13 +169,18 @@ final class ShardMover {
                 .filter(drive -> drive.id().equals(id));
     }
 
-    private MoveResult move(BlobStatus.Live live, int slot, Set<DriveId> usedDrives) {
+    private MoveResult move(BlobStatus.Live live, int slot, Set<DriveId> usedDrives, Drives drives) {
         BlobLayout layout = live.layout();
-        List<DriveId> candidates = targets.candidates(layout, usedDrives).stream()
+        List<DriveId> available = targets.candidates(layout, usedDrives);
+        if (available.isEmpty()) {
+            return new MoveResult.Failed("every available drive already has a shard of this blob: add drives");
+        }
+        List<DriveId> candidates = available.stream()
+                .filter(target -> !drives.mustWait(layout.scheme(), target, usedDrives))
                 .limit(MAX_TARGETS)
                 .toList();
         if (candidates.isEmpty()) {
-            return new MoveResult.Failed("every available drive already has a shard of this blob: add drives");
+            return new MoveResult.Failed(NODE_IS_NEEDED);
         }
         List<String> refusals = new ArrayList<>();
         for (DriveId target : candidates) {

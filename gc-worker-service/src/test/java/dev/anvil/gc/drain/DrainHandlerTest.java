@@ -49,6 +49,8 @@ class DrainHandlerTest {
     private final Set<DriveId> draining = new HashSet<>();
     private final FakeShardWrites writes = new FakeShardWrites();
     private final Set<DriveId> down = new HashSet<>();
+    private final Map<DriveId, Integer> nodeOf = new HashMap<>();
+    private final Map<Integer, NodeState> states = new HashMap<>();
     private long usedBytes;
     private Runnable afterPage = () -> {};
     private final DrainHandler handler = new DrainHandler(
@@ -185,6 +187,45 @@ class DrainHandlerTest {
         assertUnchanged(storeLarge());
     }
 
+    @Test
+    void aRewriteWaitsForANodeThatTheBlobNeedsToSurviveAnother() throws InterruptedException {
+        assertWaitsForTheLastOfFourNodes(storeOnFourNodes(3));
+    }
+
+    @Test
+    void aMoveWaitsForANodeThatTheBlobNeedsToSurviveAnother() throws InterruptedException {
+        BlobLayout blob = storeOnFourNodes(6);
+        // The second and the third node already have four shards each.
+        Map<Integer, ShardPlacement> shards = new HashMap<>(blob.shards());
+        shards.put(4, new ShardPlacement(drives.get(13), ShardId.create(now)));
+        shards.put(8, new ShardPlacement(drives.get(14), ShardId.create(now)));
+
+        assertWaitsForTheLastOfFourNodes(
+                catalogue.live(new BlobLayout(blob.blob(), blob.length(), blob.scheme(), blob.unitBytes(), shards)));
+    }
+
+    private void assertWaitsForTheLastOfFourNodes(BlobLayout blob) throws InterruptedException {
+        states.put(3, NodeState.DOWN);
+        drives.stream().filter(drive -> nodeOf.get(drive) == 3).forEach(down::add);
+        assertUnchanged(blob);
+
+        states.clear();
+        down.clear();
+        assertThat(handler.handle(task(), HELD)).isInstanceOf(TaskOutcome.Done.class);
+    }
+
+    /** Stores a blob with 8+4 on nodes that alternate, and drains the first node. */
+    private BlobLayout storeOnFourNodes(int drivesPerNode) {
+        while (drives.size() < 4 * drivesPerNode) {
+            drives.add(DriveId.create());
+        }
+        drives.forEach(drive -> nodeOf.put(drive, nodeOf.size() % 4));
+        drives.stream().filter(drive -> nodeOf.get(drive) == 0).forEach(draining::add);
+        BlobLayout small = store(0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11);
+        return catalogue.live(
+                new BlobLayout(small.blob(), 1 << 20, new RedundancyScheme(8, 4), small.unitBytes(), small.shards()));
+    }
+
     private void assertUnchanged(BlobLayout blob) throws InterruptedException {
         assertThat(handler.handle(task(), HELD)).isInstanceOf(TaskOutcome.Postponed.class);
         assertThat(layout(blob.blob())).isEqualTo(blob);
@@ -199,12 +240,21 @@ class DrainHandlerTest {
     }
 
     private ClusterView view() {
+        List<NodeView> nodes = drives.stream()
+                .map(id -> nodeOf.getOrDefault(id, 0))
+                .distinct()
+                .map(this::node)
+                .toList();
+        return ClusterView.of(1, false, nodes).withDraining(draining);
+    }
+
+    private NodeView node(int number) {
         List<DriveView> all = drives.stream()
+                .filter(id -> nodeOf.getOrDefault(id, 0) == number)
                 .map(id -> new DriveView(id, 100_000_000, usedBytes, !down.contains(id), !down.contains(id)))
                 .toList();
-        NodeView node = new NodeView(
-                NodeId.create(), NodeRole.STORAGE, new HostPort("a", 1), "", NodeState.UP, now, all, false);
-        return ClusterView.of(1, false, List.of(node)).withDraining(draining);
+        NodeState state = states.getOrDefault(number, NodeState.UP);
+        return new NodeView(NodeId.create(), NodeRole.STORAGE, new HostPort("a", 1), "", state, now, all, false);
     }
 
     @Test
