@@ -143,6 +143,8 @@ public final class PlacementView {
      * outage does not reduce the redundancy of new blobs. Drained ones count only if there are no others.
      */
     public Optional<RedundancyScheme> defaultScheme() {
-        return drivesInService == 0 ? Optional.empty() : Optional.of(RedundancyScheme.forDrives(drivesInService));
+        // A node that is missing from the view has at least one drive.
+        int count = nodesInService > 2 ? Math.max(drivesInService, 3) : drivesInService;
+        return count == 0 ? Optional.empty() : Optional.of(RedundancyScheme.forDrives(count));
     }
 }
