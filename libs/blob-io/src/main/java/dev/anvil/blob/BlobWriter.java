@@ -114,7 +114,9 @@ public final class BlobWriter {
     /** Writes the blob again from its sealed shards, if it has lost others and the working drives can do better. */
     private BlobLayout strengthen(WriteAttempts attempts, BlobLayout written) {
         // A drive that has failed is one of the losses that the scheme provides for. One that has refused is not.
-        boolean tolerable = attempts.isSufficient(planOf(written)) && !attempts.wasRefused();
+        boolean tolerable = attempts.isSufficient(planOf(written))
+                && !attempts.wasRefused()
+                && !attempts.needlesslyDependsOnANode(planOf(written));
         if (tolerable
                 && written.length()
                         > (long) MAX_UNITS_TO_COPY * context.settings().unitBytes()) {

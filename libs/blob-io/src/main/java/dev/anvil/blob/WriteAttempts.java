@@ -94,6 +94,15 @@ final class WriteAttempts implements BlobWrite.Supervisor {
         return plan.hasQuorum() && (plan.spareShards() > 0 || preferred.parity() < 2);
     }
 
+    /** Returns whether the blob would not survive a node, although three or more working nodes can avoid it. */
+    boolean needlesslyDependsOnANode(WritePlan achieved) {
+        if (!disturbed || achieved.survivesANode(context.drives()::nodeOf)) {
+            return false;
+        }
+        List<DriveId> working = working();
+        return countNodes(working) > 2 && planFor(working).survivesANode(context.drives()::nodeOf);
+    }
+
     void requireSufficient(WritePlan achieved) {
         if (!isSufficient(achieved)) {
             throw tooFewDrives(achieved);

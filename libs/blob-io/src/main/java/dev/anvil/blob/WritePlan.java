@@ -59,7 +59,7 @@ public record WritePlan(RedundancyScheme scheme, List<DriveId> drives) {
         return survivesANode == other.survivesANode(nodeOf) ? spareShards() > other.spareShards() : survivesANode;
     }
 
-    private boolean survivesANode(Function<DriveId, ?> nodeOf) {
+    boolean survivesANode(Function<DriveId, ?> nodeOf) {
         Map<Object, Integer> shardsPerNode = new HashMap<>();
         drives.forEach(drive -> shardsPerNode.merge(nodeOf.apply(drive), 1, Integer::sum));
         return !drives.isEmpty() && shardsPerNode.values().stream().allMatch(shards -> shards <= spareShards());

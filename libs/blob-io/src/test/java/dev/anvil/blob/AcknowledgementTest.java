@@ -172,6 +172,25 @@ final class AcknowledgementTest extends OnFakeDrives {
     }
 
     @Test
+    void hugeBlobSurvivesAnyOfThreeNodesAlsoIfADriveFails() throws IOException {
+        addNodes(6, 6, 6);
+        drive(1).trouble = Trouble.FAILS_AFTER_FIRST_UNIT;
+
+        assertSurvivesANode(put(1025 * UNIT));
+    }
+
+    @Test
+    void hugeBlobWithASpareShardIsNotCopiedIfOnlyTwoNodesRemain() throws IOException {
+        addNodes(4, 1, 1);
+        onNode(1, drive -> drive.trouble = Trouble.FAILS_AFTER_FIRST_UNIT);
+
+        BlobLayout blob = put(1025 * UNIT);
+
+        assertThat(blob.scheme()).hasToString("2+2");
+        assertThat(spareShards(blob)).isEqualTo(1);
+    }
+
+    @Test
     void blobSurvivesEitherOfTwoRemainingNodesAlsoIfADriveFails() throws IOException {
         addNodes(4, 4);
         drive(1).trouble = Trouble.FAILS_AFTER_FIRST_UNIT;
