@@ -16,7 +16,7 @@ public final class MemberPostgres {
     private static final Duration START_TIMEOUT = Duration.ofHours(1);
     private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
 
-    /** A primary whose disk is nearly full hands over. Until then it accepts additions, because SDKs do not retry 507. */
+    /** A primary with a nearly full disk accepts additions while it hands over, because SDKs do not retry 507. */
     private static final Duration TIME_FOR_HANDOVER = Duration.ofSeconds(10);
 
     private final PostgresTools tools;

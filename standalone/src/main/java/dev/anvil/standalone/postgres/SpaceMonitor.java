@@ -18,6 +18,9 @@ final class SpaceMonitor implements AutoCloseable {
     /** Avoids frequent changes near the limit. */
     private static final long HYSTERESIS = 32L << 20;
 
+    /** Additions are refused without a delay before they can use the space that deletions and the next start need. */
+    static final long HARD_LIMIT = SpaceReserve.HALF + SpaceReserve.SCARCE;
+
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final Logger LOG = LoggerFactory.getLogger(SpaceMonitor.class);
 
@@ -66,9 +69,10 @@ final class SpaceMonitor implements AutoCloseable {
     void check() throws InterruptedException {
         try {
             reserve.adjust();
-            full = reserve.available() < (full ? LIMIT + HYSTERESIS : LIMIT);
+            long available = reserve.available();
+            full = available < (full ? LIMIT + HYSTERESIS : LIMIT);
             checksWhileFull = full ? checksWhileFull + 1 : 0;
-            boolean refuses = full && (refusing || checksWhileFull > checksBeforeRefusal);
+            boolean refuses = full && (refusing || checksWhileFull > checksBeforeRefusal || available < HARD_LIMIT);
             if (refuses != refusing) {
                 settings.apply(refuses);
                 refusing = refuses;

@@ -81,6 +81,15 @@ class SpaceMonitorTest {
     }
 
     @Test
+    void theDelayEndsBeforeAdditionsHaveUsedUpTheReserve() throws Exception {
+        monitor = new SpaceMonitor(reserve, false, Duration.ofSeconds(10), applied::add);
+        monitor.check();
+        unusedByOthers = SpaceMonitor.HARD_LIMIT - MEGABYTE;
+        monitor.check();
+        assertThat(applied).containsExactly(true);
+    }
+
+    @Test
     void aServerThatStartsOnAFullDiskKeepsRefusing() throws Exception {
         monitor = new SpaceMonitor(reserve, true, Duration.ofSeconds(10), applied::add);
         unusedByOthers = SpaceMonitor.LIMIT - MEGABYTE;

@@ -379,7 +379,8 @@ final class RedundancyAssessment {
                     Kind.NO_NODE_REDUNDANCY,
                     Severity.WARN,
                     "The failure of one node can make objects unreadable",
-                    limit + ". Do not stop a node until rebalancing has spread the shards.");
+                    limit + ". Do not stop a node until rebalancing has spread the shards. If this lasts, check that it"
+                            + " is not paused, and that every node has room.");
         }
         return new Finding(Kind.LIMITED_REDUNDANCY, Severity.INFO, "The redundancy is limited", limit + ".");
     }
