@@ -26,8 +26,6 @@ import java.net.InetSocketAddress;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +41,6 @@ public final class QuicTransport implements AutoCloseable {
     private final ConnectionListener listener;
     private final EventLoopGroup group = new MultiThreadIoEventLoopGroup(
             EVENT_LOOPS, new DefaultThreadFactory("libp2p-io", true), NioIoHandler.newFactory());
-    private final ExecutorService handshakes = Executors.newVirtualThreadPerTaskExecutor();
     private final InboundConnectionLimiter limiter;
     private final QuicRetryTokens tokens;
     private final InboundStreamInitializer streams;
@@ -144,6 +141,10 @@ public final class QuicTransport implements AutoCloseable {
                 .handler(codec);
     }
 
+    /**
+     * Handshakes stay on the event loop. With an {@code sslTaskExecutor}, Netty can use the native state of a task
+     * after it was freed, which crashes the JVM (https://github.com/libp2p/jvm-libp2p/issues/523).
+     */
     private <B extends QuicCodecBuilder<B>> B withLimits(B builder) {
         return builder.maxIdleTimeout(limits.idleTimeout().toMillis(), TimeUnit.MILLISECONDS)
                 .initialMaxData(limits.connectionWindowBytes())
@@ -151,8 +152,7 @@ public final class QuicTransport implements AutoCloseable {
                 .initialMaxStreamDataBidirectionalRemote(limits.streamWindowBytes())
                 .initialMaxStreamsBidirectional(limits.maxStreams())
                 .initialMaxStreamsUnidirectional(0)
-                .activeMigration(false)
-                .sslTaskExecutor(handshakes);
+                .activeMigration(false);
     }
 
     /** Returns the number of inbound connections, including those whose handshake is not complete. */
@@ -165,7 +165,6 @@ public final class QuicTransport implements AutoCloseable {
     public void close() {
         listening.forEach(Channel::close);
         group.shutdownGracefully(0, SHUTDOWN_MILLIS, TimeUnit.MILLISECONDS).awaitUninterruptibly(2L * SHUTDOWN_MILLIS);
-        handshakes.shutdownNow();
     }
 
     /** Completes the future of a dial, after all other listeners have been notified. */
