@@ -206,12 +206,16 @@ class DrainHandlerTest {
 
     private void assertWaitsForTheLastOfFourNodes(BlobLayout blob) throws InterruptedException {
         states.put(3, NodeState.DOWN);
-        drives.stream().filter(drive -> nodeOf.get(drive) == 3).forEach(down::add);
+        down.addAll(drivesOfNode(3));
         assertUnchanged(blob);
 
         states.clear();
         down.clear();
         assertThat(handler.handle(task(), HELD)).isInstanceOf(TaskOutcome.Done.class);
+    }
+
+    private List<DriveId> drivesOfNode(Integer node) {
+        return drives.stream().filter(drive -> node.equals(nodeOf.get(drive))).toList();
     }
 
     /** Stores a blob with 8+4 on nodes that alternate, and drains the first node. */
@@ -220,7 +224,7 @@ class DrainHandlerTest {
             drives.add(DriveId.create());
         }
         drives.forEach(drive -> nodeOf.put(drive, nodeOf.size() % 4));
-        drives.stream().filter(drive -> nodeOf.get(drive) == 0).forEach(draining::add);
+        draining.addAll(drivesOfNode(0));
         BlobLayout small = store(0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11);
         return catalogue.live(
                 new BlobLayout(small.blob(), 1 << 20, new RedundancyScheme(8, 4), small.unitBytes(), small.shards()));

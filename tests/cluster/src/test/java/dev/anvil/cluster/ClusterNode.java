@@ -11,6 +11,7 @@ import dev.anvil.admin.v1.RebalancingStatus;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.status.NodeInfo;
 import dev.anvil.testkit.Checkout;
+import dev.anvil.testkit.ChildProcess;
 import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Suite;
 import dev.anvil.testkit.Tool;
@@ -207,6 +208,14 @@ final class ClusterNode implements Suite {
 
     long pid() {
         return instance().pid();
+    }
+
+    /** Fails with the output of the process, which names the report of a JVM that has crashed. */
+    void requireRunning() {
+        ChildProcess child = instance().process();
+        if (!child.process().isAlive()) {
+            throw new AssertionError(data + " has ended with exit code " + child.exitCode() + ":\n" + child.output());
+        }
     }
 
     /** Returns the UDP ports that the process uses. */

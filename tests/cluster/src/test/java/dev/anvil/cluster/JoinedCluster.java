@@ -198,6 +198,7 @@ final class JoinedCluster implements AutoCloseable {
     }
 
     private boolean reportsHealth(ClusterNode node) {
+        node.requireRunning();
         RedundancyReport report = StoreHealth.redundancy(node.administration());
         Map<String, Long> nodes = node.counts();
         String status = nodes + " " + report.text()
