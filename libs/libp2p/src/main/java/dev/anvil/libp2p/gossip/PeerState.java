@@ -1,5 +1,6 @@
 package dev.anvil.libp2p.gossip;
 
+import dev.anvil.libp2p.transport.TokenBucket;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

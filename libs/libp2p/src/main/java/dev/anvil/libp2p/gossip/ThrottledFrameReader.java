@@ -1,5 +1,6 @@
 package dev.anvil.libp2p.gossip;
 
+import dev.anvil.libp2p.transport.TokenBucket;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelHandlerContext;

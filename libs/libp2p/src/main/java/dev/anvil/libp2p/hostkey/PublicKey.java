@@ -7,6 +7,7 @@ import dev.anvil.libp2p.wire.pb.PublicKeyMessage;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.Signature;
+import java.security.interfaces.RSAPublicKey;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Arrays;
 
@@ -14,6 +15,9 @@ import java.util.Arrays;
 public final class PublicKey {
     /** An RSA key of 8192 bits takes 1,062 bytes. Longer keys would only cost CPU time. */
     private static final int MAX_ENCODED_BYTES = 1200;
+
+    /** The usual exponent has 17 bits. The time of a verification grows with its length, which the sender chooses. */
+    private static final int MAX_RSA_EXPONENT_BITS = 33;
 
     private final byte[] encoded;
     private final PublicKeyMessage key;
@@ -82,8 +86,12 @@ public final class PublicKey {
     private static boolean verifyWithJdk(
             String keyAlgorithm, String algorithm, byte[] key, byte[] signature, byte[][] parts)
             throws GeneralSecurityException {
+        var parsed = KeyFactory.getInstance(keyAlgorithm).generatePublic(new X509EncodedKeySpec(key));
+        if (parsed instanceof RSAPublicKey rsa && rsa.getPublicExponent().bitLength() > MAX_RSA_EXPONENT_BITS) {
+            return false;
+        }
         Signature verifier = Signature.getInstance(algorithm);
-        verifier.initVerify(KeyFactory.getInstance(keyAlgorithm).generatePublic(new X509EncodedKeySpec(key)));
+        verifier.initVerify(parsed);
         for (byte[] part : parts) {
             verifier.update(part);
         }

@@ -21,6 +21,10 @@ import org.bouncycastle.util.Properties;
  * that rust-libp2p writes.
  */
 public final class PeerCertificateVerifier {
+    /** ECDSA and Ed25519. With RSA or DSA, a stranger could choose a key that takes long to verify. */
+    private static final Set<ASN1ObjectIdentifier> KEY_TYPES =
+            Set.of(new ASN1ObjectIdentifier("1.2.840.10045.2.1"), new ASN1ObjectIdentifier("1.3.101.112"));
+
     private PeerCertificateVerifier() {}
 
     /** Verifies the certificate chain and returns the peer id that it proves. */
@@ -51,6 +55,11 @@ public final class PeerCertificateVerifier {
             throw new CertificateException(
                     "Valid from " + certificate.getNotBefore() + " to " + certificate.getNotAfter() + ", and it is "
                             + Date.from(now) + ": check the clocks of both machines");
+        }
+        ASN1ObjectIdentifier keyType =
+                certificate.getSubjectPublicKeyInfo().getAlgorithm().getAlgorithm();
+        if (!KEY_TYPES.contains(keyType)) {
+            throw new CertificateException("A key of the type " + keyType + "; only ECDSA and Ed25519 are accepted");
         }
         if (!certificate.isSignatureValid(
                 new JcaContentVerifierProviderBuilder().build(certificate.getSubjectPublicKeyInfo()))) {

@@ -50,7 +50,7 @@ public final class QuicTransport implements AutoCloseable {
         this.tls = tls;
         this.limits = limits;
         this.listener = listener;
-        this.limiter = new InboundConnectionLimiter(limits);
+        this.limiter = new InboundConnectionLimiter(limits, tls.clock());
         this.tokens = new QuicRetryTokens(tls.clock());
         this.streams = new InboundStreamInitializer(protocols, limits.negotiationTimeout());
     }

@@ -3,11 +3,20 @@ package dev.anvil.libp2p.hostkey;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
+import dev.anvil.libp2p.wire.pb.KeyType;
+import dev.anvil.libp2p.wire.pb.PublicKeyMessage;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.Signature;
+import java.security.spec.RSAKeyGenParameterSpec;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +50,26 @@ final class HostKeyTest {
         assertThat(HostKey.generate().publicKey().verifies(signature, TEXT, TEXT))
                 .isFalse();
         assertThat(key.publicKey().verifies(new byte[3], TEXT)).isFalse();
+    }
+
+    @Test
+    void rsaKeysWithALongExponentAreNotVerified() throws GeneralSecurityException {
+        assertThat(verifiesWithRsa(RSAKeyGenParameterSpec.F4)).isTrue();
+        assertThat(verifiesWithRsa(BigInteger.TWO.pow(100).nextProbablePrime())).isFalse();
+    }
+
+    private static boolean verifiesWithRsa(BigInteger exponent) throws GeneralSecurityException {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
+        generator.initialize(new RSAKeyGenParameterSpec(2048, exponent));
+        KeyPair pair = generator.generateKeyPair();
+        Signature signer = Signature.getInstance("SHA256withRSA");
+        signer.initSign(pair.getPrivate());
+        signer.update(TEXT);
+        PublicKeyMessage key = PublicKeyMessage.newBuilder()
+                .setType(KeyType.RSA)
+                .setData(ByteString.copyFrom(pair.getPublic().getEncoded()))
+                .build();
+        return PublicKey.decode(key.toByteArray()).verifies(signer.sign(), TEXT);
     }
 
     @Test

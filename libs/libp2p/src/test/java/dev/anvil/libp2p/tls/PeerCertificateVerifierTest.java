@@ -6,13 +6,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.anvil.libp2p.hostkey.HostKey;
 import java.io.IOException;
 import java.io.InputStream;
+import java.math.BigInteger;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Date;
 import java.util.HexFormat;
 import java.util.Objects;
 import java.util.Properties;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -82,6 +89,18 @@ final class PeerCertificateVerifierTest {
                 .hasMessageContaining("chain of 2");
         assertThatThrownBy(() -> PeerCertificateVerifier.verify(new Certificate[0], NOW))
                 .hasMessageContaining("chain of 0");
+    }
+
+    @Test
+    void refusesACertificateWithAnRsaKey() throws Exception {
+        KeyPair pair = KeyPairGenerator.getInstance("RSA").generateKeyPair();
+        X500Name name = new X500Name("CN=libp2p");
+        byte[] der = new JcaX509v3CertificateBuilder(
+                        name, BigInteger.ONE, Date.from(NOW), Date.from(NOW.plus(DAY)), name, pair.getPublic())
+                .build(new JcaContentSignerBuilder("SHA256withRSA").build(pair.getPrivate()))
+                .getEncoded();
+        assertThatThrownBy(() -> PeerCertificateVerifier.verify(new Certificate[] {new UnparsedCertificate(der)}, NOW))
+                .hasMessageContaining("only ECDSA and Ed25519");
     }
 
     @Test

@@ -1,10 +1,10 @@
-package dev.anvil.libp2p.gossip;
+package dev.anvil.libp2p.transport;
 
 /**
  * A <a href="https://en.wikipedia.org/wiki/Token_bucket">token bucket</a>: allows an average rate and bursts of a few
  * seconds. The balance may become negative, which determines how long to pause.
  */
-final class TokenBucket {
+public final class TokenBucket {
     private static final double NANOS_PER_SECOND = 1e9;
     private static final int BURST_SECONDS = 2;
 
@@ -13,9 +13,13 @@ final class TokenBucket {
     private double tokens;
     private long lastNanos;
 
-    TokenBucket(int perSecond, long nowNanos) {
+    public TokenBucket(int perSecond, long nowNanos) {
+        this(perSecond, (long) perSecond * BURST_SECONDS, nowNanos);
+    }
+
+    TokenBucket(int perSecond, long burst, long nowNanos) {
         this.perNano = perSecond / NANOS_PER_SECOND;
-        this.max = (double) perSecond * BURST_SECONDS;
+        this.max = (double) burst;
         this.tokens = max;
         this.lastNanos = nowNanos;
     }
@@ -28,7 +32,7 @@ final class TokenBucket {
     }
 
     /** Takes tokens if there are enough. */
-    boolean tryTake(int wanted, long nowNanos) {
+    public boolean tryTake(int wanted, long nowNanos) {
         refill(nowNanos);
         if (tokens < wanted) {
             return false;
@@ -38,7 +42,7 @@ final class TokenBucket {
     }
 
     /** Takes tokens in any case and returns how many nanoseconds to wait before the next call. */
-    long take(int wanted, long nowNanos) {
+    public long take(int wanted, long nowNanos) {
         refill(nowNanos);
         tokens -= wanted;
         return tokens >= 0 ? 0 : (long) (-tokens / perNano);

@@ -1,4 +1,4 @@
-package dev.anvil.libp2p.gossip;
+package dev.anvil.libp2p.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
