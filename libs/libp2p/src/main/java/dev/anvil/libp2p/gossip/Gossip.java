@@ -180,6 +180,7 @@ public final class Gossip implements AutoCloseable {
      * from it.
      */
     public void admit(PeerId peer) {
+        host.trust(peer);
         admitted.add(peer);
         inbound.getOrDefault(peer, Set.of()).forEach(Gossip::resumeReading);
         thread.run(() -> connected(peer));

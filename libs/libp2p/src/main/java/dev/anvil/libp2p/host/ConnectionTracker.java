@@ -1,5 +1,6 @@
 package dev.anvil.libp2p.host;
 
+import dev.anvil.libp2p.hostkey.PeerId;
 import dev.anvil.libp2p.transport.Connection;
 import dev.anvil.libp2p.transport.ConnectionListener;
 import dev.anvil.libp2p.transport.QuicLimits;
@@ -47,11 +48,18 @@ final class ConnectionTracker implements ConnectionListener, AutoCloseable {
             connection.close("connection limit reached");
             return;
         }
+        if (connections.of(connection.peer()).stream().anyMatch(Connection::isTrusted)) {
+            connection.trust();
+        }
         switch (connections.add(connection)) {
             case FIRST -> events.notifyListeners(listener -> listener.connected(connection.peer()));
             case REPLACEMENT, DUPLICATE -> closeDuplicatesLater(connection);
         }
         log.debug("Connected: {}", connection);
+    }
+
+    synchronized void trust(PeerId peer) {
+        connections.of(peer).forEach(Connection::trust);
     }
 
     private void closeDuplicatesLater(Connection connection) {

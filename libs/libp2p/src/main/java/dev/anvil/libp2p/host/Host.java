@@ -161,6 +161,11 @@ public final class Host implements AutoCloseable {
         return transport.accepted();
     }
 
+    /** {@linkplain Connection#trust Trusts} the connections to a peer, and those that replace them. */
+    public void trust(PeerId peer) {
+        tracker.trust(peer);
+    }
+
     /** Closes every connection to a peer. */
     public void disconnect(PeerId peer, String reason) {
         connections.of(peer).forEach(connection -> connection.close(reason));

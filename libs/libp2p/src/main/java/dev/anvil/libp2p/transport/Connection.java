@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** A QUIC connection to a peer that has proved its id. */
 public final class Connection {
@@ -35,6 +36,8 @@ public final class Connection {
     private final Duration negotiationTimeout;
     private final Map<String, Integer> inboundStreams = new HashMap<>();
     private final long establishedNanos = System.nanoTime();
+    private final StrangerThrottle throttle;
+    private final AtomicBoolean trusted = new AtomicBoolean();
     private volatile boolean closing;
 
     Connection(
@@ -50,6 +53,7 @@ public final class Connection {
         this.dialed = dialed;
         this.established = established;
         this.negotiationTimeout = negotiationTimeout;
+        this.throttle = channel.parent().pipeline().get(StrangerThrottle.class);
     }
 
     public PeerId peer() {
@@ -71,6 +75,20 @@ public final class Connection {
 
     public boolean isOpen() {
         return !closing && channel.isActive();
+    }
+
+    /** Exempts this connection from the limit on the time that its socket spends on strangers. */
+    public void trust() {
+        if (trusted.compareAndSet(false, true) && !channel.eventLoop().isShuttingDown()) {
+            channel.eventLoop().execute(() -> {
+                throttle.trust(remoteAddress);
+                channel.closeFuture().addListener(_ -> throttle.trustedConnectionClosed(remoteAddress));
+            });
+        }
+    }
+
+    public boolean isTrusted() {
+        return trusted.get();
     }
 
     /** Opens a stream for the first of the protocols that the peer supports. */

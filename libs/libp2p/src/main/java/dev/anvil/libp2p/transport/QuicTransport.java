@@ -6,6 +6,7 @@ import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -50,7 +51,7 @@ public final class QuicTransport implements AutoCloseable {
         this.tls = tls;
         this.limits = limits;
         this.listener = listener;
-        this.limiter = new InboundConnectionLimiter(limits, tls.clock());
+        this.limiter = new InboundConnectionLimiter(limits);
         this.tokens = new QuicRetryTokens(tls.clock());
         this.streams = new InboundStreamInitializer(protocols, limits.negotiationTimeout());
     }
@@ -138,7 +139,12 @@ public final class QuicTransport implements AutoCloseable {
                 .channelFactory(() -> new NioDatagramChannel(family))
                 .option(ChannelOption.SO_RCVBUF, SOCKET_BUFFER_BYTES)
                 .option(ChannelOption.SO_SNDBUF, SOCKET_BUFFER_BYTES)
-                .handler(codec);
+                .handler(new ChannelInitializer<NioDatagramChannel>() {
+                    @Override
+                    protected void initChannel(NioDatagramChannel socket) {
+                        socket.pipeline().addLast(new StrangerThrottle(System::nanoTime), codec);
+                    }
+                });
     }
 
     /**

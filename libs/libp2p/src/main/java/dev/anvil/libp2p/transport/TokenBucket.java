@@ -14,21 +14,20 @@ public final class TokenBucket {
     private long lastNanos;
 
     public TokenBucket(int perSecond, long nowNanos) {
-        this(perSecond, (long) perSecond * BURST_SECONDS, nowNanos);
-    }
-
-    TokenBucket(int perSecond, long burst, long nowNanos) {
         this.perNano = perSecond / NANOS_PER_SECOND;
-        this.max = (double) burst;
+        this.max = (double) perSecond * BURST_SECONDS;
         this.tokens = max;
         this.lastNanos = nowNanos;
     }
 
     private void refill(long nowNanos) {
-        // The time may be that of a clock that was set back.
-        long elapsedNanos = Math.max(0, nowNanos - lastNanos);
-        tokens = Math.min(max, tokens + elapsedNanos * perNano);
+        tokens = Math.min(max, tokens + (nowNanos - lastNanos) * perNano);
         lastNanos = nowNanos;
+    }
+
+    boolean isOverdrawn(long nowNanos) {
+        refill(nowNanos);
+        return tokens < 0;
     }
 
     /** Takes tokens if there are enough. */

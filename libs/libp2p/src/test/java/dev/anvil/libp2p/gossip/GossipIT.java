@@ -91,6 +91,23 @@ final class GossipIT {
     }
 
     @Test
+    void onlyTheConnectionOfAnAdmittedPeerIsTrusted() throws Exception {
+        Node node = node();
+        Node member = node();
+        Node stranger = node();
+        member.dial(node);
+        stranger.dial(node);
+        await("both peers are connected").until(() -> node.host.peers().size() == 2);
+
+        node.gossip.admit(member.host.peerId());
+
+        assertThat(node.host.connectionTo(member.host.peerId()).orElseThrow().isTrusted())
+                .isTrue();
+        assertThat(node.host.connectionTo(stranger.host.peerId()).orElseThrow().isTrusted())
+                .isFalse();
+    }
+
+    @Test
     void messagesAreForwarded() throws Exception {
         Node one = node();
         Node middle = node();

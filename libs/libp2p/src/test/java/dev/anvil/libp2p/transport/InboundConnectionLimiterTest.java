@@ -4,17 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.InetAddress;
 import java.time.Duration;
-import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
 final class InboundConnectionLimiterTest {
     private static final InetAddress ONE = InetAddress.ofLiteral("192.0.2.1");
     private static final InetAddress OTHER = InetAddress.ofLiteral("192.0.2.2");
 
-    private Instant now = Instant.EPOCH;
     private final InboundConnectionLimiter limiter = new InboundConnectionLimiter(
-            new QuicLimits(Duration.ofSeconds(1), Duration.ofSeconds(1), Duration.ofSeconds(1), 10, 10, 1, 4, 2, 3),
-            this::now);
+            new QuicLimits(Duration.ofSeconds(1), Duration.ofSeconds(1), Duration.ofSeconds(1), 10, 10, 1, 4, 2, 3));
 
     @Test
     void connectionsPerAddressAreLimited() {
@@ -30,7 +27,7 @@ final class InboundConnectionLimiterTest {
 
     @Test
     void oneAddressLeavesHandshakesForOthers() {
-        InboundConnectionLimiter usual = new InboundConnectionLimiter(QuicLimits.DEFAULT, this::now);
+        InboundConnectionLimiter usual = new InboundConnectionLimiter(QuicLimits.DEFAULT);
         for (int i = 0; i < QuicLimits.DEFAULT.maxHandshakes(); i++) {
             usual.tryAccept(ONE);
         }
@@ -40,7 +37,7 @@ final class InboundConnectionLimiterTest {
 
     @Test
     void theAddressesOfAnIpv6NetworkShareTheirHandshakes() {
-        InboundConnectionLimiter usual = new InboundConnectionLimiter(QuicLimits.DEFAULT, this::now);
+        InboundConnectionLimiter usual = new InboundConnectionLimiter(QuicLimits.DEFAULT);
         for (int i = 1; i <= QuicLimits.DEFAULT.maxHandshakes(); i++) {
             usual.tryAccept(InetAddress.ofLiteral("2001:db8::" + i));
         }
@@ -58,28 +55,5 @@ final class InboundConnectionLimiterTest {
         assertThat(limiter.tryAccept(OTHER)).isTrue();
         limiter.handshakeOver(OTHER);
         assertThat(limiter.tryAccept(InetAddress.ofLiteral("192.0.2.3"))).isFalse();
-    }
-
-    @Test
-    void anAddressThatAbortsItsHandshakesIsSlowedDown() {
-        assertThat(abortedHandshakes(ONE)).isLessThan(100);
-        assertThat(limiter.tryAccept(OTHER)).isTrue();
-
-        now = now.plusMillis(1_010);
-        assertThat(abortedHandshakes(ONE)).isEqualTo(InboundConnectionLimiter.HANDSHAKES_PER_SECOND);
-    }
-
-    private int abortedHandshakes(InetAddress address) {
-        int count = 0;
-        while (count < 100 && limiter.tryAccept(address)) {
-            limiter.handshakeOver(address);
-            limiter.closed(address);
-            count++;
-        }
-        return count;
-    }
-
-    private Instant now() {
-        return now;
     }
 }
