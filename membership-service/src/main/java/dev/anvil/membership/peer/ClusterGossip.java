@@ -87,11 +87,14 @@ public final class ClusterGossip implements AutoCloseable {
     });
     private @Nullable MdnsDiscovery discovery;
     private final IntentsFile operatorRequestsFile;
-    private final LostNodesFile lostNodesFile;
+    private final NodesFile lostNodesFile;
+    private final NodesFile expectedNodesFile;
     private final KnownPeersFile knownPeers;
     private List<NodeEntry> lastPublished = List.of();
     private List<NodeIntent> lastIntents = List.of();
     private List<NodeEntry> lastLostNodes = List.of();
+    private List<NodeEntry> lastExpectedNodes = List.of();
+    private long savedViewVersion = -1;
     /** The requests of operators that another peer has already published. */
     private volatile List<NodeIntent> receivedIntents = List.of();
 
@@ -110,7 +113,8 @@ public final class ClusterGossip implements AutoCloseable {
         this.clock = clock;
         this.registry = registry;
         this.operatorRequestsFile = new IntentsFile(settings.intentFile());
-        this.lostNodesFile = new LostNodesFile(settings.lostFile());
+        this.lostNodesFile = new NodesFile(settings.lostFile());
+        this.expectedNodesFile = new NodesFile(settings.nodesFile());
         this.knownPeers = new KnownPeersFile(settings.peersFile());
         this.host = host;
         this.droppedMessages = new DroppedMessageCounts(clock, meters);
@@ -153,6 +157,8 @@ public final class ClusterGossip implements AutoCloseable {
         lastIntents = registry.intents();
         registry.addLost(lostNodesFile.read());
         lastLostNodes = registry.lost();
+        lastExpectedNodes = expectedNodesFile.read();
+        registry.expect(lastExpectedNodes);
         gossip.subscribe(TOPIC, this::validate, this::receive);
         try {
             host.start();
@@ -299,7 +305,7 @@ public final class ClusterGossip implements AutoCloseable {
             withLock(failureDetector::publishSoon);
         }
         saveIntents(registry.intents());
-        saveLostNodes(registry.lost());
+        saveNodes();
         Instant now = clock.instant();
         // The clock may have been set back.
         startedAt = startedAt.isAfter(now) ? now : startedAt;
@@ -340,6 +346,18 @@ public final class ClusterGossip implements AutoCloseable {
                     intents.equals(receivedIntents)
                             ? failureDetector::publishSoonIfSmall
                             : failureDetector::publishSoon);
+        }
+    }
+
+    /** The lost nodes are written first, so that a crash cannot drop a node that has just become lost. */
+    private void saveNodes() {
+        long version = registry.view().version();
+        List<NodeEntry> expected = version == savedViewVersion ? lastExpectedNodes : registry.expectedAfterRestart();
+        savedViewVersion = version;
+        saveLostNodes(registry.lost());
+        if (!NodeEntry.differOnlyInUse(expected, lastExpectedNodes)) {
+            lastExpectedNodes = expected;
+            expectedNodesFile.write(expected);
         }
     }
 

@@ -95,6 +95,10 @@ record ClusterNetworkSettings(
         return Path.of(data).resolve("members");
     }
 
+    Path nodesFile() {
+        return Path.of(data).resolve("nodes");
+    }
+
     Path lostFile() {
         return Path.of(data).resolve("lost");
     }

@@ -1,6 +1,7 @@
 package dev.anvil.membership.view;
 
 import dev.anvil.model.DriveId;
+import dev.anvil.model.NodeId;
 import dev.anvil.runtime.membership.NodeState;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,6 +28,10 @@ final class LostNodes {
 
     List<NodeEntry> all() {
         return List.copyOf(nodes.values());
+    }
+
+    boolean contains(NodeId node) {
+        return nodes.containsKey(node.toString());
     }
 
     boolean isNew(NodeEntry lost) {

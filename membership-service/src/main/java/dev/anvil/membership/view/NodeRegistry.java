@@ -97,6 +97,21 @@ public final class NodeRegistry {
         }
     }
 
+    /** Takes the nodes from before the start of this peer. Those that do not return become lost. */
+    public void expect(List<NodeEntry> nodes) {
+        change(() -> registry.expect(nodes));
+    }
+
+    /** Returns the nodes to {@linkplain #expect expect} after the next start of this peer. */
+    public List<NodeEntry> expectedAfterRestart() {
+        lock.lock();
+        try {
+            return registry.expectedAfterRestart();
+        } finally {
+            lock.unlock();
+        }
+    }
+
     public void addLost(List<NodeEntry> nodes) {
         change(() -> registry.addLost(nodes, clock.instant()));
     }

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  *   silent for pruneAfter    → forgotten; with drives: LOST, until no object has shards on them
  *   stream closed            → forgotten at once, since the node shut down; with drives: DOWN at once, since they still
  *                              count, so that the restart of a node does not reduce the redundancy of new objects
+ *   absent after a restart   → with drives: LOST, since no peer may have seen it fail
  * </pre>
  *
  * <p>A registration is the stream on which a node announces itself. If a node opens another stream from the same
@@ -41,6 +43,9 @@ final class RegistryState {
     /** Limits the size of the gossip messages. */
     static final int MAX_INTENTS = 1_000;
 
+    /** How long after the start of this peer the nodes that it knew before may stay absent. */
+    private static final Duration RETURN_WITHIN = Duration.ofSeconds(30);
+
     private static final int SERVICES_PER_USAGE_INTERVAL = 200;
 
     private final SilentNodeTimeouts timeouts;
@@ -48,6 +53,7 @@ final class RegistryState {
     private final Map<String, Entry> entries = new TreeMap<>();
     private final Map<String, NodeIntent> intents = new TreeMap<>();
     private final LostNodes lost = new LostNodes();
+    private List<NodeEntry> expected = List.of();
     private List<NodeEntry> remoteNodes = List.of();
     private Set<String> unreachableAddresses = Set.of();
     private boolean joining;
@@ -145,6 +151,37 @@ final class RegistryState {
                 .forEach(announcement -> lost.add(new NodeEntry(announcement, NodeState.LOST, now)));
     }
 
+    void expect(List<NodeEntry> nodes) {
+        expected = List.copyOf(nodes);
+    }
+
+    /** Returns the nodes with drives that are not lost. Their states are left out, because they change often. */
+    List<NodeEntry> expectedAfterRestart() {
+        Map<String, NodeEntry> byNode = new TreeMap<>();
+        Stream.of(expected, remoteNodes, localNodes())
+                .flatMap(List::stream)
+                .map(NodeEntry::announcement)
+                .filter(announcement -> !announcement.drives().isEmpty() && !isGivenUp(announcement))
+                .forEach(announcement -> byNode.put(
+                        announcement.node().toString(), new NodeEntry(announcement, NodeState.LOST, Instant.EPOCH)));
+        return List.copyOf(byNode.values());
+    }
+
+    /** Returns whether the wait for the expected nodes has ended now. */
+    private boolean stopExpecting(Instant now) {
+        if (expected.isEmpty() || now.isBefore(startedAt.plus(RETURN_WITHIN))) {
+            return false;
+        }
+        recordLostNodes(
+                expected.stream()
+                        .map(NodeEntry::announcement)
+                        .filter(announcement -> !lost.contains(announcement.node()))
+                        .toList(),
+                now);
+        expected = List.of();
+        return true;
+    }
+
     private boolean isGivenUp(Announcement announcement) {
         return intents.values().stream()
                 .anyMatch(intent -> intent.requestedState() == NodeIntent.RequestedState.DECOMMISSION
@@ -231,6 +268,7 @@ final class RegistryState {
         lost.removeObsolete(present(), now);
         limitTimesTo(now);
         boolean changed = removeSilentNodes(now);
+        changed |= stopExpecting(now);
         for (Entry entry : entries.values()) {
             NodeState next = nextState(entry, now);
             if (next != entry.state) {

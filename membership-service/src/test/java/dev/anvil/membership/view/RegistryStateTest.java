@@ -145,6 +145,39 @@ class RegistryStateTest {
         assertThat(registry.lost()).as("no lost node is kept").isEmpty();
     }
 
+    @Test
+    void nodeThatDoesNotReturnAfterAStopOfAllPeersIsLost() {
+        Announcement returning = new Announcement(NodeId.create(), NodeRole.STORAGE, "b:1", "", List.of(other), "", "");
+        registry.updateRemoteNodes(List.of(new NodeEntry(storage("a:1", drive), NodeState.UP, at(1))), false, at(1));
+        registry.announce(first, returning, at(1));
+
+        RegistryState restarted = new RegistryState(TIMINGS, at(100));
+        restarted.expect(registry.expectedAfterRestart());
+        restarted.announce(first, returning, at(129));
+        restarted.tick(at(129));
+        assertThat(restarted.lost()).isEmpty();
+        assertThat(restarted.expectedAfterRestart()).isEqualTo(registry.expectedAfterRestart());
+
+        restarted.tick(at(130));
+        assertThat(restarted.view().entries())
+                .containsExactlyInAnyOrder(
+                        new NodeEntry(storage("a:1", drive), NodeState.LOST, at(130)),
+                        new NodeEntry(returning, NodeState.UP, at(129)));
+    }
+
+    @Test
+    void nodeWhoseDrivesWereEmptiedWhileThisPeerWasStoppedIsNotLostAgain() {
+        lose(registry);
+        registry.forgetDrives(Set.of(drive.id()), at(700));
+
+        RegistryState restarted = new RegistryState(TIMINGS, at(800));
+        restarted.expect(List.of(new NodeEntry(storage("a:1", drive), NodeState.UP, at(1))));
+        restarted.addLost(registry.lost(), at(801));
+        restarted.tick(at(900));
+
+        assertThat(restarted.view().entries()).isEmpty();
+    }
+
     /** If a peer is lost with its machine, the services that were registered with it are lost as well. */
     @Test
     void nodesOfALostPeerAreLostToo() {

@@ -57,6 +57,34 @@ class ShrinkingClusterIT {
         }
     }
 
+    @Test
+    void machineThatStaysDeadAfterAPowerFailureOfAllCanBeReplaced(@TempDir Path folder) {
+        try (JoinedCluster cluster = new JoinedCluster(folder, "")) {
+            try (S3Client s3 = cluster.add().node().client()) {
+                objects.createBucket(s3);
+            }
+            cluster.addTwo();
+            cluster.awaitHealthy();
+            writeAndRead(cluster);
+            Machine dead = cluster.primary();
+
+            cluster.machines().parallelStream().forEach(Machine::cutPower);
+            cluster.remove(dead);
+            cluster.machines().forEach(Machine::launch);
+            cluster.machines().forEach(machine -> machine.node().awaitReady());
+
+            ClusterNode other = cluster.machines().getFirst().node();
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(other.run("status").output())
+                            .contains("2 up, 1 lost", "Node " + dead.name() + " does not answer"));
+            cluster.add();
+            other.run("admin", "nodes", "decommission", dead.name(), "--accept-loss")
+                    .succeeded();
+            cluster.awaitHealthy();
+            writeAndRead(cluster);
+        }
+    }
+
     /** Returns what the command has said about the costs. */
     private String removePrimary(JoinedCluster cluster) {
         writeAndRead(cluster);

@@ -51,7 +51,7 @@ public final class MembershipPlacementViewSource implements PlacementViewSource 
         current = new PlacementView(List.copyOf(drives.values()), lacksANode(view));
     }
 
-    /** The view omits a node that has been silent for long, or that has not returned after a stop of all nodes. */
+    /** The view omits a node that has been silent for long, or that has yet to return after a stop of all nodes. */
     private boolean lacksANode(ClusterView view) {
         return view.lostSince().keySet().stream()
                         .anyMatch(drive -> !view.draining().contains(drive)

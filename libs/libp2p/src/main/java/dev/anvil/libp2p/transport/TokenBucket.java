@@ -21,7 +21,9 @@ public final class TokenBucket {
     }
 
     private void refill(long nowNanos) {
-        tokens = Math.min(max, tokens + (nowNanos - lastNanos) * perNano);
+        // The time may be that of a clock that was set back.
+        long elapsedNanos = Math.max(0, nowNanos - lastNanos);
+        tokens = Math.min(max, tokens + elapsedNanos * perNano);
         lastNanos = nowNanos;
     }
 

@@ -10,15 +10,13 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Stores the lost nodes beside the key, so that they survive a stop of all peers. The format is that of the gossip.
- */
-final class LostNodesFile {
-    private static final Logger LOG = LoggerFactory.getLogger(LostNodesFile.class);
+/** Stores nodes beside the key, so that they are known after a stop of all peers. The format is that of the gossip. */
+final class NodesFile {
+    private static final Logger LOG = LoggerFactory.getLogger(NodesFile.class);
 
     private final Path file;
 
-    LostNodesFile(Path file) {
+    NodesFile(Path file) {
         this.file = file.toAbsolutePath();
     }
 
@@ -30,23 +28,23 @@ final class LostNodesFile {
                             .toList()
                     : List.of();
         } catch (IOException | RuntimeException e) {
-            LOG.warn("Cannot read the lost nodes from {}; using those of other peers", file, e);
+            LOG.warn("Cannot read the nodes from {}; using those of other peers", file, e);
             return List.of();
         }
     }
 
-    void write(List<NodeEntry> lost) {
+    void write(List<NodeEntry> nodes) {
         try {
             DurableFile.write(
                     file,
                     ClusterStatement.newBuilder()
-                            .addAllLost(lost.stream()
+                            .addAllLost(nodes.stream()
                                     .map(ClusterProtoConverter::node)
                                     .toList())
                             .build()
                             .toByteArray());
         } catch (IOException e) {
-            LOG.warn("Cannot write the lost nodes to {}; after a stop of all peers they are unknown", file, e);
+            LOG.warn("Cannot write the nodes to {}; after a stop of all peers they are unknown", file, e);
         }
     }
 }

@@ -17,7 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class LostNodesFileTest {
+class NodesFileTest {
     @TempDir
     Path folder;
 
@@ -35,17 +35,17 @@ class LostNodesFileTest {
                 NodeState.LOST,
                 Instant.parse("2026-01-01T00:00:00.123Z")));
         Path path = folder.resolve("lost");
-        new LostNodesFile(path).write(lost);
-        assertThat(new LostNodesFile(path).read()).isEqualTo(lost);
-        new LostNodesFile(path).write(List.of());
-        assertThat(new LostNodesFile(path).read()).isEmpty();
+        new NodesFile(path).write(lost);
+        assertThat(new NodesFile(path).read()).isEqualTo(lost);
+        new NodesFile(path).write(List.of());
+        assertThat(new NodesFile(path).read()).isEmpty();
     }
 
     @Test
     void damagedFileDoesNotPreventTheStart() throws IOException {
         Path path = folder.resolve("lost");
-        assertThat(new LostNodesFile(path).read()).isEmpty();
+        assertThat(new NodesFile(path).read()).isEmpty();
         Files.writeString(path, "no node at all");
-        assertThat(new LostNodesFile(path).read()).isEmpty();
+        assertThat(new NodesFile(path).read()).isEmpty();
     }
 }
