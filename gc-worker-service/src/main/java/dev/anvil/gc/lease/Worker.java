@@ -136,12 +136,12 @@ public final class Worker implements AutoCloseable {
     }
 
     /** Leases as many tasks as fit into the free places. Each batch occupies one. */
-    private List<List<Task>> lease(int free) {
+    private List<List<Task>> lease(int free, boolean mayWait) {
         Set<TaskType> batched = batchHandlers.values().stream()
                 .filter(TaskBatchHandler::wantsBatches)
                 .map(TaskBatchHandler::type)
                 .collect(Collectors.toSet());
-        List<Task> tasks = queue.lease(free, batched, settings.lease(), settings.poll());
+        List<Task> tasks = queue.lease(free, batched, settings.lease(), mayWait ? settings.poll() : Duration.ZERO);
         if (stopping) {
             // The worker stopped while the queue was answering. Without this, the tasks would wait until their leases
             // expire.

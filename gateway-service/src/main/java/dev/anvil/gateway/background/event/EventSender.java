@@ -51,7 +51,11 @@ final class EventSender implements BackgroundTask.Work, AutoCloseable {
         this.publishers = publishers;
         this.meters = meters;
         this.consumer = new LeasedQueueConsumer<>(
-                "events", CONCURRENCY, _ -> subscriptions.lease(WAIT).stream().toList(), this::drain);
+                "events",
+                CONCURRENCY,
+                (_, mayWait) -> subscriptions.lease(mayWait ? WAIT : Duration.ZERO).stream()
+                        .toList(),
+                this::drain);
     }
 
     @Override

@@ -36,7 +36,7 @@ final class ReplicationPlaces {
     }
 
     /** Leases versions for the stores that have free places. The caller releases each of them. */
-    List<UnreplicatedVersion> lease(int limit, Duration lease) {
+    List<UnreplicatedVersion> lease(int limit, Duration lease, boolean mayWait) {
         Set<String> busy;
         int free;
         synchronized (this) {
@@ -56,7 +56,7 @@ final class ReplicationPlaces {
         }
         // During a wait in the queue, a store that becomes free would still be left out.
         List<UnreplicatedVersion> leased =
-                queue.lease(Math.min(limit, free), lease, busy.isEmpty() ? WAIT : Duration.ZERO, busy);
+                queue.lease(Math.min(limit, free), lease, mayWait && busy.isEmpty() ? WAIT : Duration.ZERO, busy);
         synchronized (this) {
             leased.forEach(version -> usedByEndpoint.merge(version.endpoint(), 1, Integer::sum));
             if (leased.isEmpty() && !busy.isEmpty()) {

@@ -80,7 +80,7 @@ final class Replicator {
         return new LeasedQueueConsumer<>(
                 "replication",
                 concurrency * ReplicationPlaces.MAX_BUSY_STORES,
-                limit -> places.lease(limit, LEASE),
+                (limit, mayWait) -> places.lease(limit, LEASE, mayWait),
                 version -> {
                     try {
                         copyKey(version);

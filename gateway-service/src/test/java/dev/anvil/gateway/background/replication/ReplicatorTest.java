@@ -146,11 +146,11 @@ class ReplicatorTest {
                 "silent");
         Queue queue = new Queue(version);
         ReplicationPlaces places = new ReplicationPlaces(queue, 2);
-        places.lease(16, Duration.ZERO);
-        places.lease(16, Duration.ZERO);
+        places.lease(16, Duration.ZERO, true);
+        places.lease(16, Duration.ZERO, true);
         places.release(version);
-        places.lease(16, Duration.ZERO);
-        places.lease(16, Duration.ZERO);
+        places.lease(16, Duration.ZERO, true);
+        places.lease(16, Duration.ZERO, true);
         assertThat(queue.requests)
                 .containsExactly("2 without []", "1 without []", "1 without []", "2 without [silent]");
     }

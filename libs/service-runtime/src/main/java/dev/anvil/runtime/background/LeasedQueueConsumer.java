@@ -6,7 +6,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.IntFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,31 +21,38 @@ public final class LeasedQueueConsumer<I> implements BackgroundTask.Work {
     /** Ends the background task. */
     private static final Duration DISABLED = Duration.ZERO;
 
+    /** The queue from which the items come. */
+    @FunctionalInterface
+    public interface Queue<I> {
+        /** Leases up to {@code limit} items. If there are none and {@code mayWait} is true, it waits for a while. */
+        List<I> lease(int limit, boolean mayWait);
+    }
+
     private final String name;
     private final int concurrency;
     private final Duration collectDelay;
-    private final IntFunction<List<I>> lease;
+    private final Queue<I> queue;
     private final Consumer<I> execution;
     private final Semaphore places;
     private final AtomicLong executed = new AtomicLong();
+    private boolean lastLeaseFailed;
 
     /**
      * @param concurrency the number of items that are executed at the same time; 0 disables the work
-     * @param lease leases up to the given number of items, and waits for a while if there are none
      * @param execution executes an item and reports the result to the queue. If it fails, the lease ends, and the item
      *     is leased again
      */
-    public LeasedQueueConsumer(String name, int concurrency, IntFunction<List<I>> lease, Consumer<I> execution) {
-        this(name, concurrency, NO_PAUSE, lease, execution);
+    public LeasedQueueConsumer(String name, int concurrency, Queue<I> queue, Consumer<I> execution) {
+        this(name, concurrency, NO_PAUSE, queue, execution);
     }
 
     /** @param collectDelay the pause after a lease of fewer items than possible, so that some more become due */
     public LeasedQueueConsumer(
-            String name, int concurrency, Duration collectDelay, IntFunction<List<I>> lease, Consumer<I> execution) {
+            String name, int concurrency, Duration collectDelay, Queue<I> queue, Consumer<I> execution) {
         this.name = name;
         this.concurrency = concurrency;
         this.collectDelay = collectDelay;
-        this.lease = lease;
+        this.queue = queue;
         this.execution = execution;
         this.places = new Semaphore(concurrency);
     }
@@ -59,8 +65,12 @@ public final class LeasedQueueConsumer<I> implements BackgroundTask.Work {
         places.acquire();
         int free = 1 + places.drainPermits();
         List<I> leased = List.of();
+        // A task counts as failing until a run ends, so the attempt after a failure does not wait for items.
+        boolean mayWait = !lastLeaseFailed;
+        lastLeaseFailed = true;
         try {
-            leased = lease.apply(free);
+            leased = queue.lease(free, mayWait);
+            lastLeaseFailed = false;
         } finally {
             places.release(free - leased.size());
         }

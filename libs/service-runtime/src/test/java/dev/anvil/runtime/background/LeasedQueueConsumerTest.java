@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -17,7 +17,7 @@ class LeasedQueueConsumerTest {
     private final BlockingQueue<Integer> limits = new LinkedBlockingQueue<>();
 
     /** Returns an item for each free place and remembers how many were free. */
-    private final IntFunction<List<Integer>> fullQueue = limit -> {
+    private final LeasedQueueConsumer.Queue<Integer> fullQueue = (limit, _) -> {
         limits.add(limit);
         return List.of(1, 2, 3).subList(0, limit);
     };
@@ -47,13 +47,32 @@ class LeasedQueueConsumerTest {
         LeasedQueueConsumer<Integer> withoutQueue = new LeasedQueueConsumer<>(
                 "test",
                 1,
-                _ -> {
+                (_, _) -> {
                     throw new IllegalStateException("no queue");
                 },
                 _ -> {});
         for (int attempt = 0; attempt < 2; attempt++) {
             assertThatThrownBy(withoutQueue::run).hasMessage("no queue");
         }
+    }
+
+    @Test
+    void theAttemptAfterAFailureDoesNotWaitForItems() throws InterruptedException {
+        List<Boolean> waits = new CopyOnWriteArrayList<>();
+        LeasedQueueConsumer.Queue<Integer> failingOnce = (_, mayWait) -> {
+            waits.add(mayWait);
+            if (waits.size() == 1) {
+                throw new IllegalStateException("no primary");
+            }
+            return List.of();
+        };
+        LeasedQueueConsumer<Integer> consumer = new LeasedQueueConsumer<>("test", 1, failingOnce, _ -> {});
+
+        assertThatThrownBy(consumer::run).hasMessage("no primary");
+        consumer.run();
+        consumer.run();
+
+        assertThat(waits).containsExactly(true, false, true);
     }
 
     @Test
