@@ -25,7 +25,7 @@ public final class DrainCosts {
         sentences.add("Of the " + bytes.apply(preview.getTotalBytes()) + " there, objects then use "
                 + change(bytes.apply(preview.getUsedBytesBefore()), bytes.apply(preview.getUsedBytesAfter())));
         sentences.add("Objects are stored as " + change(preview.getSchemeBefore(), preview.getSchemeAfter()));
-        sentences.add("They survive the loss of "
+        sentences.add("With all drives working and all shards in place, they survive the loss of "
                 + change(text(preview.getSurvivesBefore()), text(preview.getSurvivesAfter())));
         sentences.addAll(preview.getWarningsList());
         return sentences;

@@ -31,6 +31,7 @@ final class DrainForecast {
     private final ClusterView after;
     private final RemainingDrives remaining;
     private final List<DriveView> working;
+    private final boolean drainsWorkingDrive;
     private long rewrittenBlobs;
     private long writtenBytes;
 
@@ -47,14 +48,19 @@ final class DrainForecast {
         before = view;
         after = view.withDraining(leaving);
         remaining = new RemainingDrives(after);
-        working = remaining.listed().entrySet().stream()
+        working = workingOf(remaining);
+        drainsWorkingDrive = workingOf(new RemainingDrives(before)).size() > working.size();
+        if (!working.isEmpty() && !drained.isEmpty()) {
+            measure.apply(leaving).getGroupsList().forEach(this::add);
+        }
+    }
+
+    private static List<DriveView> workingOf(RemainingDrives drives) {
+        return drives.listed().entrySet().stream()
                 .filter(drive ->
                         drive.getKey().readable() && drive.getValue().state().mayAnswer())
                 .map(Map.Entry::getKey)
                 .toList();
-        if (!working.isEmpty() && !drained.isEmpty()) {
-            measure.apply(leaving).getGroupsList().forEach(this::add);
-        }
     }
 
     private void add(MeasureBlobsResponse.Group group) {
@@ -82,10 +88,14 @@ final class DrainForecast {
                                 .distinct()
                                 .count()
                         < NODES_FOR_FAILOVER;
+        boolean lacksDrives = working.size() < remaining.count();
         GetDrainPreviewResponse.Builder response = GetDrainPreviewResponse.newBuilder()
                 .setObstacle(isNew ? obstacle() : "")
                 .setNeedsConsent(isNew
-                        && (rewrittenBlobs > 0 || endsFailover || !then.min(now).equals(now)))
+                        && (rewrittenBlobs > 0
+                                || endsFailover
+                                || (lacksDrives && drainsWorkingDrive)
+                                || !then.min(now).equals(now)))
                 .setRemainingDrives(remaining.count())
                 .setSchemeBefore(new RemainingDrives(before).scheme().toString())
                 .setSchemeAfter(remaining.scheme().toString())
@@ -102,8 +112,9 @@ final class DrainForecast {
             response.addWarnings("Fewer than three nodes remain, so one of them gets the only catalogue."
                     + " No request is served while that node is down.");
         }
-        if (working.size() < remaining.count()) {
-            response.addWarnings("Only " + working.size() + " of the remaining drives work."
+        if (lacksDrives) {
+            response.addWarnings("Only " + working.size() + " of the remaining drives work, so objects may survive less"
+                    + " than this: see `anvil status`."
                     + " The drain may wait until the others return, or are drained too.");
         }
         return response.build();

@@ -16,6 +16,7 @@ import dev.anvil.runtime.setting.HostPort;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -50,10 +51,29 @@ class DrainForecastTest {
                 .isFalse();
     }
 
-    private static GetDrainPreviewResponse drainFirst(long usedPerDrive, long... capacities) {
-        List<DriveView> drives = LongStream.of(capacities)
-                .mapToObj(capacity -> new DriveView(DriveId.create(), capacity, usedPerDrive, true, true))
+    @Test
+    void drainOfAWorkingDriveNeedsConsentWhileAnotherHasFailed() {
+        List<DriveView> drives = IntStream.range(0, 9)
+                .mapToObj(i -> new DriveView(DriveId.create(), 1_000, 100, i > 0, i > 0))
                 .toList();
+
+        assertThat(drainFirst(100, drives).getNeedsConsent())
+                .as("the failed drive")
+                .isFalse();
+        GetDrainPreviewResponse preview = drainFirst(100, drives.reversed());
+        assertThat(preview.getNeedsConsent()).isTrue();
+        assertThat(preview.getWarningsList()).singleElement().asString().contains("may survive less");
+    }
+
+    private static GetDrainPreviewResponse drainFirst(long usedPerDrive, long... capacities) {
+        return drainFirst(
+                usedPerDrive,
+                LongStream.of(capacities)
+                        .mapToObj(capacity -> new DriveView(DriveId.create(), capacity, usedPerDrive, true, true))
+                        .toList());
+    }
+
+    private static GetDrainPreviewResponse drainFirst(long usedPerDrive, List<DriveView> drives) {
         NodeView node = new NodeView(
                 NodeId.create(),
                 NodeRole.STORAGE,
