@@ -63,6 +63,7 @@ export function notify(kind, text, action) {
   }
   // A popover that is shown again is above all dialogs.
   const notices = document.getElementById('notices');
+  [...notices.children].filter(other => !action && other.textContent === notice.textContent).forEach(other => other.remove());
   notices.append(notice);
   notices.popover = 'manual';
   notices.togglePopover(false);

@@ -82,12 +82,18 @@ final class ConnectionSettingsResolver {
         if (endpoint != null || environment.containsKey(InstanceVariables.ENDPOINT)) {
             return new EnvFile(connectionVariables());
         }
-        return profiles.find(Profiles.DEFAULT)
-                .or(this::readDefaultInstance)
-                .orElseThrow(() ->
-                        new ClientFailure("no server is configured: give --data DIR for an instance on this machine, or"
-                                + " --profile NAME after `anvil configure`, or set ANVIL_ENDPOINT, AWS_ACCESS_KEY_ID and"
-                                + " AWS_SECRET_ACCESS_KEY"));
+        return profiles.find(Profiles.DEFAULT).or(this::readDefaultInstance).orElseThrow(this::noServer);
+    }
+
+    private ClientFailure noServer() {
+        if (Files.isDirectory(defaultData)) {
+            return new ClientFailure("no running instance in " + defaultData + ": start it with `anvil up`, or choose"
+                    + " another store with --data DIR or --profile NAME");
+        }
+        return new ClientFailure(
+                "no server is configured: start one with `anvil up`, or give --data DIR for an instance"
+                        + " on this machine, or --profile NAME after `anvil configure`, or set ANVIL_ENDPOINT,"
+                        + " AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY");
     }
 
     /** The command may be meant for a store in another directory, or on a disk that is not mounted. */

@@ -68,8 +68,14 @@ final class InstanceStatusReader {
             try (GatewayConnection server = ConnectionOptions.to(folder.root()).open()) {
                 try {
                     view = Optional.of(server.administration().getClusterView(GetViewRequest.getDefaultInstance()));
+                    Supplier<RedundancyReport> report = () -> StoreHealth.redundancy(server.administration());
+                    Optional<String> summary = fetch(report).map(RedundancyReport::summary);
                     findings = StoreHealth.findings(server.administration());
-                    redundancy = fetch(() -> StoreHealth.redundancy(server.administration()));
+                    redundancy = fetch(report);
+                    if (!redundancy.map(RedundancyReport::summary).equals(summary)) {
+                        // The findings may be from before the change, and would then contradict the summary.
+                        findings = StoreHealth.findings(server.administration());
+                    }
                     // The view comes from gossip, whereas this call needs the catalogue, as all objects do.
                     rebalancing = Optional.of(
                             server.administration().getRebalancing(GetRebalancingRequest.getDefaultInstance()));

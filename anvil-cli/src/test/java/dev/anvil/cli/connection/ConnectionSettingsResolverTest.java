@@ -46,6 +46,14 @@ class ConnectionSettingsResolverTest {
     }
 
     @Test
+    void stoppedDefaultInstanceIsNamedWithTheCommandThatStartsIt() throws IOException {
+        Path folder = Files.createDirectories(home.resolve("anvil-data"));
+
+        assertThatThrownBy(() -> search().clusterSecret(null, null, null))
+                .hasMessageStartingWith("no running instance in " + folder + ": start it with `anvil up`");
+    }
+
+    @Test
     void ephemeralStoreIsAnnouncedUnlessItWasNamed() throws IOException {
         Path folder = instance("anvil-data", "http://127.0.0.1:50051");
         search().find(null, null, null, null);

@@ -229,7 +229,9 @@ public record NodeInfo(
 
     /** Returns why the node must not be switched off even without shards, if it runs the included PostgreSQL. */
     public Optional<String> catalogueWarning(RedundancyReport redundancy) {
-        if (CatalogueMembers.of(redundancy.catalogue()).addresses().contains(address)) {
+        // A replacement may have taken over the address of a node that is gone.
+        boolean isGone = state == State.DOWN || state == State.LOST || state == State.DECOMMISSIONED;
+        if (!isGone && CatalogueMembers.of(redundancy.catalogue()).addresses().contains(address)) {
             return Optional.of("This node has the catalogue or a copy of it. A drain passes that to other nodes with"
                     + " drives and the role metadata, if there are any. Do not stop it before that.");
         }

@@ -78,7 +78,7 @@ public final class JoinRequestHandler {
         return new ServiceFailure(
                 Kind.NOT_FOUND,
                 "NO_SUCH_INVITATION",
-                "the invitation has expired or was used. One of the console also ends with its account, or with a restart"
-                        + " of the node. Run `anvil admin nodes invite` again");
+                "the invitation has expired, was already used, or is no longer valid. Create a new one with"
+                        + " `anvil admin nodes invite`");
     }
 }

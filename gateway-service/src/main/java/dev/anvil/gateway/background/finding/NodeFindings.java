@@ -11,6 +11,7 @@ import dev.anvil.status.NodeInfo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.springframework.util.StringUtils;
 
 /** The findings about nodes and their drives. The subject of a drive is {@code NODE:FOLDER}. */
 final class NodeFindings {
@@ -19,29 +20,44 @@ final class NodeFindings {
 
     private NodeFindings() {}
 
-    /** @param risk a space and a sentence about what the store survives now, or an empty text */
+    /** @param risk a space and a sentence about what the store survives now, or an empty text if that is unknown */
     static List<Finding> of(ClusterView cluster, String risk) {
         List<Finding> findings = new ArrayList<>();
         List<NodeInfo> nodes = NodeInfo.active(cluster);
+        List<NodeInfo> unreachable = nodes.stream()
+                .filter(node -> UNREACHABLE_STATES.contains(node.state()))
+                .toList();
         for (NodeInfo node : nodes) {
-            String subject = subjectOf(node, nodes);
             if (UNREACHABLE_STATES.contains(node.state())) {
                 findings.add(new Finding(
                         Kind.NODE_DOWN,
-                        subject,
+                        // The subject stays the same when a replacement with the same name joins.
+                        subjectOf(node, unreachable),
                         Severity.BAD,
                         "Node " + node.label() + " does not answer",
-                        node.drives().isEmpty()
-                                ? "Other nodes serve its clients. Check the machine and its network."
-                                : "Start the node again, or retire it if it is lost." + risk));
+                        adviceFor(node, risk)));
             } else {
-                addDrives(node, subject, risk, findings);
+                addDrives(node, subjectOf(node, nodes), risk, findings);
             }
         }
         cluster.getWarningsList()
-                .forEach(warning -> findings.add(
-                        new Finding(Kind.MEMBERSHIP, Severity.WARN, "Nodes cannot reach each other", warning)));
+                .forEach(warning -> findings.add(new Finding(
+                        Kind.MEMBERSHIP,
+                        Severity.WARN,
+                        "Nodes cannot reach each other",
+                        StringUtils.capitalize(warning) + ".")));
         return findings;
+    }
+
+    /** A node cannot be removed while the catalogue, and with it the risk, is unknown. */
+    private static String adviceFor(NodeInfo node, String risk) {
+        if (node.drives().isEmpty()) {
+            return "Other nodes serve its clients. Check the machine and its network.";
+        }
+        return risk.isEmpty()
+                ? "Start the node again."
+                : "Start the node again. If it is gone for good, add a replacement, and then run `anvil admin nodes"
+                        + " decommission " + node.nodeId() + " --accept-loss`." + risk;
     }
 
     static List<Finding> ofDrains(List<NodeInfo> nodes, DrainDelays delays) {

@@ -446,7 +446,7 @@ final class RedundancyAssessment {
         if (lacksMembers(server)) {
             String reasons = server.unreadyMembers().stream()
                     .map(member -> member.place() + ": "
-                            + (member.note().isEmpty() ? "it is catching up" : member.note()) + ". ")
+                            + (member.note().isEmpty() ? "its copy is not up to date" : member.note()) + ". ")
                     .collect(Collectors.joining());
             findings.add(new Finding(
                     Kind.CATALOGUE_COPIES,
