@@ -32,7 +32,7 @@ public final class DrainCosts {
     }
 
     private static String change(String before, String after) {
-        return after + (after.equals(before) ? ", as now." : " (now: " + before + ").");
+        return after + (after.equals(before) ? ", as before." : " (before: " + before + ").");
     }
 
     private static String text(GetRedundancyResponse.Survives survives) {

@@ -63,6 +63,9 @@ public final class ClusterGossip implements AutoCloseable {
 
     private static final Duration MAX_WAIT_FOR_VIEW = Duration.ofSeconds(10);
 
+    /** A node that does not return after a restart is listed with the usage that was last saved. */
+    private static final Duration SAVE_USAGE_INTERVAL = Duration.ofMinutes(1);
+
     /** How long to wait at shutdown until the leave message is sent. */
     private static final Duration LEAVE_TIMEOUT = Duration.ofMillis(150);
 
@@ -95,6 +98,7 @@ public final class ClusterGossip implements AutoCloseable {
     private List<NodeEntry> lastLostNodes = List.of();
     private List<NodeEntry> lastExpectedNodes = List.of();
     private long savedViewVersion = -1;
+    private long nodesSavedNanos = System.nanoTime();
     /** The requests of operators that another peer has already published. */
     private volatile List<NodeIntent> receivedIntents = List.of();
 
@@ -355,7 +359,11 @@ public final class ClusterGossip implements AutoCloseable {
         List<NodeEntry> expected = version == savedViewVersion ? lastExpectedNodes : registry.expectedAfterRestart();
         savedViewVersion = version;
         saveLostNodes(registry.lost());
-        if (!NodeEntry.differOnlyInUse(expected, lastExpectedNodes)) {
+        boolean usageIsDue = System.nanoTime() - nodesSavedNanos > SAVE_USAGE_INTERVAL.toNanos();
+        if (usageIsDue
+                ? !expected.equals(lastExpectedNodes)
+                : !NodeEntry.differOnlyInUse(expected, lastExpectedNodes)) {
+            nodesSavedNanos = System.nanoTime();
             lastExpectedNodes = expected;
             expectedNodesFile.write(expected);
         }

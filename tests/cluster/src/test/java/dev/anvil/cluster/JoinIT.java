@@ -139,7 +139,7 @@ class JoinIT {
                 assertThat(copy).hasSameBinaryContentAs(object);
 
                 Tool.Outcome drain = anvil(machines, 0, "admin", "nodes", "drain", "second", "--wait");
-                assertThat(drain.output()).contains("4+2 (now: 8+4)", "nothing was changed", "--yes");
+                assertThat(drain.output()).contains("4+2 (before: 8+4)", "nothing was changed", "--yes");
                 assertThat(drain.status()).isEqualTo(1);
 
                 anvil(machines, 0, "down").succeeded();

@@ -43,8 +43,8 @@ class ShrinkingClusterIT {
             cluster.awaitHealthy();
 
             assertThat(removePrimary(cluster))
-                    .contains("4+2 (now: 8+4)", "2 disks (now: 4 disks or 1 node)", "gets the only catalogue");
-            assertThat(removePrimary(cluster)).contains("2+2 (now: 4+2)");
+                    .contains("4+2 (before: 8+4)", "2 disks (before: 4 disks or 1 node)", "gets the only catalogue");
+            assertThat(removePrimary(cluster)).contains("2+2 (before: 4+2)");
             Machine last = cluster.machines().getFirst();
             removeADrive(last.node());
             last.cutPower();

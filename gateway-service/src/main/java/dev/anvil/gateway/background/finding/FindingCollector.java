@@ -30,6 +30,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -86,7 +87,7 @@ public final class FindingCollector {
     public List<Finding> collectWithoutCatalogue(String reason) {
         return collect(findings -> {
             findings.add(Finding.ofOutage(reason));
-            findings.addAll(NodeFindings.of(facts.cluster(), ""));
+            findings.addAll(NodeFindings.of(facts.cluster(), Optional.empty()));
         });
     }
 
@@ -147,7 +148,7 @@ public final class FindingCollector {
 
     private void addCluster(RedundancyReport report, List<Finding> findings) {
         ClusterView cluster = facts.cluster();
-        findings.addAll(NodeFindings.of(cluster, " " + report.summary() + "."));
+        findings.addAll(NodeFindings.of(cluster, Optional.of(report)));
         if (!report.isKnown()) {
             return;
         }

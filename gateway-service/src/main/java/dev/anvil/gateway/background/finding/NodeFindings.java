@@ -6,10 +6,12 @@ import dev.anvil.admin.v1.ClusterView;
 import dev.anvil.model.finding.Finding;
 import dev.anvil.model.finding.Finding.Kind;
 import dev.anvil.model.finding.Finding.Severity;
+import dev.anvil.model.redundancy.RedundancyReport;
 import dev.anvil.status.DrainDelays;
 import dev.anvil.status.NodeInfo;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.springframework.util.StringUtils;
 
@@ -20,8 +22,12 @@ final class NodeFindings {
 
     private NodeFindings() {}
 
-    /** @param risk a space and a sentence about what the store survives now, or an empty text if that is unknown */
-    static List<Finding> of(ClusterView cluster, String risk) {
+    /** @param report empty while the catalogue does not answer */
+    static List<Finding> of(ClusterView cluster, Optional<RedundancyReport> report) {
+        String risk = report.map(known -> " " + known.summary() + ".").orElse("");
+        boolean allReadable = report.filter(RedundancyReport::isKnown)
+                .filter(known -> known.state() != RedundancyReport.State.UNREADABLE)
+                .isPresent();
         List<Finding> findings = new ArrayList<>();
         List<NodeInfo> nodes = NodeInfo.active(cluster);
         List<NodeInfo> unreachable = nodes.stream()
@@ -35,7 +41,7 @@ final class NodeFindings {
                         subjectOf(node, unreachable),
                         Severity.BAD,
                         "Node " + node.label() + " does not answer",
-                        adviceFor(node, risk)));
+                        adviceFor(node, allReadable, risk)));
             } else {
                 addDrives(node, subjectOf(node, nodes), risk, findings);
             }
@@ -49,15 +55,14 @@ final class NodeFindings {
         return findings;
     }
 
-    /** A node cannot be removed while the catalogue, and with it the risk, is unknown. */
-    private static String adviceFor(NodeInfo node, String risk) {
+    /** Giving up a node is advised only if every object is known to be readable without it. */
+    private static String adviceFor(NodeInfo node, boolean allReadable, String risk) {
         if (node.drives().isEmpty()) {
             return "Other nodes serve its clients. Check the machine and its network.";
         }
-        return risk.isEmpty()
-                ? "Start the node again."
-                : "Start the node again. If it is gone for good, add a replacement, and then run `anvil admin nodes"
-                        + " decommission " + node.nodeId() + " --accept-loss`." + risk;
+        String removal = " If it is gone for good, add a replacement, and then run `anvil admin nodes decommission "
+                + node.nodeId() + " --accept-loss`.";
+        return "Start the node again." + (allReadable ? removal : "") + risk;
     }
 
     static List<Finding> ofDrains(List<NodeInfo> nodes, DrainDelays delays) {

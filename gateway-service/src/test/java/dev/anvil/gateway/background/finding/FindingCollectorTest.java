@@ -97,6 +97,20 @@ class FindingCollectorTest implements StoreFacts, CatalogueAvailability {
     }
 
     @Test
+    void givingUpANodeIsAdvisedOnlyWhileAllObjectsAreKnownToBeReadable() {
+        services = List.of(storage("down", "up", 50));
+        assertThat(collector.collect().getFirst().text()).contains("--accept-loss");
+
+        redundancy = report(RedundancyReport.State.UNREADABLE, "3 objects are unreadable");
+        assertThat(collector.collect().getFirst().text())
+                .contains("Start the node again")
+                .doesNotContain("--accept-loss");
+
+        redundancy = RedundancyReport.unknown(null, "The catalogue cannot be asked.");
+        assertThat(collector.collect()).noneMatch(finding -> finding.text().contains("--accept-loss"));
+    }
+
+    @Test
     void findingsAreSortedBySeverity() {
         redundancy = report("", new Finding(Kind.LIMITED_REDUNDANCY, Severity.INFO, "A single disk", ""));
         tasks.add(TaskCount.newBuilder()
@@ -253,8 +267,12 @@ class FindingCollectorTest implements StoreFacts, CatalogueAvailability {
     }
 
     private static RedundancyReport report(String summary, Finding... findings) {
+        return report(State.COMPLETE, summary, findings);
+    }
+
+    private static RedundancyReport report(RedundancyReport.State state, String summary, Finding... findings) {
         return new RedundancyReport(
-                State.COMPLETE,
+                state,
                 RedundancyScheme.copies(2),
                 1,
                 0,
