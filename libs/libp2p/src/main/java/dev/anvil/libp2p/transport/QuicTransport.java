@@ -142,7 +142,7 @@ public final class QuicTransport implements AutoCloseable {
                 .handler(new ChannelInitializer<NioDatagramChannel>() {
                     @Override
                     protected void initChannel(NioDatagramChannel socket) {
-                        socket.pipeline().addLast(new StrangerThrottle(System::nanoTime), codec);
+                        socket.pipeline().addLast(new StrangerThrottle(), codec);
                     }
                 });
     }

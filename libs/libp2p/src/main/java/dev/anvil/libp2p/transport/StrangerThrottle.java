@@ -3,6 +3,7 @@ package dev.anvil.libp2p.transport;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.DatagramPacket;
+import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
@@ -13,26 +14,34 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Limits the time that the event loop of a socket spends on strangers, so that the packets of {@linkplain
- * Connection#trust trusted connections} still get through. Measuring the time covers everything that a stranger can
- * cause, from handshakes with costly keys to streams and pings. Packets beyond the budget are dropped, and QUIC sends
- * them again. Use this handler on its event loop only.
+ * Limits the CPU time that the event loop of a socket spends on strangers, so that the packets of {@linkplain
+ * Connection#trust trusted connections} still get through. This covers everything that a stranger can cause, from
+ * handshakes with costly keys to streams and pings. Packets beyond the budget are dropped, and QUIC sends them again.
+ * Elapsed time would be the wrong measure, because a busy machine would then lock out the nodes that join.
+ *
+ * <p>Use this handler on its event loop only.
  */
 final class StrangerThrottle extends ChannelInboundHandlerAdapter {
     private static final int MICROS_PER_SECOND_PER_ADDRESS = 200_000;
     private static final int MICROS_PER_SECOND_IN_TOTAL = 500_000;
 
-    /** A packet that takes longer has met a pause of the process, which is not the fault of its sender. */
+    /** A packet that takes longer has loaded classes, which is not the fault of its sender. */
     private static final int MAX_MICROS_PER_PACKET = 50_000;
 
     private static final int MAX_REMEMBERED_ADDRESSES = 1024;
 
     private final LongSupplier nanoTime;
+    private final LongSupplier cpuNanos;
     private final TokenBucket total;
     private final SequencedMap<InetAddress, TokenBucket> budgets = new LinkedHashMap<>();
     private final Map<InetSocketAddress, Integer> trustedConnections = new HashMap<>();
 
-    StrangerThrottle(LongSupplier nanoTime) {
+    StrangerThrottle() {
+        this(System::nanoTime, ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime);
+    }
+
+    StrangerThrottle(LongSupplier nanoTime, LongSupplier cpuNanos) {
+        this.cpuNanos = cpuNanos;
         this.nanoTime = nanoTime;
         this.total = new TokenBucket(MICROS_PER_SECOND_IN_TOTAL, nanoTime.getAsLong());
     }
@@ -52,18 +61,19 @@ final class StrangerThrottle extends ChannelInboundHandlerAdapter {
             context.fireChannelRead(packet);
             return;
         }
-        long start = nanoTime.getAsLong();
-        TokenBucket budget = budgetOf(packet.sender().getAddress(), start);
-        if (budget.isOverdrawn(start) || total.isOverdrawn(start)) {
+        long now = nanoTime.getAsLong();
+        TokenBucket budget = budgetOf(packet.sender().getAddress(), now);
+        if (budget.isOverdrawn(now) || total.isOverdrawn(now)) {
             packet.release();
             return;
         }
+        long cpuBefore = cpuNanos.getAsLong();
         // The codec postpones part of its work until the read is complete.
         context.fireChannelRead(packet).fireChannelReadComplete();
-        long end = nanoTime.getAsLong();
-        int micros = (int) Math.min(TimeUnit.NANOSECONDS.toMicros(end - start), MAX_MICROS_PER_PACKET);
-        budget.take(micros, end);
-        total.take(micros, end);
+        long spent = TimeUnit.NANOSECONDS.toMicros(cpuNanos.getAsLong() - cpuBefore);
+        int micros = Math.clamp(spent, 0, MAX_MICROS_PER_PACKET);
+        budget.take(micros, now);
+        total.take(micros, now);
     }
 
     private TokenBucket budgetOf(InetAddress address, long now) {

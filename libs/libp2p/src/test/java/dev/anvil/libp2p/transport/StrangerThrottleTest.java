@@ -18,10 +18,10 @@ final class StrangerThrottleTest {
     private static final InetSocketAddress STRANGER = sender("2001:db8::2", 1000);
 
     private Duration elapsed = Duration.ZERO;
-    private Duration busy = Duration.ZERO;
+    private Duration cpuTime = Duration.ZERO;
     private Duration costOfPacket = Duration.ofMillis(10);
 
-    private final StrangerThrottle throttle = new StrangerThrottle(() -> elapsed.toNanos());
+    private final StrangerThrottle throttle = new StrangerThrottle(() -> elapsed.toNanos(), () -> cpuTime.toNanos());
     private final EmbeddedChannel socket = new EmbeddedChannel(throttle, new CostlyCodec());
 
     @Test
@@ -56,7 +56,7 @@ final class StrangerThrottleTest {
     }
 
     @Test
-    void pauseOfTheProcessDoesNotLockOutTheSender() {
+    void slowFirstPacketDoesNotLockOutTheSender() {
         costOfPacket = Duration.ofMinutes(1);
 
         assertThat(isHandled(NODE)).isTrue();
@@ -66,21 +66,22 @@ final class StrangerThrottleTest {
     /** Sends packets for a minute, and returns the share of that time in which the codec was busy. */
     private double shareOfFlood(IntFunction<InetSocketAddress> senders) {
         Duration start = elapsed;
-        busy = Duration.ZERO;
+        Duration cpuAtStart = cpuTime;
         for (int i = 1; elapsed.minus(start).toMinutes() < 1; i++) {
             if (!isHandled(senders.apply(i))) {
                 elapsed = elapsed.plusMillis(1);
             }
         }
-        return (double) busy.toMillis() / elapsed.minus(start).toMillis();
+        return (double) cpuTime.minus(cpuAtStart).toMillis()
+                / elapsed.minus(start).toMillis();
     }
 
     private boolean isHandled(InetSocketAddress sender) {
-        Duration before = busy;
+        Duration before = cpuTime;
         DatagramPacket packet = new DatagramPacket(Unpooled.buffer(1), sender("2001:db8::ffff", 7443), sender);
         socket.writeInbound(packet);
         assertThat(packet.refCnt()).isZero();
-        return !busy.equals(before);
+        return !cpuTime.equals(before);
     }
 
     private static InetSocketAddress sender(String address, int port) {
@@ -91,7 +92,7 @@ final class StrangerThrottleTest {
         @Override
         protected void channelRead0(ChannelHandlerContext context, DatagramPacket packet) {
             elapsed = elapsed.plus(costOfPacket);
-            busy = busy.plus(costOfPacket);
+            cpuTime = cpuTime.plus(costOfPacket);
         }
     }
 }
