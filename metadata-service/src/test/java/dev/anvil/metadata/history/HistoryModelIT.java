@@ -1,6 +1,7 @@
 package dev.anvil.metadata.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.catalogue.ObjectLockChange;
 import dev.anvil.catalogue.attribute.Tag;
@@ -519,7 +520,14 @@ class HistoryModelIT {
 
     /** The model does not know which objects of the branches a purge deletes, but their readers must. */
     private void followPurge() {
-        history.histories.purge(buckets.getFirst().id, new ObjectKey(any(KEYS)), null);
+        ModelBucket root = buckets.getFirst();
+        String key = any(KEYS);
+        if (root.versionsOf(key).stream().anyMatch(Version::locked)) {
+            assertThatThrownBy(() -> history.histories.purge(root.id, new ObjectKey(key), null))
+                    .hasMessageContaining("legal hold");
+        } else {
+            history.histories.purge(root.id, new ObjectKey(key), null);
+        }
         for (ModelBucket bucket : buckets) {
             assertThat(bucket.followers)
                     .allSatisfy(follower -> assertThat(follower.currentSizes()).isEqualTo(history.sizes(bucket.id)));
