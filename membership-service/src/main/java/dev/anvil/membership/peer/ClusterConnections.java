@@ -11,6 +11,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,7 +28,24 @@ final class ClusterConnections {
     /** A machine may have many addresses, of which the first is usually reachable. */
     private static final int ADDRESSES_PER_PEER = 2;
 
+    private static final int MAX_DISCOVERY_DIALS = 8;
+    private static final int MAX_WAITING_DISCOVERY_DIALS = 256;
+
     private final Host host;
+
+    /**
+     * Anyone in the local network can announce addresses, which must not delay the dials to known peers. A discarded
+     * address is discovered again later.
+     */
+    private final Executor discoveryDials = new ThreadPoolExecutor(
+            MAX_DISCOVERY_DIALS,
+            MAX_DISCOVERY_DIALS,
+            0,
+            TimeUnit.SECONDS,
+            new ArrayBlockingQueue<>(MAX_WAITING_DISCOVERY_DIALS),
+            Thread.ofVirtual().name("membership-dial").factory(),
+            new ThreadPoolExecutor.DiscardPolicy());
+
     private final Map<Multiaddr, PersistentConnection> peers = new HashMap<>();
 
     ClusterConnections(Host host) {
@@ -40,7 +61,7 @@ final class ClusterConnections {
         if (address.expectedPeer().flatMap(host::connectionTo).isPresent()) {
             return;
         }
-        Thread.ofVirtual().name("membership-dial").start(() -> {
+        discoveryDials.execute(() -> {
             try {
                 host.dial(address);
             } catch (DialException e) {

@@ -63,9 +63,6 @@ public final class ClusterGossip implements AutoCloseable {
 
     private static final Duration MAX_WAIT_FOR_VIEW = Duration.ofSeconds(10);
 
-    /** A node that does not return after a restart is listed with the usage that was last saved. */
-    private static final Duration SAVE_USAGE_INTERVAL = Duration.ofMinutes(1);
-
     /** How long to wait at shutdown until the leave message is sent. */
     private static final Duration LEAVE_TIMEOUT = Duration.ofMillis(150);
 
@@ -90,15 +87,10 @@ public final class ClusterGossip implements AutoCloseable {
     });
     private @Nullable MdnsDiscovery discovery;
     private final IntentsFile operatorRequestsFile;
-    private final NodesFile lostNodesFile;
-    private final NodesFile expectedNodesFile;
     private final KnownPeersFile knownPeers;
     private List<NodeEntry> lastPublished = List.of();
     private List<NodeIntent> lastIntents = List.of();
     private List<NodeEntry> lastLostNodes = List.of();
-    private List<NodeEntry> lastExpectedNodes = List.of();
-    private long savedViewVersion = -1;
-    private long nodesSavedNanos = System.nanoTime();
     /** The requests of operators that another peer has already published. */
     private volatile List<NodeIntent> receivedIntents = List.of();
 
@@ -117,8 +109,6 @@ public final class ClusterGossip implements AutoCloseable {
         this.clock = clock;
         this.registry = registry;
         this.operatorRequestsFile = new IntentsFile(settings.intentFile());
-        this.lostNodesFile = new NodesFile(settings.lostFile());
-        this.expectedNodesFile = new NodesFile(settings.nodesFile());
         this.knownPeers = new KnownPeersFile(settings.peersFile());
         this.host = host;
         this.droppedMessages = new DroppedMessageCounts(clock, meters);
@@ -131,7 +121,6 @@ public final class ClusterGossip implements AutoCloseable {
                 settings.region(),
                 new LogRateLimiter(clock),
                 memory.openShare("gossip-unverified-connections", MemoryArea.DIRECT, 4),
-                settings.joinsExistingCluster(),
                 this::publishSoonIfSmall);
         this.connections = new ClusterConnections(host);
         this.failureDetector = new FailureDetector(
@@ -159,10 +148,7 @@ public final class ClusterGossip implements AutoCloseable {
         registry.updateRemoteNodes(List.of(), settings.joinsExistingCluster());
         operatorRequestsFile.read().forEach(registry::addIntent);
         lastIntents = registry.intents();
-        registry.addLost(lostNodesFile.read());
         lastLostNodes = registry.lost();
-        lastExpectedNodes = expectedNodesFile.read();
-        registry.expect(lastExpectedNodes);
         gossip.subscribe(TOPIC, this::validate, this::receive);
         try {
             host.start();
@@ -309,7 +295,7 @@ public final class ClusterGossip implements AutoCloseable {
             withLock(failureDetector::publishSoon);
         }
         saveIntents(registry.intents());
-        saveNodes();
+        publishLostNodes(registry.lost());
         Instant now = clock.instant();
         // The clock may have been set back.
         startedAt = startedAt.isAfter(now) ? now : startedAt;
@@ -353,26 +339,9 @@ public final class ClusterGossip implements AutoCloseable {
         }
     }
 
-    /** The lost nodes are written first, so that a crash cannot drop a node that has just become lost. */
-    private void saveNodes() {
-        long version = registry.view().version();
-        List<NodeEntry> expected = version == savedViewVersion ? lastExpectedNodes : registry.expectedAfterRestart();
-        savedViewVersion = version;
-        saveLostNodes(registry.lost());
-        boolean usageIsDue = System.nanoTime() - nodesSavedNanos > SAVE_USAGE_INTERVAL.toNanos();
-        if (usageIsDue
-                ? !expected.equals(lastExpectedNodes)
-                : !NodeEntry.differOnlyInUse(expected, lastExpectedNodes)) {
-            nodesSavedNanos = System.nanoTime();
-            lastExpectedNodes = expected;
-            expectedNodesFile.write(expected);
-        }
-    }
-
-    private void saveLostNodes(List<NodeEntry> lost) {
+    private void publishLostNodes(List<NodeEntry> lost) {
         if (!lost.equals(lastLostNodes)) {
             lastLostNodes = lost;
-            lostNodesFile.write(lost);
             publishSoonIfSmall();
         }
     }

@@ -73,6 +73,13 @@ class ClusterNetworkConfiguration {
     }
 
     @Bean
+    BackgroundTask nodeSaving(ClusterNetworkSettings settings, NodeRegistry registry, InstantSource clock) {
+        SavedNodes nodes = new SavedNodes(
+                new NodesFile(settings.lostFile()), new NodesFile(settings.nodesFile()), registry, clock);
+        return BackgroundTask.every(Duration.ofSeconds(1), "saved-nodes", nodes::saveChanges);
+    }
+
+    @Bean
     BackgroundTask announcedAddressCheck(ClusterGossip gossip) {
         return new BackgroundTask("announced-addresses", gossip::checkAnnouncedAddresses);
     }
@@ -93,29 +100,21 @@ class ClusterNetworkConfiguration {
             for (NodeState state : NodeState.values()) {
                 Gauge.builder("anvil.cluster.peers", () -> gossip.count(state))
                         .tag("state", state.name().toLowerCase(Locale.ROOT))
-                        .description("Peers by state, as this peer sees them, including itself")
                         .register(meters);
             }
-            Gauge.builder("anvil.cluster.connections", gossip::connections)
-                    .description("Peers with a connection to this one")
-                    .register(meters);
+            Gauge.builder("anvil.cluster.connections", gossip::connections).register(meters);
             Gauge.builder("anvil.cluster.unreachable.addresses", gossip::unreachableAddresses)
-                    .description("Announced addresses of this node that no other peer can reach")
                     .register(meters);
             Gauge.builder("anvil.cluster.convergence.age", gossip::longestSilenceSeconds)
                     .baseUnit("seconds")
-                    .description("Age of the oldest state of a peer that counts as up")
                     .register(meters);
             FunctionCounter.builder("anvil.cluster.joins", gossip, ClusterGossip::joins)
-                    .description("Peers that joined or returned")
                     .register(meters);
             FunctionCounter.builder("anvil.cluster.leaves", gossip, ClusterGossip::leaves)
-                    .description("Peers that went down")
                     .register(meters);
             for (GossipMetric event : GossipMetric.values()) {
                 FunctionCounter.builder("anvil.cluster.gossip", gossip, g -> g.gossipCount(event))
                         .tag("event", event.name().toLowerCase(Locale.ROOT))
-                        .description("Gossip messages: received, sent and dropped, by result")
                         .register(meters);
             }
         };

@@ -4,6 +4,7 @@ import dev.anvil.membership.v1.ClusterStatement;
 import dev.anvil.membership.view.NodeEntry;
 import dev.anvil.model.DurableFile;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -44,7 +45,7 @@ final class NodesFile {
                             .build()
                             .toByteArray());
         } catch (IOException e) {
-            LOG.warn("Cannot write the nodes to {}; after a stop of all peers they are unknown", file, e);
+            throw new UncheckedIOException("cannot write " + file, e);
         }
     }
 }

@@ -46,20 +46,15 @@ final class PeerAuthenticator implements PeerListener {
     private final ClusterSecret secret;
     private final String region;
     private final LogRateLimiter logLimiter;
-    private final boolean hasJoinAddresses;
     private final Runnable onAdmitted;
     /** Each can fill its receive window, which is native memory. */
     private final BoundedConnectionSet<Connection> unverified;
 
     private final SecureRandom random = new SecureRandom();
     private final Set<PeerId> admitted = ConcurrentHashMap.newKeySet();
-    private volatile boolean onlyRejected;
+    private volatile boolean rejectedExpectedPeer;
     private volatile Object secretVersion;
 
-    /**
-     * @param hasJoinAddresses whether join addresses are configured; if not, a rejected peer only happens to be on the
-     * same network
-     */
     PeerAuthenticator(
             Host host,
             Gossip gossip,
@@ -67,7 +62,6 @@ final class PeerAuthenticator implements PeerListener {
             String region,
             LogRateLimiter logLimiter,
             MemoryAccount memory,
-            boolean hasJoinAddresses,
             Runnable onAdmitted) {
         this.host = host;
         this.gossip = gossip;
@@ -75,7 +69,6 @@ final class PeerAuthenticator implements PeerListener {
         this.secretVersion = secret.version();
         this.region = region;
         this.logLimiter = logLimiter;
-        this.hasJoinAddresses = hasJoinAddresses;
         this.onAdmitted = onAdmitted;
         int window = QuicLimits.DEFAULT.connectionWindowBytes();
         this.unverified = new BoundedConnectionSet<>(memory.maxItems(window));
@@ -102,9 +95,9 @@ final class PeerAuthenticator implements PeerListener {
         return !admitted.isEmpty();
     }
 
-    /** Whether at least one peer answered and all of them had another secret. */
+    /** Whether a configured or known peer answered with another secret, and no peer has the same. */
     boolean rejectedAllPeers() {
-        return onlyRejected && admitted.isEmpty();
+        return rejectedExpectedPeer && admitted.isEmpty();
     }
 
     @Override
@@ -179,7 +172,7 @@ final class PeerAuthenticator implements PeerListener {
 
     private void admit(PeerId peer) {
         admitted.add(peer);
-        onlyRejected = false;
+        rejectedExpectedPeer = false;
         gossip.admit(peer);
         LOG.debug("Admission: peer {} has the same cluster secret", peer);
         onAdmitted.run();
@@ -189,15 +182,19 @@ final class PeerAuthenticator implements PeerListener {
         String address = host.connectionTo(peer)
                 .map(connection -> String.valueOf(connection.remoteAddress()))
                 .orElse("an unknown address");
-        if (logLimiter.tryAcquire(peer.toString())) {
-            LOG.atLevel(hasJoinAddresses ? Level.WARN : Level.INFO)
+        // Anyone can connect with a new id, which says nothing about the cluster that this node wants to join.
+        boolean isExpected = host.keepsConnectionTo(peer);
+        if (logLimiter.tryAcquire(isExpected ? peer.toString() : "unknown peer")) {
+            LOG.atLevel(isExpected ? Level.WARN : Level.INFO)
                     .log(
                             "Peer rejected: {} at {} has a different ANVIL_CLUSTER_SECRET or REGION. Use the same values for all peers of a"
                                     + " cluster",
                             peer,
                             address);
         }
-        onlyRejected = true;
+        if (isExpected) {
+            rejectedExpectedPeer = true;
+        }
         host.refuse(peer, BLOCK_DURATION, "different cluster secret");
     }
 }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.anvil.libp2p.address.Multiaddr;
 import dev.anvil.libp2p.exchange.ExchangeException;
+import dev.anvil.libp2p.exchange.RequestReplyEndpoint;
 import dev.anvil.libp2p.gossip.Gossip;
 import dev.anvil.libp2p.gossip.GossipMetric;
 import dev.anvil.libp2p.gossip.GossipSettings;
@@ -17,6 +18,7 @@ import dev.anvil.libp2p.host.HostSettings;
 import dev.anvil.libp2p.host.PeerListener;
 import dev.anvil.libp2p.hostkey.HostKey;
 import dev.anvil.libp2p.hostkey.PeerId;
+import dev.anvil.libp2p.transport.Connection;
 import dev.anvil.membership.gossip.FetchedPeer;
 import dev.anvil.membership.gossip.PeerHeartbeat;
 import dev.anvil.membership.gossip.PeerName;
@@ -325,6 +327,32 @@ class ClusterGossipIT {
     }
 
     @Test
+    void strangerWithAnotherSecretIsNotTakenForTheCluster() throws InterruptedException, DialException {
+        Participant starting = new Participant(OURS, "/ip4/127.0.0.1/udp/9/quic-v1");
+        Host stranger = host(List.of());
+        open.add(stranger);
+        new RequestReplyEndpoint(stranger, "/anvil/admission/1", 64).serve((_, nonce) -> nonce);
+        Connection connection = stranger.dial(Multiaddr.parse(starting.gossip.address()));
+        await("the stranger is rejected").until(() -> !connection.isOpen());
+
+        assertThat(starting.gossip.problem()).get().asString().contains("no answer from");
+    }
+
+    @Test
+    void discoveredAddressesDoNotDelayTheDialToAKnownPeer() throws InterruptedException {
+        Participant first = new Participant(OURS, "");
+        Participant second = new Participant(OURS, "");
+        ClusterConnections connections = new ClusterConnections(second.host);
+        for (int port = 1; port <= 4000; port++) {
+            connections.tryOnce(Multiaddr.parse("/ip4/127.0.0.2/udp/" + port + "/quic-v1"));
+        }
+
+        connections.keepConnected(List.of(Multiaddr.parse(first.gossip.address())));
+
+        await().atMost(Duration.ofSeconds(30)).until(() -> first.upNodes() == 2);
+    }
+
+    @Test
     void unauthenticatedInputHasNoEffect() throws InterruptedException, IOException, DialException {
         Participant first = new Participant(OURS, "");
         Participant second = new Participant(OURS, first.gossip.address());
@@ -417,7 +445,6 @@ class ClusterGossipIT {
                 "here",
                 logLimiter,
                 new MemoryBudget(512 << 20, 512 << 20).openShare("peers", MemoryArea.DIRECT, 4),
-                false,
                 () -> {});
         host.addListener(authenticator);
         gossip.subscribe(TOPIC, MessageValidator.ACCEPT_ALL, _ -> {});

@@ -130,7 +130,11 @@ public final class Gossip implements AutoCloseable {
                         handled.run();
                     }
                 }));
-        stream.pipeline().addLast(new FrameDecoder(settings.limits().maxFrameBytes()), frames);
+        stream.pipeline()
+                .addLast(
+                        new PausedReadFilter(),
+                        new FrameDecoder(settings.limits().maxFrameBytes()),
+                        frames);
         if (!settings.openToAll()) {
             registerInbound(peer, stream.pipeline().context(frames));
         }

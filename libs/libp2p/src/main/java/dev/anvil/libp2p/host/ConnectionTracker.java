@@ -58,6 +58,11 @@ final class ConnectionTracker implements ConnectionListener, AutoCloseable {
         log.debug("Connected: {}", connection);
     }
 
+    /** When this returns, each connection of the peer is either in the table or will be rejected. */
+    synchronized void refuse(PeerId peer, Duration time) {
+        refusals.refuse(peer, time);
+    }
+
     synchronized void trust(PeerId peer) {
         connections.of(peer).forEach(Connection::trust);
     }

@@ -46,7 +46,6 @@ public final class Host implements AutoCloseable {
     private final PeerEventDispatcher events = new PeerEventDispatcher();
     private final ConnectionTable connections;
     private final ConnectionTracker tracker;
-    private final RefusedPeers refusals;
     private final QuicTransport transport;
     private final Dialer dialer;
     private final KeepAlive keepAlive;
@@ -62,8 +61,7 @@ public final class Host implements AutoCloseable {
         this.key = key;
         this.settings = settings;
         this.connections = new ConnectionTable(new DuplicateConnectionRule(key.peerId()));
-        this.refusals = new RefusedPeers(clock);
-        this.tracker = new ConnectionTracker(connections, refusals, events, settings.limits());
+        this.tracker = new ConnectionTracker(connections, new RefusedPeers(clock), events, settings.limits());
         QuicTls tls = new QuicTls(key, CERTIFICATE_VALIDITY, clock);
         this.transport = new QuicTransport(tls, settings.limits(), protocols, tracker);
         this.dialer = new Dialer(key.peerId(), transport, settings.limits(), connections, resolver);
@@ -173,16 +171,21 @@ public final class Host implements AutoCloseable {
 
     /** Closes the connections to a peer that this host has dialed, unless it {@linkplain #keepConnected keeps} one. */
     public void release(PeerId peer) {
-        if (persistentConnections.stream().noneMatch(kept -> kept.leadsTo(peer))) {
+        if (!keepsConnectionTo(peer)) {
             connections.of(peer).stream()
                     .filter(Connection::dialed)
                     .forEach(connection -> connection.close("no longer needed"));
         }
     }
 
+    /** Returns whether one of the addresses that this host {@linkplain #keepConnected keeps} leads to the peer. */
+    public boolean keepsConnectionTo(PeerId peer) {
+        return persistentConnections.stream().anyMatch(kept -> kept.leadsTo(peer));
+    }
+
     /** Closes every connection to a peer and rejects new ones for the given time. */
     public void refuse(PeerId peer, Duration time, String reason) {
-        refusals.refuse(peer, time);
+        tracker.refuse(peer, time);
         disconnect(peer, reason);
     }
 

@@ -41,7 +41,7 @@ final class InboundConnectionLimiter {
     }
 
     /** With IPv6, one client usually has all addresses of a /64 network. */
-    private static ByteBuffer networkOf(InetAddress address) {
+    static ByteBuffer networkOf(InetAddress address) {
         byte[] bytes = address.getAddress();
         return ByteBuffer.wrap(bytes, 0, Math.min(bytes.length, Long.BYTES));
     }

@@ -6,6 +6,7 @@ import io.netty.channel.socket.DatagramPacket;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -33,7 +34,7 @@ final class StrangerThrottle extends ChannelInboundHandlerAdapter {
     private final LongSupplier nanoTime;
     private final LongSupplier cpuNanos;
     private final TokenBucket total;
-    private final SequencedMap<InetAddress, TokenBucket> budgets = new LinkedHashMap<>();
+    private final SequencedMap<ByteBuffer, TokenBucket> budgets = new LinkedHashMap<>();
     private final Map<InetSocketAddress, Integer> trustedConnections = new HashMap<>();
 
     StrangerThrottle() {
@@ -77,7 +78,8 @@ final class StrangerThrottle extends ChannelInboundHandlerAdapter {
     }
 
     private TokenBucket budgetOf(InetAddress address, long now) {
-        TokenBucket budget = budgets.computeIfAbsent(address, _ -> new TokenBucket(MICROS_PER_SECOND_PER_ADDRESS, now));
+        TokenBucket budget = budgets.computeIfAbsent(
+                InboundConnectionLimiter.networkOf(address), _ -> new TokenBucket(MICROS_PER_SECOND_PER_ADDRESS, now));
         if (budgets.size() > MAX_REMEMBERED_ADDRESSES) {
             budgets.pollFirstEntry();
         }

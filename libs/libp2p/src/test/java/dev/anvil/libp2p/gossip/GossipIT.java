@@ -8,14 +8,19 @@ import dev.anvil.libp2p.host.Host;
 import dev.anvil.libp2p.ping.Ping;
 import dev.anvil.libp2p.transport.Connection;
 import dev.anvil.libp2p.wire.FrameEncoder;
+import dev.anvil.libp2p.wire.Varint;
 import dev.anvil.libp2p.wire.pb.PublishedMessage;
 import dev.anvil.libp2p.wire.pb.Rpc;
 import dev.anvil.libp2p.wire.pb.SubscriptionMessage;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Seed;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.quic.QuicStreamChannel;
+import io.netty.handler.codec.quic.QuicStreamType;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -160,6 +165,29 @@ final class GossipIT {
         outside.gossip.publish(TOPIC, new byte[3]);
         Ping.send(connection, TIMEOUT).get(10, TimeUnit.SECONDS);
         assertThat(inside.received).hasSize(before);
+    }
+
+    @Test
+    void unadmittedPeerCannotSendMoreThanItsWindowByBeginningAFrameEarly() throws Exception {
+        Node inside = new Node(GossipSettings.DEFAULT.byAdmissionOnly());
+        Host outside = hosts.start();
+        QuicStreamChannel stream = rawStream(outside, inside)
+                .parent()
+                .createStream(QuicStreamType.BIDIRECTIONAL, new ChannelInboundHandlerAdapter())
+                .get();
+        int frameBytes = 1 << 20;
+        ByteBuf firstPacket = Unpooled.buffer();
+        for (String line : List.of("/multistream/1.0.0\n", Gossip.PROTOCOLS.getFirst() + "\n")) {
+            firstPacket.writeByte(line.length()).writeCharSequence(line, StandardCharsets.US_ASCII);
+        }
+        Varint.write(firstPacket, frameBytes);
+
+        stream.writeAndFlush(firstPacket);
+        ChannelFuture frame = stream.writeAndFlush(Unpooled.wrappedBuffer(new byte[frameBytes]));
+
+        await("the frame stays unsent").during(Duration.ofSeconds(2)).until(() -> !frame.isDone());
+        inside.gossip.admit(outside.peerId());
+        await("the frame is sent").until(frame::isSuccess);
     }
 
     /** Opens a stream on which the test sends raw bytes. */

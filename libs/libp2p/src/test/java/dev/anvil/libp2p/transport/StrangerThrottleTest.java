@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 final class StrangerThrottleTest {
     private static final InetSocketAddress NODE = sender("2001:db8::1", 1000);
-    private static final InetSocketAddress STRANGER = sender("2001:db8::2", 1000);
+    private static final InetSocketAddress STRANGER = sender("2001:db8:0:1::2", 1000);
 
     private Duration elapsed = Duration.ZERO;
     private Duration cpuTime = Duration.ZERO;
@@ -32,8 +32,14 @@ final class StrangerThrottleTest {
     }
 
     @Test
+    void allAddressesOfAnIpv6NetworkCountAsOne() {
+        assertThat(shareOfFlood(host -> sender("2001:db8:0:1::" + Integer.toHexString(host), 1000)))
+                .isBetween(0.19, 0.22);
+    }
+
+    @Test
     void allStrangersTogetherGetHalfOfTheTime() {
-        assertThat(shareOfFlood(host -> sender("2001:db8::1:" + Integer.toHexString(host), 1000)))
+        assertThat(shareOfFlood(network -> sender("2001:db8:1:" + Integer.toHexString(network) + "::1", 1000)))
                 .isBetween(0.49, 0.53);
     }
 
