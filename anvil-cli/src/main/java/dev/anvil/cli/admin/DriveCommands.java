@@ -238,12 +238,7 @@ final class DriveCommands {
             @Parameters(paramLabel = "DRIVE", description = DRIVE) String drive,
             @Option(names = "--yes", description = YES) boolean yes,
             @Option(names = "--dry-run", description = "Only show what it costs.") boolean dryRun,
-            @Option(
-                            names = "--accept-loss",
-                            description = "Remove it at once: its shards count as lost and are reconstructed from the"
-                                    + " other drives. If locked data exists, this needs --data DIR or"
-                                    + " ANVIL_CLUSTER_SECRET.")
-                    boolean acceptLoss)
+            @Mixin LossOptions loss)
             throws InterruptedException {
         return admin.run(
                 server -> {
@@ -251,13 +246,8 @@ final class DriveCommands {
                     String id = old.drive().driveId();
                     if (dryRun) {
                         boolean _ = new Drain(server, id, old.label()).preview();
-                    } else if (acceptLoss) {
-                        var _ = server.setNodeState(SetNodeStateRequest.newBuilder()
-                                .setNodeId(id)
-                                .setState(NodeState.NODE_STATE_DECOMMISSIONED)
-                                .setAcceptLoss(true)
-                                .setLossConfirmation(admin.confirmLoss(id))
-                                .build());
+                    } else if (loss.acceptsLoss()) {
+                        var _ = server.setNodeState(loss.removalOf(id, admin));
                     } else {
                         drainAndRemove(admin, server, old, yes);
                     }

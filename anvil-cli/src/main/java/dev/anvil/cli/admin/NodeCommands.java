@@ -267,38 +267,30 @@ final class NodeCommands {
     int decommission(
             @Mixin AdminCommandMixin admin,
             @Parameters(paramLabel = "NODE", description = NODE_ID) String node,
-            @Option(
-                            names = "--accept-loss",
-                            description = "Remove it even if it has shards: they count as lost and are reconstructed"
-                                    + " from the other drives. If locked data exists, this needs --data DIR or"
-                                    + " ANVIL_CLUSTER_SECRET.")
-                    boolean acceptLoss)
+            @Mixin LossOptions loss)
             throws InterruptedException {
-        return setState(admin, node, NodeState.NODE_STATE_DECOMMISSIONED, acceptLoss);
+        return admin.run(
+                server -> {
+                    ClusterView view = server.setNodeState(loss.removalOf(node, admin));
+                    reportCatalogue(server, node);
+                    return NodeInfo.all(view);
+                },
+                _ -> announcement(node, NodeState.NODE_STATE_DECOMMISSIONED));
     }
 
     @Command(name = "activate", description = "Return a drained node to service.", mixinStandardHelpOptions = true)
     int activate(@Mixin AdminCommandMixin admin, @Parameters(paramLabel = "NODE", description = NODE_ID) String node)
             throws InterruptedException {
-        return setState(admin, node, NodeState.NODE_STATE_UP, false);
+        return admin.run(
+                server -> NodeInfo.all(server.setNodeState(SetNodeStateRequest.newBuilder()
+                        .setNodeId(node)
+                        .setState(NodeState.NODE_STATE_UP)
+                        .build())),
+                _ -> announcement(node, NodeState.NODE_STATE_UP));
     }
 
-    private static int setState(AdminCommandMixin admin, String node, NodeState state, boolean acceptLoss)
-            throws InterruptedException {
-        return admin.run(
-                server -> {
-                    ClusterView view = server.setNodeState(SetNodeStateRequest.newBuilder()
-                            .setNodeId(node)
-                            .setState(state)
-                            .setAcceptLoss(acceptLoss)
-                            .setLossConfirmation(state == NodeState.NODE_STATE_UP ? "" : admin.confirmLoss(node))
-                            .build());
-                    if (state == NodeState.NODE_STATE_DECOMMISSIONED) {
-                        reportCatalogue(server, node);
-                    }
-                    return NodeInfo.all(view);
-                },
-                _ -> "node " + node + " will change to state " + EnumWords.of(state)
-                        + "; `anvil status` then shows the redundancy");
+    private static String announcement(String node, NodeState state) {
+        return "node " + node + " will change to state " + EnumWords.of(state)
+                + "; `anvil status` then shows the redundancy";
     }
 }

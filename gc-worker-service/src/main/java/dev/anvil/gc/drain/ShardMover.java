@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
@@ -47,15 +48,19 @@ final class ShardMover {
     private static final String NODE_IS_NEEDED = "a node is down, and without it the blob would not survive the loss"
             + " of another one: bring the node back, or drain or decommission it";
 
-    /** @param awaitsANode whether three or more nodes remain, and one of them is unavailable but not yet lost */
+    /** @param awaitsANode whether three or more nodes remain, and one of them is unavailable or lost */
     private record Drives(ClusterView view, RemainingDrives remaining, boolean awaitsANode) {
         static Drives of(ClusterView view) {
             RemainingDrives remaining = new RemainingDrives(view);
             List<NodeState> states = remaining.listed().values().stream()
-                    .filter(node -> node.state() != NodeState.LOST && node.state() != NodeState.DRAINING)
+                    .filter(node -> node.state() != NodeState.DRAINING)
                     .distinct()
                     .map(NodeView::state)
-                    .toList();
+                    .collect(Collectors.toCollection(ArrayList::new));
+            // Lost nodes count as one awaited node, because after a power failure a slow node is also reported as lost.
+            if (!view.draining().containsAll(view.lostSince().keySet())) {
+                states.add(NodeState.LOST);
+            }
             return new Drives(
                     view, remaining, states.size() > 2 && states.stream().anyMatch(state -> state != NodeState.UP));
         }

@@ -38,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class DrainHandlerTest {
@@ -208,6 +209,8 @@ class DrainHandlerTest {
         states.put(3, NodeState.DOWN);
         down.addAll(drivesOfNode(3));
         assertUnchanged(blob);
+        states.put(3, NodeState.LOST);
+        assertUnchanged(blob);
 
         states.clear();
         down.clear();
@@ -248,8 +251,12 @@ class DrainHandlerTest {
                 .map(id -> nodeOf.getOrDefault(id, 0))
                 .distinct()
                 .map(this::node)
+                .filter(node -> node.state() != NodeState.LOST)
                 .toList();
-        return ClusterView.of(1, false, nodes).withDraining(draining);
+        Map<DriveId, Instant> lostSince = drives.stream()
+                .filter(id -> states.get(nodeOf.get(id)) == NodeState.LOST)
+                .collect(Collectors.toMap(id -> id, _ -> now));
+        return ClusterView.of(1, false, nodes, Set.of(), lostSince).withDraining(draining);
     }
 
     private NodeView node(int number) {

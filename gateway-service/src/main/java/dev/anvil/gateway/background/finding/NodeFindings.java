@@ -25,8 +25,7 @@ final class NodeFindings {
     /** @param report empty while the catalogue does not answer */
     static List<Finding> of(ClusterView cluster, Optional<RedundancyReport> report) {
         String risk = report.map(known -> " " + known.summary() + ".").orElse("");
-        boolean allReadable = report.filter(RedundancyReport::isKnown)
-                .filter(known -> known.state() != RedundancyReport.State.UNREADABLE)
+        boolean allReadable = report.filter(known -> known.isReadable() && !known.isCounting())
                 .isPresent();
         List<Finding> findings = new ArrayList<>();
         List<NodeInfo> nodes = NodeInfo.active(cluster);

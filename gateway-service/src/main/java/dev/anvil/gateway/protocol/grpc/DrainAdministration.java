@@ -192,8 +192,7 @@ final class DrainAdministration {
                 throw new ServiceFailure(Kind.PRECONDITION, "LAST_DRIVE", "drive " + id + " stays. " + LAST_DRIVE);
             }
             if (request.getAcceptLoss()) {
-                lockedData.requireConfirmation(
-                        request.getLossConfirmation(), id, "anvil admin drives remove " + id + " --accept-loss");
+                requireAcceptableLoss(request, "anvil admin drives remove " + id + " --accept-loss");
             } else if (shardsOf(id).getDrives(0).getShards() > 0) {
                 throw new ServiceFailure(
                         Kind.PRECONDITION,
@@ -216,10 +215,7 @@ final class DrainAdministration {
                 : named;
         boolean removal = request.getState() == NodeState.NODE_STATE_DECOMMISSIONED;
         if (removal && request.getAcceptLoss()) {
-            lockedData.requireConfirmation(
-                    named.getLossConfirmation(),
-                    named.getNodeId(),
-                    "anvil admin nodes decommission " + request.getNodeId() + " --accept-loss");
+            requireAcceptableLoss(named, "anvil admin nodes decommission " + request.getNodeId() + " --accept-loss");
         } else if (removal) {
             long shards = shardsOf(request.getNodeId()).getDrivesList().stream()
                     .mapToLong(DriveShards::getShards)
@@ -238,6 +234,22 @@ final class DrainAdministration {
         }
         recordChange("node.state", request, services.getFirst().getName());
         return backends.membership().setNodeState(request);
+    }
+
+    /**
+     * A further failure may have happened since Anvil advised giving up these drives. An incomplete count is no
+     * obstacle, because adding the replacement starts one, and the repair should not have to wait for it.
+     */
+    private void requireAcceptableLoss(SetNodeStateRequest request, String command) {
+        lockedData.requireConfirmation(request.getLossConfirmation(), request.getNodeId(), command);
+        if (!request.getEvenIfUnreadable() && redundancy.get().state() == RedundancyReport.State.UNREADABLE) {
+            throw new ServiceFailure(
+                    Kind.PRECONDITION,
+                    "OBJECTS_UNREADABLE",
+                    "some objects are unreadable, and may need the drives that you are giving up. Bring back as many"
+                            + " nodes and drives as you can. To accept the loss of these objects as well, run `"
+                            + command + " --even-if-unreadable`");
+        }
     }
 
     private void requireDispensable(List<Node> services, SetNodeStateRequest request) {
@@ -277,7 +289,8 @@ final class DrainAdministration {
                         .setAction(action)
                         .setSubject(name.isEmpty() ? request.getNodeId() : name + " (" + request.getNodeId() + ")")
                         .setDetail(request.getState().name().replace("NODE_STATE_", "")
-                                + (request.getAcceptLoss() ? ", loss accepted" : ""))
+                                + (request.getAcceptLoss() ? ", loss accepted" : "")
+                                + (request.getEvenIfUnreadable() ? ", even if objects are unreadable" : ""))
                         .build());
     }
 }

@@ -106,6 +106,9 @@ class FindingCollectorTest implements StoreFacts, CatalogueAvailability {
                 .contains("Start the node again")
                 .doesNotContain("--accept-loss");
 
+        redundancy = report(State.DEGRADED, "", new Finding(Kind.COUNTING, Severity.INFO, "Half is counted", ""));
+        assertThat(collector.collect()).noneMatch(finding -> finding.text().contains("--accept-loss"));
+
         redundancy = RedundancyReport.unknown(null, "The catalogue cannot be asked.");
         assertThat(collector.collect()).noneMatch(finding -> finding.text().contains("--accept-loss"));
     }

@@ -19,6 +19,9 @@ import dev.anvil.model.AdminRole;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
 import dev.anvil.model.crypto.LossConfirmation;
+import dev.anvil.model.redundancy.LastBackup;
+import dev.anvil.model.redundancy.RedundancyReport;
+import dev.anvil.model.redundancy.RedundancyReport.State;
 import dev.anvil.policy.ConditionContext;
 import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.setting.HostPort;
@@ -43,6 +46,7 @@ import org.junit.jupiter.api.Test;
 
 class DrainAdministrationTest {
     private static final String SECRET = "the secret of the cluster";
+    private static final String NODE = NodeId.create().toString();
     private static final String DRIVE = DriveId.create().toString();
 
     @Test
@@ -60,7 +64,46 @@ class DrainAdministrationTest {
         setState(new Backends(7, true), NodeState.NODE_STATE_DRAINING, "guessed");
     }
 
+    @Test
+    void whileObjectsAreUnreadableALossIsOnlyAcceptedWithASecondOption() throws IOException {
+        Backends backends = new Backends(2, false);
+        for (String subject : List.of(DRIVE, NODE)) {
+            SetNodeStateRequest removal = SetNodeStateRequest.newBuilder()
+                    .setNodeId(subject)
+                    .setState(NodeState.NODE_STATE_DECOMMISSIONED)
+                    .setAcceptLoss(true)
+                    .build();
+
+            setState(backends, removal, State.DEGRADED);
+            assertThatThrownBy(() -> setState(backends, removal, State.UNREADABLE))
+                    .hasMessageContaining("--even-if-unreadable");
+            setState(backends, removal.toBuilder().setEvenIfUnreadable(true).build(), State.UNREADABLE);
+        }
+    }
+
     private static void setState(Backends services, NodeState state, String secret) throws IOException {
+        SetNodeStateRequest request = SetNodeStateRequest.newBuilder()
+                .setNodeId(DRIVE)
+                .setState(state)
+                .setLossConfirmation(LossConfirmation.withSecret(secret).create(DRIVE, Instant.EPOCH))
+                .build();
+        setState(services, request, State.COMPLETE);
+    }
+
+    private static void setState(Backends services, SetNodeStateRequest request, State objects) throws IOException {
+        RedundancyReport report = new RedundancyReport(
+                objects,
+                null,
+                0,
+                0,
+                0,
+                "",
+                "",
+                new RedundancyReport.StoredObjects(0, 0, 0, 0, 0, 0),
+                new RedundancyReport.Repair(0, 0, 0),
+                List.of(),
+                LastBackup.NONE,
+                List.of());
         String name = InProcessServerBuilder.generateName();
         Server server = InProcessServerBuilder.forName(name)
                 .fallbackHandlerRegistry(services)
@@ -69,20 +112,13 @@ class DrainAdministrationTest {
         ManagedChannel channel = InProcessChannelBuilder.forName(name).build();
         try (var clients = new AdminBackendClients(channel, () -> Optional.of(new HostPort("a", 1)), _ -> channel)) {
             var handler = new DrainAdministration(
-                    clients, new LockedDataGuard(clients, ClusterSecret.of(SECRET), () -> Instant.EPOCH), () -> {
-                        throw new AssertionError("only the removal of a node needs the report");
-                    });
+                    clients, new LockedDataGuard(clients, ClusterSecret.of(SECRET), () -> Instant.EPOCH), () -> report);
             ApiCaller caller = new ApiCaller(
                     MemoryGateway.credential("acme", "ID", AdminRole.SUPER_ADMIN),
                     "secret",
                     List.of(),
                     MemoryGateway.accessKeys(_ -> Optional.empty()),
                     ConditionContext.NONE);
-            SetNodeStateRequest request = SetNodeStateRequest.newBuilder()
-                    .setNodeId(DRIVE)
-                    .setState(state)
-                    .setLossConfirmation(LossConfirmation.withSecret(secret).create(DRIVE, Instant.EPOCH))
-                    .build();
             Context.current().withValue(ApiCaller.KEY, caller).run(() -> {
                 var _ = handler.setState(request);
             });
@@ -98,7 +134,7 @@ class DrainAdministrationTest {
 
         Backends(int disks, boolean locked) {
             Node.Builder node = Node.newBuilder()
-                    .setNodeId(NodeId.create().toString())
+                    .setNodeId(NODE)
                     .setRole(Role.ROLE_STORAGE)
                     .setGrpcAddress("a:1")
                     .setState(NodeState.NODE_STATE_UP);

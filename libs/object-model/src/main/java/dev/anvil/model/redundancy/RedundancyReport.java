@@ -90,7 +90,12 @@ public record RedundancyReport(
         return state != State.UNKNOWN;
     }
 
-    /** Returns whether it is known that every object has enough shards. */
+    /** Returns whether the count is incomplete. In the state, DEGRADED and UNREADABLE take precedence over that. */
+    public boolean isCounting() {
+        return findings.stream().anyMatch(finding -> finding.kind() == Finding.Kind.COUNTING);
+    }
+
+    /** Returns whether every object that was counted has enough shards. */
     public boolean isReadable() {
         return isKnown() && state != State.UNREADABLE;
     }
