@@ -1,6 +1,6 @@
 # All services in one container, with PostgreSQL and six drives in one volume:
 #
-#   docker compose -f deploy/compose/all-in-one.yml up -d
+#   docker compose -f deploy/compose/all-in-one.yml up -d --wait
 #   docker compose -f deploy/compose/all-in-one.yml exec anvil cat /data/anvil.env      # the access keys
 #   docker compose -f deploy/compose/all-in-one.yml exec anvil anvil status
 #

@@ -21,22 +21,18 @@ final class TaskMeters {
     }
 
     void running(Supplier<Number> count) {
-        Gauge.builder("anvil.tasks.running", count)
-                .description("Tasks that this worker is running")
-                .register(registry);
+        Gauge.builder("anvil.tasks.running", count).register(registry);
     }
 
     void ended(Task task, String outcome, Duration took, Instant now) {
         String type = task.type().name().toLowerCase(Locale.ROOT);
         Timer.builder("anvil.tasks")
-                .description("Duration of tasks, by type and outcome")
                 .tag("type", type)
                 .tag("outcome", outcome)
                 .register(registry)
                 .record(took);
         if (outcome.equals("done")) {
             Timer.builder("anvil.tasks.age")
-                    .description("Age of tasks when they were completed")
                     .tag("type", type)
                     .register(registry)
                     .record(Duration.between(task.created(), now).abs());

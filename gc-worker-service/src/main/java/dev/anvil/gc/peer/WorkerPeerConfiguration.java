@@ -125,7 +125,6 @@ class WorkerPeerConfiguration {
                         "anvil.repair.shards",
                         blobs.statistics(),
                         statistics -> statistics.count(BlobIoStatistics.Event.REBUILT_SHARD))
-                .description("Reconstructed shards")
                 .register(registry);
     }
 }

@@ -39,11 +39,9 @@ class RebalanceConfiguration {
     MeterBinder rebalanceGauges(RebalanceScheduler scheduler) {
         return registry -> {
             Gauge.builder("anvil.rebalance.remaining", () -> scheduler.pass().remainingBytes())
-                    .description("Estimated bytes that the current pass still has to write in the region")
                     .baseUnit("bytes")
                     .register(registry);
             Gauge.builder("anvil.rebalance.paused", () -> scheduler.pass().paused() ? 1 : 0)
-                    .description("Whether an administrator has paused the rebalancing")
                     .register(registry);
         };
     }

@@ -14,14 +14,11 @@ final class RebalanceMeters {
     RebalanceMeters(MeterRegistry registry) {
         this.movedBytes = written(registry, "move");
         this.rewrittenBytes = written(registry, "rewrite");
-        this.failures = Counter.builder("anvil.rebalance.failures")
-                .description("Attempts to move or rewrite a blob that have failed")
-                .register(registry);
+        this.failures = Counter.builder("anvil.rebalance.failures").register(registry);
     }
 
     private static Counter written(MeterRegistry registry, String kind) {
         return Counter.builder("anvil.rebalance.written")
-                .description("Bytes of the shards that rebalancing has written")
                 .baseUnit("bytes")
                 .tag("kind", kind)
                 .register(registry);

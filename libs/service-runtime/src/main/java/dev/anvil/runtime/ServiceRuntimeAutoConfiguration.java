@@ -14,6 +14,7 @@ import dev.anvil.runtime.failure.GrpcServerExceptionHandler;
 import dev.anvil.runtime.http.MalformedQueryExceptionResolver;
 import dev.anvil.runtime.memory.MemoryAccountMeters;
 import dev.anvil.runtime.memory.MemoryBudget;
+import dev.anvil.runtime.metric.DescriptionMeterFilter;
 import dev.anvil.runtime.request.GrpcCallMetricsInterceptor;
 import dev.anvil.runtime.request.RequestIdServerInterceptor;
 import dev.anvil.runtime.setting.HostPort;
@@ -50,7 +51,12 @@ import org.springframework.grpc.server.lifecycle.GrpcServerStartedEvent;
 /** Configures what all services share: credentials, failure handling, channels, virtual threads and gRPC limits. */
 @AutoConfiguration(before = GrpcServerAutoConfiguration.class)
 @EnableConfigurationProperties(ClusterSecretSettings.class)
-@Import({MemoryAccountMeters.class, GrpcServerExceptionHandler.class, MalformedQueryExceptionResolver.class})
+@Import({
+    DescriptionMeterFilter.class,
+    MemoryAccountMeters.class,
+    GrpcServerExceptionHandler.class,
+    MalformedQueryExceptionResolver.class
+})
 public class ServiceRuntimeAutoConfiguration {
     private static final int SERVER_FLOW_WINDOW_BYTES = 4 << 20;
 

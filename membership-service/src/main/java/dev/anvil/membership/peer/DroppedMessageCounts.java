@@ -26,7 +26,6 @@ final class DroppedMessageCounts {
                     reason,
                     Counter.builder("anvil.cluster.messages.dropped")
                             .tag("reason", reason.name().toLowerCase(Locale.ROOT))
-                            .description("Messages from other peers that were dropped")
                             .register(meters));
         }
     }

@@ -37,10 +37,8 @@ final class PeerPinger {
         this.host = host;
         this.isAdmitted = isAdmitted;
         this.onResponse = onResponse;
-        this.roundTripTimes = Timer.builder("anvil.cluster.ping")
-                .description("Round-trip times to other peers")
-                .publishPercentileHistogram()
-                .register(meters);
+        this.roundTripTimes =
+                Timer.builder("anvil.cluster.ping").publishPercentileHistogram().register(meters);
         this.endpoint = new RequestReplyEndpoint(host, PROTOCOL, MAX_BYTES);
         endpoint.serve(this::pingForRequester);
     }

@@ -89,13 +89,10 @@ class MembershipConfiguration {
                                     () -> registry.view().count(role, state))
                             .tag("role", role.name().toLowerCase(Locale.ROOT))
                             .tag("state", state.name().toLowerCase(Locale.ROOT))
-                            .description("Services by role and state, as this peer sees them")
                             .register(meters);
                 }
             }
-            Gauge.builder("anvil.membership.streams", service::streams)
-                    .description("Services that are registered with this peer")
-                    .register(meters);
+            Gauge.builder("anvil.membership.streams", service::streams).register(meters);
         };
     }
 }

@@ -17,9 +17,7 @@ final class DeletionHaltMeter {
 
     DeletionHaltMeter(DeletionHalt halt, MeterRegistry registry) {
         this.halt = halt;
-        Gauge.builder("anvil.deletions.halted", () -> halted)
-                .description("Whether the deletion of shards is halted after a restore or a recovery")
-                .register(registry);
+        Gauge.builder("anvil.deletions.halted", () -> halted).register(registry);
     }
 
     @Bean

@@ -24,11 +24,9 @@ final class DatabaseSpaceMeters implements MeterBinder {
     @Override
     public void bindTo(MeterRegistry registry) {
         Gauge.builder("anvil.database.full", space, current -> current.isFull() ? 1 : 0)
-                .description("Whether additions are refused, because the file system of a database is nearly full")
                 .register(registry);
         if (Files.exists(folder.resolve(PID_FILE))) {
             Gauge.builder("anvil.database.free", folder, DatabaseSpaceMeters::freeBytes)
-                    .description("The free space of the file system with the databases")
                     .baseUnit(BaseUnits.BYTES)
                     .register(registry);
         }

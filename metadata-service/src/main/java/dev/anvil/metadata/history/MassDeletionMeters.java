@@ -17,9 +17,7 @@ final class MassDeletionMeters {
 
     MassDeletionMeters(MassDeletionFinder deletions, MeterRegistry registry) {
         this.deletions = deletions;
-        this.objects = MultiGauge.builder("anvil.bucket.mass.deletion.objects")
-                .description("Objects that clients deleted or overwrote in an unusually short time")
-                .register(registry);
+        this.objects = MultiGauge.builder("anvil.bucket.mass.deletion.objects").register(registry);
     }
 
     void update() {

@@ -23,22 +23,13 @@ final class EventTargetMeters {
     EventTargetMeters(SubscriptionStore subscriptions, MeterRegistry registry) {
         this.subscriptions = subscriptions;
         this.gauges = Map.of(
-                MultiGauge.builder("anvil.events.lag")
-                        .description("Age of the oldest event that waits for a target")
-                        .baseUnit("seconds")
-                        .register(registry),
+                MultiGauge.builder("anvil.events.lag").baseUnit("seconds").register(registry),
                 SubscriptionStore.Status::lagSeconds,
-                MultiGauge.builder("anvil.events.waiting")
-                        .description("Events that wait for a target")
-                        .register(registry),
+                MultiGauge.builder("anvil.events.waiting").register(registry),
                 SubscriptionStore.Status::waiting,
-                MultiGauge.builder("anvil.events.refused")
-                        .description("Events that a target has refused")
-                        .register(registry),
+                MultiGauge.builder("anvil.events.refused").register(registry),
                 SubscriptionStore.Status::refused,
-                MultiGauge.builder("anvil.events.expired")
-                        .description("Events that expired before they were sent to a target")
-                        .register(registry),
+                MultiGauge.builder("anvil.events.expired").register(registry),
                 SubscriptionStore.Status::expired);
     }
 

@@ -33,24 +33,14 @@ final class UsageMeters {
 
     UsageMeters(ReportedUsageRows usage, MeterRegistry registry) {
         this.usage = usage;
-        this.tenantBytes = MultiGauge.builder("anvil.tenant.usage")
-                .description("Bytes of all versions of a tenant")
-                .baseUnit("bytes")
-                .register(registry);
-        this.tenantObjects = MultiGauge.builder("anvil.tenant.objects")
-                .description("Objects of a tenant")
-                .register(registry);
-        this.bucketBytes = MultiGauge.builder("anvil.bucket.usage")
-                .description("Bytes of all versions in a bucket")
-                .baseUnit("bytes")
-                .register(registry);
-        this.historyBytes = MultiGauge.builder("anvil.tenant.history")
-                .description("Bytes of the deleted and overwritten objects that the buckets of a tenant keep")
-                .baseUnit("bytes")
-                .register(registry);
-        this.bucketObjects = MultiGauge.builder("anvil.bucket.objects")
-                .description("Objects in a bucket")
-                .register(registry);
+        this.tenantBytes =
+                MultiGauge.builder("anvil.tenant.usage").baseUnit("bytes").register(registry);
+        this.tenantObjects = MultiGauge.builder("anvil.tenant.objects").register(registry);
+        this.bucketBytes =
+                MultiGauge.builder("anvil.bucket.usage").baseUnit("bytes").register(registry);
+        this.historyBytes =
+                MultiGauge.builder("anvil.tenant.history").baseUnit("bytes").register(registry);
+        this.bucketObjects = MultiGauge.builder("anvil.bucket.objects").register(registry);
     }
 
     void update() {

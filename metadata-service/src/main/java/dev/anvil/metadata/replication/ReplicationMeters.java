@@ -16,7 +16,6 @@ final class ReplicationMeters {
     ReplicationMeters(VersionReplicationQueue versions, MeterRegistry registry) {
         this.versions = versions;
         Gauge.builder("anvil.replication.delay", () -> delay.toMillis() / 1000.0)
-                .description("The age of the oldest version of the region that is still to be copied to another store")
                 .baseUnit("seconds")
                 .register(registry);
     }

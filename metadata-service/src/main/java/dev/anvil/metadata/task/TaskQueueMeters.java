@@ -30,16 +30,10 @@ final class TaskQueueMeters {
     TaskQueueMeters(TaskQueue queue, InstantSource clock, MeterRegistry registry) {
         this.queue = queue;
         this.clock = clock;
-        this.counts = MultiGauge.builder("anvil.tasks.queued")
-                .description("Tasks in the queue, by type and state")
-                .register(registry);
-        this.ages = MultiGauge.builder("anvil.tasks.overdue")
-                .description("Seconds since the oldest due task became due")
-                .baseUnit("seconds")
-                .register(registry);
-        Gauge.builder("anvil.outbox.entries", () -> outbox)
-                .description("Entries of the region's outbox that are not in the task queue yet")
-                .register(registry);
+        this.counts = MultiGauge.builder("anvil.tasks.queued").register(registry);
+        this.ages =
+                MultiGauge.builder("anvil.tasks.overdue").baseUnit("seconds").register(registry);
+        Gauge.builder("anvil.outbox.entries", () -> outbox).register(registry);
     }
 
     /**

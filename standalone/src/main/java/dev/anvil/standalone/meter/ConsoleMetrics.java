@@ -2,6 +2,7 @@ package dev.anvil.standalone.meter;
 
 import dev.anvil.runtime.memory.MemoryAccount;
 import dev.anvil.runtime.memory.MemoryBudget;
+import dev.anvil.runtime.metric.KnownMetric;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
@@ -61,17 +62,17 @@ public final class ConsoleMetrics implements MetricSource {
         for (MetricSnapshot metric : List.of(
                 GaugeSnapshot.builder()
                         .name("anvil_console_heap_used_bytes")
-                        .help("The heap of the console")
+                        .help(KnownMetric.CONSOLE_HEAP_USED_BYTES.help())
                         .dataPoint(gauge(service, fields.get(0)))
                         .build(),
                 GaugeSnapshot.builder()
                         .name("anvil_console_heap_limit_bytes")
-                        .help("The maximum heap of the console")
+                        .help(KnownMetric.CONSOLE_HEAP_LIMIT_BYTES.help())
                         .dataPoint(gauge(service, fields.get(1)))
                         .build(),
                 CounterSnapshot.builder()
                         .name("anvil_console_requests")
-                        .help("Requests to the console")
+                        .help(KnownMetric.CONSOLE_REQUESTS_TOTAL.help())
                         .dataPoint(CounterSnapshot.CounterDataPointSnapshot.builder()
                                 .labels(service)
                                 .value(Double.parseDouble(fields.get(2)))

@@ -32,49 +32,22 @@ final class DriveMeters implements MeterBinder {
             if (!opened.add(open.id())) {
                 continue;
             }
-            gauge(registry, open, "anvil.storage.drive.shards", "Sealed shards", DriveStatus::shards);
-            gauge(registry, open, "anvil.storage.drive.live.bytes", "Bytes of sealed shards", DriveStatus::liveBytes);
-            gauge(
-                    registry,
-                    open,
-                    "anvil.storage.drive.used.bytes",
-                    "Bytes that segments occupy",
-                    DriveStatus::usedBytes);
-            gauge(
-                    registry,
-                    open,
-                    "anvil.storage.drive.usable.bytes",
-                    "This drive's part of the free bytes above the reserve",
-                    DriveStatus::usableBytes);
-            gauge(
-                    registry,
-                    open,
-                    "anvil.storage.drive.corruptions",
-                    "Corrupt records found since the start",
-                    DriveStatus::corruptions);
-            gauge(
-                    registry,
-                    open,
-                    "anvil.storage.drive.quarantined",
-                    "Damaged shards that are not deleted yet",
-                    DriveStatus::quarantined);
-            gauge(
-                    registry,
-                    open,
-                    "anvil.storage.drive.scrubbed.bytes",
-                    "Bytes verified by the scrub",
-                    DriveStatus::scrubbedBytes);
+            gauge(registry, open, "anvil.storage.drive.shards", DriveStatus::shards);
+            gauge(registry, open, "anvil.storage.drive.live.bytes", DriveStatus::liveBytes);
+            gauge(registry, open, "anvil.storage.drive.used.bytes", DriveStatus::usedBytes);
+            gauge(registry, open, "anvil.storage.drive.usable.bytes", DriveStatus::usableBytes);
+            gauge(registry, open, "anvil.storage.drive.corruptions", DriveStatus::corruptions);
+            gauge(registry, open, "anvil.storage.drive.quarantined", DriveStatus::quarantined);
+            gauge(registry, open, "anvil.storage.drive.scrubbed.bytes", DriveStatus::scrubbedBytes);
             gauge(
                     registry,
                     open,
                     "anvil.storage.drive.scrubbed.timestamp",
-                    "Unix time of the end of the last complete scrub; 0 if there was none",
                     status -> status.scrubbed().getEpochSecond());
             gauge(
                     registry,
                     open,
                     "anvil.storage.drive.wiped.timestamp",
-                    "Unix time before which all deleted shards have left the files; 0 if that is not known yet",
                     status -> status.wipedUntil().getEpochSecond());
         }
         Stream.concat(drives.open().stream().map(LocalDrive.Open::id), drives.unavailable().keySet().stream())
@@ -82,7 +55,6 @@ final class DriveMeters implements MeterBinder {
                 .forEach(id -> Gauge.builder(
                                 "anvil.storage.drive.failed", drives, localDrives -> failed(localDrives, id))
                         .tag("drive", id.toString())
-                        .description("1 if the drive is read-only after an I/O error, hangs, or cannot be opened")
                         .register(registry));
     }
 
@@ -92,12 +64,7 @@ final class DriveMeters implements MeterBinder {
                 .orElseGet(() -> drives.unavailable().containsKey(id) ? 1.0 : Double.NaN);
     }
 
-    private void gauge(
-            MeterRegistry registry,
-            LocalDrive.Open open,
-            String name,
-            String description,
-            ToDoubleFunction<DriveStatus> value) {
+    private void gauge(MeterRegistry registry, LocalDrive.Open open, String name, ToDoubleFunction<DriveStatus> value) {
         // Looks up the drive by id, because reopening a failed drive creates a new object.
         DriveId id = open.id();
         Gauge.builder(
@@ -108,7 +75,6 @@ final class DriveMeters implements MeterBinder {
                                 .map(drive -> value.applyAsDouble(drive.status()))
                                 .orElse(Double.NaN))
                 .tag("drive", open.id().toString())
-                .description(description)
                 .register(registry);
     }
 }

@@ -3,6 +3,7 @@ package dev.anvil.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.cluster.peer.OperatorChanges;
+import dev.anvil.runtime.metric.KnownMetric;
 import dev.anvil.testkit.Checkout;
 import dev.anvil.testkit.ChildProcess;
 import dev.anvil.testkit.Instance;
@@ -158,11 +159,16 @@ class AllInOneIT extends EndToEndChecks {
     }
 
     @Test
-    void everyMetricIsDocumented() throws IOException {
+    void scrapedMetricsAreThoseOfTheReference() {
         try (Meters meters = new Meters(suite)) {
             assertThat(meters.names().filter(name -> name.startsWith("anvil_")).distinct())
                     .hasSizeGreaterThan(40);
-            assertThat(ExplainedMetrics.missing(meters.names())).isEmpty();
+            assertThat(MetricAssertions.missing(meters.names())).isEmpty();
+            String scrape = meters.text();
+            assertThat(KnownMetric.values())
+                    .filteredOn(metric -> scrape.contains("# TYPE " + metric.prometheusName() + " "))
+                    .hasSizeGreaterThan(40)
+                    .allSatisfy(metric -> MetricAssertions.assertMatches(metric, scrape));
         }
     }
 

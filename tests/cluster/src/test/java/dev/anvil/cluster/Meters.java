@@ -42,7 +42,7 @@ final class Meters implements AutoCloseable {
         return text().lines().filter(line -> !line.startsWith("#")).map(line -> line.split("[{ ]", 2)[0]);
     }
 
-    private String text() {
+    String text() {
         try {
             return http.send(scrape, HttpResponse.BodyHandlers.ofString()).body();
         } catch (IOException e) {

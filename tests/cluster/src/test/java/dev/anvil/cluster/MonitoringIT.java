@@ -104,7 +104,7 @@ class MonitoringIT {
             }
             assertThat(silent).as("expressions without any data").isEmpty();
             String names = get(port, "label/__name__/values").body();
-            assertThat(ExplainedMetrics.missing(Pattern.compile("\"([a-z_0-9]+)\"")
+            assertThat(MetricAssertions.missing(Pattern.compile("\"([a-z_0-9]+)\"")
                             .matcher(names)
                             .results()
                             .map(found -> found.group(1))))

@@ -32,10 +32,7 @@ class MonitoringTest {
     private static final Path REFERENCE = DeployFolder.root().resolveSibling("docs/reference/metrics.md");
     private static final Pattern METRIC =
             Pattern.compile("\\b(anvil|hikaricp|jvm|process|grpc)_[a-z_0-9]+|\\bup\\b(?=\\{)");
-    private static final Pattern LISTED = Pattern.compile("\n\\| `(anvil_\\w+)`");
     private static final Pattern LABELS = Pattern.compile("\\{[^}]*}|by ?\\([^)]*\\)");
-    /** The name of a metric in the code. Names of settings in annotations are excluded. */
-    private static final Pattern MADE = Pattern.compile("(?<!@\\w{1,40}\\()\"(anvil(?:\\.[a-z0-9]+)+)\"");
     /** The suffixes that Prometheus adds to the names of timers and histograms. */
     private static final Pattern SUFFIX = Pattern.compile("_(count|sum|bucket|max)$");
 
@@ -54,28 +51,6 @@ class MonitoringTest {
             }
         }
         assertThat(unexplained).isEmpty();
-    }
-
-    /** Uses the names in the code, to which Prometheus adds the unit and {@code _total}. */
-    @Test
-    void referenceListsExactlyTheCreatedMetrics() throws IOException {
-        String document = DeployFolder.read(REFERENCE);
-        Set<String> made = new TreeSet<>();
-        try (Stream<Path> files = Files.walk(DeployFolder.root().getParent(), 20)) {
-            files.filter(file -> file.toString().contains("/src/main/java/"))
-                    .filter(file -> file.toString().endsWith(".java"))
-                    .map(DeployFolder::read)
-                    .filter(source -> source.contains("import io.micrometer."))
-                    .forEach(source -> MADE.matcher(source).results().forEach(found -> made.add(found.group(1))));
-        }
-        assertThat(made).hasSizeGreaterThan(40);
-        assertThat(made)
-                .allSatisfy(name -> assertThat(document)
-                        .containsPattern("\n\\| `" + name.replace('.', '_') + "(_bytes|_seconds)?(_total)?` \\|"));
-        // The metrics of the console are not created with Micrometer. ConsoleMetricsTest checks them.
-        String names = "(" + String.join("|", made).replace('.', '_') + ")(_bytes|_seconds)?(_total)?";
-        assertThat(LISTED.matcher(document).results().map(row -> row.group(1)))
-                .allMatch(name -> name.matches(names) || name.startsWith("anvil_console_"));
     }
 
     @Test

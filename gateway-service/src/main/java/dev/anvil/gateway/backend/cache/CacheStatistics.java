@@ -37,7 +37,6 @@ public final class CacheStatistics {
 
     public void bindTo(MeterRegistry registry, String cache) {
         counts.forEach((result, count) -> FunctionCounter.builder("anvil.cache.lookups", count, LongAdder::sum)
-                .description("Look-ups in the caches of the gateway")
                 .tag("cache", cache)
                 .tag("result", result.name().toLowerCase(Locale.ROOT))
                 .register(registry));

@@ -35,9 +35,7 @@ final class RedundancyMeters {
     RedundancyMeters(RedundancyReporter reporter, InstantSource clock, MeterRegistry registry) {
         this.reporter = reporter;
         this.clock = clock;
-        this.primary = MultiGauge.builder("anvil.catalogue.primary")
-                .description("Is 1 for the host that has the primary")
-                .register(registry);
+        this.primary = MultiGauge.builder("anvil.catalogue.primary").register(registry);
         register(registry);
     }
 
@@ -64,8 +62,7 @@ final class RedundancyMeters {
 
     private void register(MeterRegistry registry) {
         Stream.of(
-                        Gauge.builder("anvil.redundancy.known", () -> known.isPresent() ? 1 : 0)
-                                .description("Whether the redundancy could be determined"),
+                        Gauge.builder("anvil.redundancy.known", () -> known.isPresent() ? 1 : 0),
                         survives("store", "disk", RedundancyReport::disks),
                         survives("store", "node", RedundancyReport::nodes),
                         survives("store", "zone", RedundancyReport::zones),
@@ -74,66 +71,49 @@ final class RedundancyMeters {
                         survives("objects", "zone", report -> report.objects().zones()),
                         gauge(
                                 "anvil.redundancy.degraded.objects",
-                                "Objects that lack a shard",
                                 report -> report.objects().degraded()),
                         gauge(
                                 "anvil.redundancy.degraded.bytes",
-                                "The size of the objects that lack a shard",
                                 report -> report.objects().degradedBytes()),
                         gauge(
                                 "anvil.redundancy.unreadable.objects",
-                                "Objects with too few shards",
                                 report -> report.objects().unreadable()),
                         gauge(
                                 "anvil.repair.remaining.objects",
-                                "Objects that the running repair has left",
                                 report -> report.repair().remaining()),
                         gauge(
                                 "anvil.repair.remaining.seconds",
-                                "The expected time until the repair ends",
                                 report -> report.repair().remainingSeconds()),
                         gauge(
                                 "anvil.catalogue.size.bytes",
-                                "The size of the databases",
                                 report -> ofServers(report, CatalogueServer::sizeBytes)
                                         .sum()),
                         gauge(
                                 "anvil.catalogue.standbys",
-                                "Synchronous standbys of the server with the fewest",
                                 report -> ofServers(report, CatalogueServer::synchronousStandbys)
                                         .min()
                                         .orElse(0)),
                         gauge(
                                 "anvil.catalogue.standbys.missing",
-                                "Synchronous standbys that the servers lack",
                                 report -> ofServers(report, CatalogueServer::missingStandbys)
                                         .sum()),
-                        gauge(
-                                "anvil.catalogue.lag.bytes",
-                                "The log that the slowest standby has not applied",
-                                RedundancyMeters::lag),
+                        gauge("anvil.catalogue.lag.bytes", RedundancyMeters::lag),
                         gauge(
                                 "anvil.catalogue.clock.difference.seconds",
-                                "The largest difference between the clocks of the primary and of a member",
                                 report -> ofServers(report, CatalogueServer::clockDifferenceSeconds)
                                         .max()
                                         .orElse(0)),
-                        gauge("anvil.backup.age.seconds", "The age of the last backup", this::backupAge),
-                        gauge(
-                                "anvil.backup.failing",
-                                "Whether the last backup has failed or the next is overdue",
-                                report -> report.backup().needsAttention() ? 1 : 0))
+                        gauge("anvil.backup.age.seconds", this::backupAge),
+                        gauge("anvil.backup.failing", report -> report.backup().needsAttention() ? 1 : 0))
                 .forEach(gauge -> gauge.register(registry));
     }
 
     private Gauge.Builder<?> survives(String part, String domain, ToDoubleFunction<RedundancyReport> value) {
-        return gauge("anvil.redundancy.survives", "How many disks, nodes or zones may fail now", value)
-                .tags("part", part, "domain", domain);
+        return gauge("anvil.redundancy.survives", value).tags("part", part, "domain", domain);
     }
 
-    private Gauge.Builder<?> gauge(String name, String description, ToDoubleFunction<RedundancyReport> value) {
-        return Gauge.builder(name, () -> known.map(value::applyAsDouble).orElse(Double.NaN))
-                .description(description);
+    private Gauge.Builder<?> gauge(String name, ToDoubleFunction<RedundancyReport> value) {
+        return Gauge.builder(name, () -> known.map(value::applyAsDouble).orElse(Double.NaN));
     }
 
     private static LongStream ofServers(RedundancyReport report, ToLongFunction<CatalogueServer> value) {

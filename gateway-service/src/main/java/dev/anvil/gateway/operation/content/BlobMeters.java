@@ -21,26 +21,20 @@ final class BlobMeters implements MeterBinder {
 
     @Override
     public void bindTo(MeterRegistry registry) {
-        count(registry, "anvil.blob.reads.degraded", "Reads that reconstructed data from parity", Event.DEGRADED_READ);
-        count(registry, "anvil.blob.reads.unreadable", "Reads with missing shards", Event.UNREADABLE_BLOB);
-        count(
-                registry,
-                "anvil.blob.reads.hedged",
-                "Additional shards that were read because others were slow",
-                Event.HEDGED_SHARD);
-        count(registry, "anvil.blob.writes.repeated", "Blobs written again after a drive failed", Event.REPEATED_WRITE);
-        count(registry, "anvil.blob.writes.missing", "Shards that were not written", Event.MISSING_SHARD);
+        count(registry, "anvil.blob.reads.degraded", Event.DEGRADED_READ);
+        count(registry, "anvil.blob.reads.unreadable", Event.UNREADABLE_BLOB);
+        count(registry, "anvil.blob.reads.hedged", Event.HEDGED_SHARD);
+        count(registry, "anvil.blob.writes.repeated", Event.REPEATED_WRITE);
+        count(registry, "anvil.blob.writes.missing", Event.MISSING_SHARD);
         for (ShardFailure failure : ShardFailure.values()) {
             FunctionCounter.builder("anvil.blob.damages", statistics, counters -> counters.damages(failure))
-                    .description("Shards that could not be read")
                     .tag("failure", failure.name().toLowerCase(Locale.ROOT))
                     .register(registry);
         }
     }
 
-    private void count(MeterRegistry registry, String name, String description, Event event) {
+    private void count(MeterRegistry registry, String name, Event event) {
         FunctionCounter.builder(name, statistics, counters -> counters.count(event))
-                .description(description)
                 .register(registry);
     }
 }

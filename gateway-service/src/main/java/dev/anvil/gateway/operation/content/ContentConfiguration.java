@@ -60,10 +60,7 @@ class ContentConfiguration {
     @Bean
     ErasureCoding erasureCoding(ContentSettings settings, MeterRegistry meters) {
         ErasureCoding coding = CodingKernelSettingParser.coding(settings.coder());
-        Gauge.builder("anvil.coder", () -> 1)
-                .description("Always 1; the label is the erasure coder in use")
-                .tag("coder", coding.name())
-                .register(meters);
+        Gauge.builder("anvil.coder", () -> 1).tag("coder", coding.name()).register(meters);
         LOG.info("Erasure coder: {}: {}", coding.name(), coding.explanation());
         return coding;
     }

@@ -127,14 +127,10 @@ class HttpConfiguration {
         memory.open("requests", MemoryArea.HEAP, limits.requests() * ConcurrencyLimits.REQUEST_BYTES)
                 .countOutside(() -> admission.placesInUse() * ConcurrencyLimits.REQUEST_BYTES);
         Gauge.builder("anvil.s3.requests.served", admission, Admission::placesInUse)
-                .description("S3 requests and gRPC transfers in progress")
                 .register(meters);
         Gauge.builder("anvil.s3.requests.waiting", admission, Admission::waiting)
-                .description("S3 requests and gRPC transfers that wait because the limit is reached")
                 .register(meters);
-        Gauge.builder("anvil.s3.requests.limit", admission, Admission::limit)
-                .description("The maximum number of S3 requests and gRPC transfers at the same time")
-                .register(meters);
+        Gauge.builder("anvil.s3.requests.limit", admission, Admission::limit).register(meters);
         return admission;
     }
 
@@ -150,9 +146,7 @@ class HttpConfiguration {
                 memory.openShare("watchers", MemoryArea.HEAP, percent),
                 limits.connections() / 3,
                 limits.connections() * 2);
-        Gauge.builder("anvil.feed.watchers", watchers, WatcherLimits::watchers)
-                .description("Requests that wait for events of a change feed")
-                .register(meters);
+        Gauge.builder("anvil.feed.watchers", watchers, WatcherLimits::watchers).register(meters);
         return watchers;
     }
 

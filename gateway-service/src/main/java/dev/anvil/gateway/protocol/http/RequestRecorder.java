@@ -94,8 +94,6 @@ final class RequestRecorder {
 
     private Timer timer(Outcome outcome) {
         return Timer.builder("anvil.s3.requests")
-                .description(
-                        "Duration of S3 requests, from the first byte of the request to the last byte of the response")
                 .tag("operation", outcome.operation())
                 .tag("status", Integer.toString(outcome.status()))
                 .tag("code", outcome.errorCode())
@@ -106,7 +104,6 @@ final class RequestRecorder {
     /** This time does not depend on how fast the client reads or how much data it requests. */
     private Timer firstByteTimer(String operation) {
         return Timer.builder("anvil.s3.first.byte")
-                .description("Time to first byte of S3 requests without a body")
                 .tag("operation", operation)
                 .serviceLevelObjectives(RequestDurationHistogram.limits())
                 .register(meters);

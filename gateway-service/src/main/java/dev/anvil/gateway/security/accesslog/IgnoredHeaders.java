@@ -70,9 +70,6 @@ public final class IgnoredHeaders {
     }
 
     private Counter register(String name) {
-        return Counter.builder("anvil.s3.ignored.headers")
-                .description("Headers of successful S3 requests that had no effect")
-                .tag("header", name)
-                .register(meters);
+        return Counter.builder("anvil.s3.ignored.headers").tag("header", name).register(meters);
     }
 }

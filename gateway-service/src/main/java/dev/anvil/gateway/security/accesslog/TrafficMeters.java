@@ -28,17 +28,13 @@ public final class TrafficMeters {
 
     public void count(String operation, long receivedBytes, long sentBytes) {
         Counters counters = countersByOperation.computeIfAbsent(
-                operation,
-                name -> new Counters(
-                        counter(received, "Bytes received from clients", name),
-                        counter(sent, "Bytes sent to clients", name)));
+                operation, name -> new Counters(counter(received, name), counter(sent, name)));
         counters.received().increment(receivedBytes);
         counters.sent().increment(sentBytes);
     }
 
-    private Counter counter(String name, String description, String operation) {
+    private Counter counter(String name, String operation) {
         return Counter.builder(name)
-                .description(description)
                 .baseUnit("bytes")
                 .tag("operation", operation)
                 .register(meters);

@@ -27,11 +27,9 @@ public final class BackgroundTaskMeters implements SmartInitializingSingleton {
                         "anvil.background.task.failing",
                         task,
                         observed -> observed.failure().isPresent() ? 1 : 0)
-                .description("1 if the last run of the background task failed")
                 .tag("task", task.name())
                 .register(meters);
         FunctionCounter.builder("anvil.background.task.runs", task, BackgroundTask::runs)
-                .description("Runs of the background task")
                 .tag("task", task.name())
                 .register(meters);
     }

@@ -25,13 +25,11 @@ public final class MemoryAccountMeters implements SmartInitializingSingleton {
     private static void register(MemoryAccount account, MeterRegistry meters) {
         String area = account.area().name().toLowerCase(Locale.ROOT);
         Gauge.builder("anvil.memory.account.used", account, MemoryAccount::usedBytes)
-                .description("The memory that is kept for clients")
                 .baseUnit("bytes")
                 .tag("account", account.name())
                 .tag("area", area)
                 .register(meters);
         Gauge.builder("anvil.memory.account.limit", account, MemoryAccount::maxBytes)
-                .description("The maximum memory that is kept for clients")
                 .baseUnit("bytes")
                 .tag("account", account.name())
                 .tag("area", area)

@@ -84,22 +84,7 @@ class SettingsReferenceTest {
                 .replace("|  |", "| |");
     }
 
-    /** Returns the text of the product's files with this ending. */
     private static String sources(String ending) throws IOException {
-        StringBuilder text = new StringBuilder();
-        try (Stream<Path> modules = Stream.concat(
-                Files.list(Checkout.root()), Files.list(Checkout.root().resolve("libs")))) {
-            for (Path main : modules.map(module -> module.resolve("src/main"))
-                    .filter(Files::isDirectory)
-                    .toList()) {
-                try (Stream<Path> files = Files.walk(main)) {
-                    for (Path file : files.filter(path -> path.toString().endsWith(ending))
-                            .toList()) {
-                        text.append(Files.readString(file));
-                    }
-                }
-            }
-        }
-        return text.toString();
+        return String.join("", Checkout.productSources(ending));
     }
 }

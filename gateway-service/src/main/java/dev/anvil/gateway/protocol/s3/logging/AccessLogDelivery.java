@@ -198,7 +198,6 @@ final class AccessLogDelivery implements AutoCloseable {
     @Bean
     BackgroundTask accessLogDeliveries(MeterRegistry meters) {
         FunctionCounter.builder("anvil.access.log.lost", logs, AccessLogCollector::lostBytes)
-                .description("Bytes of access logs of buckets that could not be stored")
                 .baseUnit("bytes")
                 .register(meters);
         return BackgroundTask.every(Duration.ofSeconds(1), "access logs", this::deliverDue);

@@ -1,0 +1,5 @@
+/** The descriptions of all metrics. */
+@NullMarked
+package dev.anvil.runtime.metric;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.runtime.metric;
+
+import org.jspecify.annotations.NullMarked;
