@@ -105,7 +105,6 @@
     <jacoco.version>0.8.14</jacoco.version>
     <java-diff-utils.version>4.18</java-diff-utils.version>
     <jazzer.version>0.30.0</jazzer.version>
-    <jmdns.version>3.6.5</jmdns.version>
     <jnats.version>2.22.0</jnats.version>
     <jspecify.version>1.0.0</jspecify.version>
     <marked.version>18.1.3</marked.version>
@@ -379,11 +378,6 @@
         <groupId>org.shredzone.acme4j</groupId>
         <artifactId>acme4j-client</artifactId>
         <version>${acme4j.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.jmdns</groupId>
-        <artifactId>jmdns</artifactId>
-        <version>${jmdns.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jspecify</groupId>

@@ -41,8 +41,8 @@
       <artifactId>bcpkix-jdk18on</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.jmdns</groupId>
-      <artifactId>jmdns</artifactId>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-codec-dns</artifactId>
     </dependency>
     <dependency>
       <groupId>io.github.resilience4j</groupId>

@@ -7,7 +7,11 @@ import dev.anvil.libp2p.address.Multiaddr;
 import dev.anvil.libp2p.host.Host;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import java.net.DatagramPacket;
 import java.net.InetAddress;
+import java.net.MulticastSocket;
+import java.net.NetworkInterface;
+import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -28,6 +32,28 @@ final class MdnsDiscoveryIT {
                 await("found")
                         .until(() -> foundByOne.contains(TestHosts.address(other))
                                 && foundByOther.contains(TestHosts.address(one)));
+            }
+        }
+    }
+
+    @Test
+    void hostThatStartsAfterAFloodGetsAnAnswer() throws Exception {
+        List<InetAddress> loopback = List.of(InetAddress.ofLiteral("127.0.0.1"));
+        Queue<Multiaddr> found = new ConcurrentLinkedQueue<>();
+        try (TestHosts hosts = new TestHosts();
+                MulticastSocket attacker = new MulticastSocket()) {
+            Host flooded = hosts.start();
+            attacker.setNetworkInterface(NetworkInterface.getByInetAddress(loopback.getFirst()));
+            try (MdnsDiscovery _ = MdnsDiscovery.start(flooded, _ -> {}, loopback)) {
+                for (int i = 0; i < 10_000; i++) {
+                    byte[] message = MdnsMessage.announcement("name" + i, List.of());
+                    attacker.send(new DatagramPacket(message, message.length, MdnsDiscovery.GROUP));
+                }
+                try (MdnsDiscovery _ = MdnsDiscovery.start(hosts.start(), found::add, loopback)) {
+                    await("found")
+                            .atMost(Duration.ofMinutes(1))
+                            .until(() -> found.contains(TestHosts.address(flooded)));
+                }
             }
         }
     }
