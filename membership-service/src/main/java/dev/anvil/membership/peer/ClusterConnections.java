@@ -29,7 +29,7 @@ final class ClusterConnections {
     private static final int ADDRESSES_PER_PEER = 2;
 
     private static final int MAX_DISCOVERY_DIALS = 8;
-    private static final int MAX_WAITING_DISCOVERY_DIALS = 256;
+    private static final int MAX_WAITING_DISCOVERY_DIALS = 32;
 
     private final Host host;
 

@@ -66,7 +66,7 @@ public final class MdnsDiscovery implements AutoCloseable {
             socket.setTimeToLive(TIME_TO_LIVE);
             socket.setSoTimeout((int) MIN_ANSWER_INTERVAL.toMillis());
             socket.joinGroup(GROUP, network);
-            Thread.ofPlatform().daemon().name("libp2p-mdns").start(new Responder(socket));
+            Thread.ofPlatform().daemon().name("libp2p-mdns").start(new Responder(socket, network));
         } catch (IOException | RuntimeException e) {
             log.warn("mDNS is not available on {}; set the addresses of its peers explicitly", address, e);
         }
@@ -80,13 +80,15 @@ public final class MdnsDiscovery implements AutoCloseable {
     /** Sends and receives on one network interface. */
     private final class Responder implements Runnable {
         private final MulticastSocket socket;
+        private final NetworkInterface network;
         private final byte[] buffer = new byte[MAX_MESSAGE_BYTES];
         private final TokenBucket rate = new TokenBucket(MAX_MESSAGES_PER_SECOND, System.nanoTime());
         private long announcedNanos = System.nanoTime() - ANNOUNCE_INTERVAL.toNanos();
         private boolean hasAsked;
         private boolean owesAnswer;
 
-        Responder(MulticastSocket socket) {
+        Responder(MulticastSocket socket, NetworkInterface network) {
+            this.network = network;
             this.socket = socket;
         }
 
@@ -128,6 +130,10 @@ public final class MdnsDiscovery implements AutoCloseable {
         private void receive() throws IOException {
             DatagramPacket packet = new DatagramPacket(buffer, buffer.length);
             socket.receive(packet);
+            // The socket also receives unicast packets, which can come from anywhere.
+            if (!MulticastInterfaces.isOnLink(packet.getAddress(), network)) {
+                return;
+            }
             MdnsMessage message = MdnsMessage.parse(Unpooled.wrappedBuffer(buffer, 0, packet.getLength()));
             owesAnswer |= message.asksForPeers();
             message.addresses().stream()

@@ -4,6 +4,7 @@ import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -27,6 +28,19 @@ final class MulticastInterfaces {
             log.warn("Cannot list the network interfaces; mDNS finds no peers", e);
             return List.of();
         }
+    }
+
+    /** Returns whether the address is in one of the interface's IPv4 subnets. */
+    static boolean isOnLink(InetAddress address, NetworkInterface networkInterface) {
+        return address instanceof Inet4Address
+                && networkInterface.getInterfaceAddresses().stream()
+                        .filter(own -> own.getAddress() instanceof Inet4Address)
+                        .anyMatch(own -> commonPrefixLength(own.getAddress(), address) >= own.getNetworkPrefixLength());
+    }
+
+    private static int commonPrefixLength(InetAddress one, InetAddress other) {
+        return Integer.numberOfLeadingZeros(ByteBuffer.wrap(one.getAddress()).getInt()
+                ^ ByteBuffer.wrap(other.getAddress()).getInt());
     }
 
     private static boolean isUsable(NetworkInterface networkInterface) {

@@ -1,5 +1,6 @@
 package dev.anvil.libp2p.discovery;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.anvil.libp2p.TestHosts;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 @RunsIn(Level.CI)
@@ -34,6 +36,15 @@ final class MdnsDiscoveryIT {
                                 && foundByOther.contains(TestHosts.address(one)));
             }
         }
+    }
+
+    @Test
+    void onlySendersInTheSubnetOfTheInterfaceAreOnItsLink() throws Exception {
+        NetworkInterface loopback = NetworkInterface.getByInetAddress(InetAddress.ofLiteral("127.0.0.1"));
+
+        assertThat(Stream.of("127.255.0.1", "126.0.0.1", "192.0.2.7", "2001:db8::1"))
+                .filteredOn(sender -> MulticastInterfaces.isOnLink(InetAddress.ofLiteral(sender), loopback))
+                .containsExactly("127.255.0.1");
     }
 
     @Test
