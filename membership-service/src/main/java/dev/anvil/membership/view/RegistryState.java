@@ -155,7 +155,7 @@ final class RegistryState {
         expected = List.copyOf(nodes);
     }
 
-    /** Returns the nodes with drives that are not lost. State and time are placeholders, so that the list rarely changes. */
+    /** Returns the nodes with drives that are not lost. Their state and time are placeholders. */
     List<NodeEntry> expectedAfterRestart() {
         Map<String, NodeEntry> byNode = new TreeMap<>();
         Stream.of(expected, remoteNodes, localNodes())
