@@ -247,7 +247,8 @@ final class DrainAdministration {
                     Kind.PRECONDITION,
                     "OBJECTS_UNREADABLE",
                     "some objects are unreadable, and may need the drives that you are giving up. Bring back as many"
-                            + " nodes and drives as you can. To accept the loss of these objects as well, run `"
+                            + " nodes and drives as you can. Giving up drives does not make these objects readable."
+                            + " Only if these drives are gone for good, and you accept the loss of the objects, run `"
                             + command + " --even-if-unreadable`");
         }
     }

@@ -1,5 +1,6 @@
 package dev.anvil.libp2p.discovery;
 
+import dev.anvil.libp2p.address.Multiaddr;
 import dev.anvil.libp2p.host.Host;
 import dev.anvil.libp2p.transport.TokenBucket;
 import io.netty.buffer.Unpooled;
@@ -31,8 +32,8 @@ public final class MdnsDiscovery implements AutoCloseable {
     private static final Duration MIN_ANSWER_INTERVAL = Duration.ofSeconds(1);
     private static final int MAX_MESSAGES_PER_SECOND = 200;
     private static final int MAX_MESSAGE_BYTES = 9000;
-    /** RFC 6762 demands this value. The messages still do not leave the local network. */
-    private static final int TIME_TO_LIVE = 255;
+    /** RFC 6762 recommends this value. The messages still do not leave the local network. */
+    private static final int IP_HOP_LIMIT = 255;
 
     private final Host host;
     private final DiscoveryListener listener;
@@ -63,7 +64,8 @@ public final class MdnsDiscovery implements AutoCloseable {
             sockets.add(socket);
             NetworkInterface network = NetworkInterface.getByInetAddress(address);
             socket.setNetworkInterface(network);
-            socket.setTimeToLive(TIME_TO_LIVE);
+            socket.setTimeToLive(IP_HOP_LIMIT);
+            // The timeout wakes the thread for its announcements.
             socket.setSoTimeout((int) MIN_ANSWER_INTERVAL.toMillis());
             socket.joinGroup(GROUP, network);
             Thread.ofPlatform().daemon().name("libp2p-mdns").start(new Responder(socket, network));
@@ -139,7 +141,15 @@ public final class MdnsDiscovery implements AutoCloseable {
             message.addresses().stream()
                     .filter(address ->
                             address.expectedPeer().filter(host.peerId()::equals).isEmpty())
-                    .forEach(listener::found);
+                    .forEach(this::report);
+        }
+
+        private void report(Multiaddr address) {
+            try {
+                listener.found(address);
+            } catch (RuntimeException e) {
+                log.error("mDNS listener failed on {}", address, e);
+            }
         }
     }
 }

@@ -26,8 +26,10 @@ record MdnsMessage(boolean asksForPeers, List<Multiaddr> addresses) {
     private static final Logger log = LoggerFactory.getLogger(MdnsMessage.class);
 
     private static final String SERVICE = "_p2p._udp.local.";
+    private static final int RESPONSE_FLAG = 0x8000;
     private static final int AUTHORITATIVE_RESPONSE = 0x8400;
     private static final int TTL_SECONDS = 120;
+    private static final int MAX_QUESTIONS = 32;
     private static final int MAX_RECORDS = 32;
     private static final MdnsMessage IRRELEVANT = new MdnsMessage(false, List.of());
 
@@ -62,10 +64,10 @@ record MdnsMessage(boolean asksForPeers, List<Multiaddr> addresses) {
     static MdnsMessage parse(ByteBuf in) {
         try {
             in.skipBytes(Short.BYTES);
-            boolean isResponse = in.readShort() < 0;
+            boolean isResponse = (in.readUnsignedShort() & RESPONSE_FLAG) != 0;
             int questions = in.readUnsignedShort();
             int records = in.readUnsignedShort() + in.readUnsignedShort() + in.readUnsignedShort();
-            if (questions > MAX_RECORDS) {
+            if (questions > MAX_QUESTIONS) {
                 return IRRELEVANT;
             }
             boolean asksForPeers = false;

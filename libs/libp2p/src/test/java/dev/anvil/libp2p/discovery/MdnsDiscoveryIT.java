@@ -48,7 +48,7 @@ final class MdnsDiscoveryIT {
     }
 
     @Test
-    void hostThatStartsAfterAFloodGetsAnAnswer() throws Exception {
+    void hostIsFoundAfterAFlood() throws Exception {
         List<InetAddress> loopback = List.of(InetAddress.ofLiteral("127.0.0.1"));
         Queue<Multiaddr> found = new ConcurrentLinkedQueue<>();
         try (TestHosts hosts = new TestHosts();
