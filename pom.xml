@@ -64,7 +64,7 @@
     <module>anvil-cli</module>
     <module>console-service</module>
     <module>standalone</module>
-    <module>anvil-testcontainers</module>
+    <module>libs/testcontainers</module>
     <module>tests/applications</module>
     <module>tests/architecture</module>
     <module>tests/benchmarks</module>

@@ -156,4 +156,4 @@ jobs:
           MAVEN_GPG_PASSPHRASE: ${{ secrets.MAVEN_GPG_PASSPHRASE }}
         run: |
           mvn -B -ntp versions:set -DnewVersion="${VERSION#v}"
-          mvn -B -ntp -pl 'anvil-testcontainers,libs/client,!.' -am -Danvil.repository="$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" -DskipTests deploy
+          mvn -B -ntp -pl 'libs/testcontainers,libs/client,!.' -am -Danvil.repository="$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" -DskipTests deploy

@@ -32,7 +32,7 @@ use_https client.py
 sed -i s/us-east-1/auto/ client.py
 AWS_CA_BUNDLE=$CA_FILE python -B check.py
 
-examples=$PROGRAMS/../../../examples
+examples=$PROGRAMS/../../../docs/examples
 printed=$(for example in "$examples"/*.py; do python "$example"; done)
 expect_equal "in the branch: 50
 in the original: 100

@@ -40,5 +40,5 @@ sed -i s/us-east-1/auto/ Storage.java
 keytool -importcert -noprompt -file "$CA_FILE" -keystore trusted.p12 -storepass changeit
 check -Djavax.net.ssl.trustStore=trusted.p12 -Djavax.net.ssl.trustStorePassword=changeit
 
-link=$(java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp "$PACKAGES/jars/*" "$PROGRAMS/../../../examples/UploadAndShare.java")
+link=$(java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp "$PACKAGES/jars/*" "$PROGRAMS/../../../docs/examples/UploadAndShare.java")
 expect_equal "Hello from Java" "$(curl --silent --show-error "$link")"

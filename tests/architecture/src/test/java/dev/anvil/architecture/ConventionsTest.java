@@ -254,7 +254,7 @@ class ConventionsTest {
     void javaFilesInTheRecipesExist() throws IOException {
         List<Path> sources = Sources.all();
         assertThat(JAVA_FILE
-                        .matcher(Files.readString(Checkout.root().resolve("CONTRIBUTING.md")))
+                        .matcher(Files.readString(Checkout.root().resolve("docs/development/recipes.md")))
                         .results()
                         .map(match -> match.group(1)))
                 .isNotEmpty()

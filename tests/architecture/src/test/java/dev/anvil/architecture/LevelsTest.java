@@ -83,7 +83,7 @@ class LevelsTest {
     @Test
     void testsOfInvariantsExistAndRun() throws IOException {
         Set<String> cited = CITED_TEST
-                .matcher(Files.readString(ROOT.resolve("INVARIANTS.md")))
+                .matcher(Files.readString(ROOT.resolve("docs/INVARIANTS.md")))
                 .results()
                 .map(match -> match.group(1))
                 .collect(Collectors.toSet());

@@ -11,7 +11,7 @@ nav:
       - tutorial/undo.md
       - tutorial/three-machines.md
       - tutorial/*.md
-      - repository/examples/README.md
+      - examples/README.md
   - Guides:
       - Overview: operations/README.md
       - lists of operations/README.md
@@ -25,7 +25,7 @@ nav:
       - The catalogue: CATALOGUE.md
       - The storage protocol: PROTOCOL.md
       - Model checking: models/README.md
-      - repository/INVARIANTS.md
+      - INVARIANTS.md
       - Design decisions:
           - adr/README.md
           - adr/*.md
@@ -42,8 +42,9 @@ nav:
   - Project:
       - repository/CHANGELOG.md
       - releases.md
-      - repository/CONTRIBUTING.md
-      - repository/SECURITY.md
+      - repository/github/CONTRIBUTING.md
+      - development/*.md
+      - repository/github/SECURITY.md
 
 validation:
   omitted_files: warn

@@ -13,7 +13,7 @@ import yaml
 import api
 
 HERE = Path(__file__).resolve().parent
-ROOT = HERE.parent
+ROOT = HERE.parent.parent
 DOCS = ROOT / "docs"
 CONSOLE = ROOT / "console-service/src/main/resources"
 ASSETS = [
@@ -163,7 +163,7 @@ def flat_map(entries, expand):
 
 def main(project):
     site = Site(project / "docs")
-    for path in [*sorted(DOCS.rglob("*.md")), DOCS / "adr", *sorted(ROOT.glob("*.md"))]:
+    for path in [*sorted(DOCS.rglob("*.md")), DOCS / "adr", *sorted(ROOT.glob("*.md")), *sorted(ROOT.glob(".github/*.md"))]:
         site.add(path)
     if site.broken_links:
         sys.exit("\n".join(site.broken_links))

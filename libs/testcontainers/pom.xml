@@ -6,6 +6,7 @@
     <groupId>dev.anvil</groupId>
     <artifactId>anvil</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>anvil-testcontainers</artifactId>
   <name>anvil-testcontainers</name>
