@@ -49,6 +49,7 @@
     <module>libs/signatures</module>
     <module>libs/s3-select</module>
     <module>libs/client</module>
+    <module>libs/data-folder</module>
     <module>libs/policy</module>
     <module>libs/libp2p</module>
     <module>libs/service-runtime</module>
@@ -254,6 +255,11 @@
       <dependency>
         <groupId>dev.anvil</groupId>
         <artifactId>client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.anvil</groupId>
+        <artifactId>data-folder</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -22,6 +22,10 @@
     </dependency>
     <dependency>
       <groupId>dev.anvil</groupId>
+      <artifactId>data-folder</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.anvil</groupId>
       <artifactId>placement</artifactId>
     </dependency>
     <dependency>

@@ -72,6 +72,10 @@
     </dependency>
     <dependency>
       <groupId>dev.anvil</groupId>
+      <artifactId>data-folder</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.anvil</groupId>
       <artifactId>console-service</artifactId>
     </dependency>
     <dependency>

@@ -1,8 +1,8 @@
 package dev.anvil.standalone;
 
-import dev.anvil.cli.instance.InstanceVariables;
 import dev.anvil.cli.output.CommandOutputMixin;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.datafolder.InstanceVariables;
 import dev.anvil.model.RegionName;
 import dev.anvil.runtime.channel.InProcessServers;
 import dev.anvil.runtime.channel.ServiceChannelFactory;

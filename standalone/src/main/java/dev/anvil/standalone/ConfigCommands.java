@@ -1,13 +1,13 @@
 package dev.anvil.standalone;
 
-import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.cli.instance.DataFolderOwner;
-import dev.anvil.cli.instance.EnvFile;
-import dev.anvil.cli.instance.InstanceLock;
 import dev.anvil.cli.output.CommandOutputMixin;
 import dev.anvil.cli.output.Table;
 import dev.anvil.cli.output.Terminal;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.datafolder.DataFolder;
+import dev.anvil.datafolder.DataFolderOwner;
+import dev.anvil.datafolder.EnvFile;
+import dev.anvil.datafolder.InstanceLock;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.runtime.setting.KnownSetting;
 import dev.anvil.runtime.setting.UnknownSetting;

@@ -1,10 +1,10 @@
 package dev.anvil.standalone;
 
-import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.cli.instance.EnvFile;
-import dev.anvil.cli.instance.InstanceVariables;
-import dev.anvil.cli.instance.InvokedCommandName;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.datafolder.DataFolder;
+import dev.anvil.datafolder.EnvFile;
+import dev.anvil.datafolder.InstanceVariables;
+import dev.anvil.datafolder.InvokedCommandName;
 import dev.anvil.model.DurableFile;
 import dev.anvil.standalone.output.ReadyMessage;
 import dev.anvil.standalone.process.SelfLauncher;

@@ -1,9 +1,9 @@
 package dev.anvil.standalone;
 
-import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.cli.instance.InvokedCommandName;
-import dev.anvil.cli.output.ErrorMessageFormatter;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.datafolder.DataFolder;
+import dev.anvil.datafolder.InvokedCommandName;
+import dev.anvil.model.FailureMessage;
 import dev.anvil.storage.drive.DriveCandidate;
 import dev.anvil.storage.engine.StorageFailure.DriveRefused;
 import dev.anvil.storage.engine.Superblock;
@@ -115,7 +115,7 @@ final class DriveFolders {
         } catch (IOException | DriveRefused e) {
             throw new ClientFailure(
                     "Anvil creates a catalogue only if all drives are unused, but it cannot read " + drive + ": "
-                            + ErrorMessageFormatter.of(e),
+                            + FailureMessage.inFull(e),
                     e);
         }
     }

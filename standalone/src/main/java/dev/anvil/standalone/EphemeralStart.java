@@ -1,9 +1,9 @@
 package dev.anvil.standalone;
 
-import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.cli.instance.EphemeralFolders;
-import dev.anvil.cli.instance.InstanceLock;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.datafolder.DataFolder;
+import dev.anvil.datafolder.EphemeralFolders;
+import dev.anvil.datafolder.InstanceLock;
 import dev.anvil.model.EphemeralMode;
 import dev.anvil.standalone.process.FolderRemover;
 import dev.anvil.standalone.setting.EphemeralSettings;

@@ -1,11 +1,11 @@
 package dev.anvil.standalone;
 
-import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.cli.instance.InstanceVariables;
-import dev.anvil.cli.instance.ServiceAddresses;
 import dev.anvil.cli.output.Terminal;
 import dev.anvil.console.session.Credentials;
 import dev.anvil.console.session.OneTimeSignInLink.Link;
+import dev.anvil.datafolder.DataFolder;
+import dev.anvil.datafolder.InstanceVariables;
+import dev.anvil.datafolder.ServiceAddresses;
 import dev.anvil.model.EphemeralMode;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.runtime.background.BackgroundTask;

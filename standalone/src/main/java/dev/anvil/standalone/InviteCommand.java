@@ -1,15 +1,15 @@
 package dev.anvil.standalone;
 
 import dev.anvil.cli.argument.DurationConverter;
-import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.cli.instance.DataFolderOwner;
-import dev.anvil.cli.instance.EnvFile;
-import dev.anvil.cli.instance.InstanceVariables;
-import dev.anvil.cli.instance.InvokedCommandName;
-import dev.anvil.cli.instance.ServiceAddresses;
-import dev.anvil.cli.instance.SupervisorPidFile;
 import dev.anvil.cli.output.CommandOutputMixin;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.datafolder.DataFolder;
+import dev.anvil.datafolder.DataFolderOwner;
+import dev.anvil.datafolder.EnvFile;
+import dev.anvil.datafolder.InstanceVariables;
+import dev.anvil.datafolder.InvokedCommandName;
+import dev.anvil.datafolder.ServiceAddresses;
+import dev.anvil.datafolder.SupervisorPidFile;
 import dev.anvil.model.HumanDurationFormat;
 import dev.anvil.runtime.membership.NodeName;
 import dev.anvil.runtime.setting.HostPort;

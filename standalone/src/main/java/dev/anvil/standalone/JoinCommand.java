@@ -1,17 +1,17 @@
 package dev.anvil.standalone;
 
 import dev.anvil.cli.connection.ConnectionOptions;
-import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.cli.instance.DataFolderOwner;
-import dev.anvil.cli.instance.EnvFile;
-import dev.anvil.cli.instance.InstanceVariables;
-import dev.anvil.cli.instance.InvokedCommandName;
-import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.cli.output.RedundancyFormatter;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.Listings;
 import dev.anvil.client.StoreHealth;
+import dev.anvil.datafolder.DataFolder;
+import dev.anvil.datafolder.DataFolderOwner;
+import dev.anvil.datafolder.EnvFile;
+import dev.anvil.datafolder.InstanceVariables;
+import dev.anvil.datafolder.InvokedCommandName;
+import dev.anvil.model.HumanReadableText;
 import dev.anvil.model.redundancy.CatalogueServer;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.standalone.join.ClusterJoin;

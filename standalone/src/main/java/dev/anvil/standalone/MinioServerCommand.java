@@ -2,7 +2,7 @@ package dev.anvil.standalone;
 
 import static dev.anvil.runtime.setting.InvalidSettingException.throwIf;
 
-import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.datafolder.DataFolder;
 import dev.anvil.standalone.setting.MinioVariables;
 import dev.anvil.standalone.setting.UpOptions;
 import dev.anvil.standalone.setting.UpSettings;

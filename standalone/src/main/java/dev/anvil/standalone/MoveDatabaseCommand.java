@@ -1,12 +1,12 @@
 package dev.anvil.standalone;
 
-import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.cli.instance.DataFolderOwner;
-import dev.anvil.cli.instance.EnvFile;
-import dev.anvil.cli.instance.InstanceLock;
-import dev.anvil.cli.instance.InvokedCommandName;
 import dev.anvil.cli.output.Terminal;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.datafolder.DataFolder;
+import dev.anvil.datafolder.DataFolderOwner;
+import dev.anvil.datafolder.EnvFile;
+import dev.anvil.datafolder.InstanceLock;
+import dev.anvil.datafolder.InvokedCommandName;
 import dev.anvil.standalone.database.DatabaseMove;
 import dev.anvil.standalone.database.PostgresServerUrl;
 import dev.anvil.standalone.output.StartupProgress;

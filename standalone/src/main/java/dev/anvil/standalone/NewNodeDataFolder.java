@@ -1,8 +1,8 @@
 package dev.anvil.standalone;
 
-import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.cli.instance.InvokedCommandName;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.datafolder.DataFolder;
+import dev.anvil.datafolder.InvokedCommandName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package dev.anvil.standalone;
 
-import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.cli.instance.DataFolderOwner;
-import dev.anvil.cli.instance.EnvFile;
-import dev.anvil.cli.instance.InstanceLock;
-import dev.anvil.cli.instance.InvokedCommandName;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.datafolder.DataFolder;
+import dev.anvil.datafolder.DataFolderOwner;
+import dev.anvil.datafolder.EnvFile;
+import dev.anvil.datafolder.InstanceLock;
+import dev.anvil.datafolder.InvokedCommandName;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.standalone.member.CatalogueTakeover;
 import dev.anvil.standalone.member.MemberFolder;

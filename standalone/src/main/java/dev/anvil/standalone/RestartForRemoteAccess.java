@@ -1,10 +1,10 @@
 package dev.anvil.standalone;
 
-import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.cli.instance.EnvFile;
-import dev.anvil.cli.instance.InstanceLock;
-import dev.anvil.cli.instance.SupervisorPidFile;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.datafolder.DataFolder;
+import dev.anvil.datafolder.EnvFile;
+import dev.anvil.datafolder.InstanceLock;
+import dev.anvil.datafolder.SupervisorPidFile;
 import dev.anvil.standalone.setting.RememberedOptions;
 import dev.anvil.standalone.setting.SettingsFile;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package dev.anvil.standalone;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.datafolder.DataFolder;
 import dev.anvil.standalone.setting.RememberedOptions;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -2,8 +2,8 @@ package dev.anvil.standalone;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.cli.instance.EnvFile;
+import dev.anvil.datafolder.DataFolder;
+import dev.anvil.datafolder.EnvFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

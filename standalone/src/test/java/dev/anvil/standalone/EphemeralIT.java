@@ -3,10 +3,10 @@ package dev.anvil.standalone;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.cli.instance.EnvFile;
-import dev.anvil.cli.instance.EphemeralFolders;
-import dev.anvil.cli.instance.PostgresProcesses;
+import dev.anvil.datafolder.DataFolder;
+import dev.anvil.datafolder.EnvFile;
+import dev.anvil.datafolder.EphemeralFolders;
+import dev.anvil.datafolder.PostgresProcesses;
 import dev.anvil.testkit.Checkout;
 import dev.anvil.testkit.ChildProcess;
 import dev.anvil.testkit.Document;

@@ -2,7 +2,7 @@ package dev.anvil.standalone;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.datafolder.DataFolder;
 import dev.anvil.testkit.Checkout;
 import dev.anvil.testkit.Document;
 import dev.anvil.testkit.Instance;

@@ -3,8 +3,8 @@ package dev.anvil.standalone;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.cli.instance.EnvFile;
+import dev.anvil.datafolder.DataFolder;
+import dev.anvil.datafolder.EnvFile;
 import dev.anvil.standalone.peer.DriveBytes;
 import dev.anvil.testkit.Checkout;
 import dev.anvil.testkit.Instance;

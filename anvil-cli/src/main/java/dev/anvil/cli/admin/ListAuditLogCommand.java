@@ -1,9 +1,9 @@
 package dev.anvil.cli.admin;
 
 import dev.anvil.admin.v1.AuditEntry;
-import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.Listings;
+import dev.anvil.model.HumanReadableText;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.anvil.cli.admin;
 
-import dev.anvil.cli.output.HumanReadableBytes;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.Listings;
+import dev.anvil.model.HumanReadableBytes;
 import dev.anvil.status.TrafficStatistics;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,12 +1,12 @@
 package dev.anvil.cli.admin;
 
-import dev.anvil.cli.output.HumanReadableBytes;
-import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.cli.output.StatusLine;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.CatalogueVerificationResult;
 import dev.anvil.client.CatalogueVerifier;
 import dev.anvil.client.Listings;
+import dev.anvil.model.HumanReadableBytes;
+import dev.anvil.model.HumanReadableText;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;

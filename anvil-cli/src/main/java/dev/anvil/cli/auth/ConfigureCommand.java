@@ -1,11 +1,11 @@
 package dev.anvil.cli.auth;
 
 import dev.anvil.cli.connection.Profiles;
-import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.cli.instance.EnvFile;
-import dev.anvil.cli.instance.InstanceVariables;
 import dev.anvil.cli.output.Terminal;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.datafolder.DataFolder;
+import dev.anvil.datafolder.EnvFile;
+import dev.anvil.datafolder.InstanceVariables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

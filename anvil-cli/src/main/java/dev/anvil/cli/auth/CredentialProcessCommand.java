@@ -1,11 +1,11 @@
 package dev.anvil.cli.auth;
 
 import dev.anvil.cli.connection.Profiles;
-import dev.anvil.cli.instance.EnvFile;
-import dev.anvil.cli.instance.InstanceVariables;
 import dev.anvil.cli.signin.SignInSession;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.Json;
+import dev.anvil.datafolder.EnvFile;
+import dev.anvil.datafolder.InstanceVariables;
 import java.io.PrintWriter;
 import java.util.LinkedHashMap;
 import java.util.Map;

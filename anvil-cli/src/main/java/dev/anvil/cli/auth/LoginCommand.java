@@ -1,8 +1,6 @@
 package dev.anvil.cli.auth;
 
 import dev.anvil.cli.connection.Profiles;
-import dev.anvil.cli.instance.EnvFile;
-import dev.anvil.cli.instance.InstanceVariables;
 import dev.anvil.cli.signin.SignInSession;
 import dev.anvil.cli.signin.TerminalOidcSignIn;
 import dev.anvil.client.CaFile;
@@ -11,6 +9,8 @@ import dev.anvil.client.signin.OpenIdClient;
 import dev.anvil.client.signin.SignInProvider;
 import dev.anvil.client.signin.SignInTokens;
 import dev.anvil.client.signin.StsClient;
+import dev.anvil.datafolder.EnvFile;
+import dev.anvil.datafolder.InstanceVariables;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.nio.file.Path;

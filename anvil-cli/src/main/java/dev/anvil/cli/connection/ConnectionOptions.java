@@ -1,9 +1,9 @@
 package dev.anvil.cli.connection;
 
-import dev.anvil.cli.instance.EphemeralFolders;
 import dev.anvil.cli.output.ErrorMessageFormatter;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.RefusalReasonTrailer;
+import dev.anvil.datafolder.EphemeralFolders;
 import io.grpc.Status;
 import java.net.URI;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package dev.anvil.cli.connection;
 
-import dev.anvil.cli.instance.InstanceVariables;
 import dev.anvil.client.CaFile;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.GatewayConnection;
+import dev.anvil.datafolder.InstanceVariables;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,10 +1,10 @@
 package dev.anvil.cli.connection;
 
-import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.cli.instance.EnvFile;
-import dev.anvil.cli.instance.InstanceVariables;
 import dev.anvil.client.CaFile;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.datafolder.DataFolder;
+import dev.anvil.datafolder.EnvFile;
+import dev.anvil.datafolder.InstanceVariables;
 import dev.anvil.model.FailureMessage;
 import java.io.IOException;
 import java.net.URI;

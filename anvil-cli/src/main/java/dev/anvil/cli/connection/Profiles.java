@@ -1,8 +1,8 @@
 package dev.anvil.cli.connection;
 
-import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.cli.signin.SignInSession;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.datafolder.EnvFile;
 import dev.anvil.model.FailureMessage;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

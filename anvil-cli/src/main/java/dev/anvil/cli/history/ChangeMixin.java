@@ -1,7 +1,6 @@
 package dev.anvil.cli.history;
 
 import dev.anvil.api.v1.BucketChange;
-import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.cli.output.StatusLine;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.ObjectServiceClient;
@@ -9,6 +8,7 @@ import dev.anvil.client.history.DifferencePages;
 import dev.anvil.client.history.HistoryMessages;
 import dev.anvil.client.history.ObjectSelection;
 import dev.anvil.client.history.PlannedChange;
+import dev.anvil.model.HumanReadableText;
 import dev.anvil.model.PointInTime;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;

@@ -1,7 +1,7 @@
 package dev.anvil.cli.local;
 
-import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.cli.instance.EphemeralFolders;
+import dev.anvil.datafolder.DataFolder;
+import dev.anvil.datafolder.EphemeralFolders;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

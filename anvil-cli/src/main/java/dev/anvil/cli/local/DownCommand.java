@@ -1,12 +1,12 @@
 package dev.anvil.cli.local;
 
-import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.cli.instance.DataFolderOwner;
-import dev.anvil.cli.instance.EphemeralFolders;
-import dev.anvil.cli.instance.InstanceLock;
-import dev.anvil.cli.instance.PostgresProcesses;
-import dev.anvil.cli.instance.SupervisorPidFile;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.datafolder.DataFolder;
+import dev.anvil.datafolder.DataFolderOwner;
+import dev.anvil.datafolder.EphemeralFolders;
+import dev.anvil.datafolder.InstanceLock;
+import dev.anvil.datafolder.PostgresProcesses;
+import dev.anvil.datafolder.SupervisorPidFile;
 import dev.anvil.model.FailureMessage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,9 +30,6 @@ import picocli.CommandLine.Option;
         description = "Stop an instance on this machine. Running requests are completed first.",
         mixinStandardHelpOptions = true)
 public final class DownCommand implements Callable<Integer> {
-    /** A node begins a warning in its log with these words when it stops, and this command repeats that warning. */
-    public static final String OUTAGE_WARNING = "The cluster refuses requests without this node";
-
     /** How long the kernel may take to end the threads of a process and release its memory. */
     private static final int MAX_EXIT_SECONDS = 5;
 
@@ -91,7 +88,7 @@ public final class DownCommand implements Callable<Integer> {
 
     private static void repeatOutageWarning(DataFolder folder, Instant since) {
         try {
-            LastWarning.in(folder.log(), since, OUTAGE_WARNING)
+            LastWarning.in(folder.log(), since, DataFolder.OUTAGE_WARNING)
                     .ifPresent(warning -> System.err.println("WARNING: " + warning + "."));
         } catch (IOException e) {
             System.err.println("WARNING: Cannot read the log: " + FailureMessage.of(e));

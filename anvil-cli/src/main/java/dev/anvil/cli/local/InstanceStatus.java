@@ -1,10 +1,10 @@
 package dev.anvil.cli.local;
 
 import dev.anvil.admin.v1.RebalancingStatus;
-import dev.anvil.cli.output.HumanReadableBytes;
 import dev.anvil.cli.output.RebalancingProgressFormatter;
 import dev.anvil.cli.output.RedundancyFormatter;
 import dev.anvil.cli.output.Table;
+import dev.anvil.model.HumanReadableBytes;
 import dev.anvil.model.finding.Finding;
 import dev.anvil.model.redundancy.RedundancyReport;
 import dev.anvil.status.DriveSpace;

@@ -1,6 +1,6 @@
 package dev.anvil.cli.manifest;
 
-import dev.anvil.cli.output.HumanReadableText;
+import dev.anvil.model.HumanReadableText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

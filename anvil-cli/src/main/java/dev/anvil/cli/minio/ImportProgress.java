@@ -1,6 +1,6 @@
 package dev.anvil.cli.minio;
 
-import dev.anvil.cli.output.HumanReadableBytes;
+import dev.anvil.model.HumanReadableBytes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;

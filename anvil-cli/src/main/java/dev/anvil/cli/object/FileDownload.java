@@ -2,10 +2,10 @@ package dev.anvil.cli.object;
 
 import dev.anvil.api.v1.ObjectInfo;
 import dev.anvil.cli.output.ErrorMessageFormatter;
-import dev.anvil.cli.output.HumanReadableBytes;
 import dev.anvil.cli.output.ProgressBar;
 import dev.anvil.client.MessageTimes;
 import dev.anvil.client.ObjectServiceClient;
+import dev.anvil.model.HumanReadableBytes;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -2,9 +2,9 @@ package dev.anvil.cli.object;
 
 import dev.anvil.api.v1.FolderSum;
 import dev.anvil.cli.output.CommandOutputMixin;
-import dev.anvil.cli.output.HumanReadableBytes;
 import dev.anvil.cli.output.Table;
 import dev.anvil.cli.output.TextStyle;
+import dev.anvil.model.HumanReadableBytes;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

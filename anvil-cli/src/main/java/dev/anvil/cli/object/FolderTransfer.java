@@ -1,11 +1,11 @@
 package dev.anvil.cli.object;
 
 import dev.anvil.cli.output.ErrorMessageFormatter;
-import dev.anvil.cli.output.HumanReadableBytes;
-import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.cli.output.ProgressBar;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.RefusalReasonTrailer;
+import dev.anvil.model.HumanReadableBytes;
+import dev.anvil.model.HumanReadableText;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;

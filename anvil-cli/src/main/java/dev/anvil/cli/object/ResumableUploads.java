@@ -1,6 +1,6 @@
 package dev.anvil.cli.object;
 
-import dev.anvil.cli.instance.EnvFile;
+import dev.anvil.datafolder.EnvFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,6 +1,7 @@
 package dev.anvil.cli.output;
 
 import dev.anvil.client.Json;
+import dev.anvil.model.HumanReadableText;
 import java.io.PrintWriter;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -24,7 +25,7 @@ public final class CommandOutputMixin {
         out.println(
                 json
                         ? Json.of(result)
-                        : HumanReadableText.escapedLines(text.get().stripTrailing(), StandardStream.OUT.hasColours()));
+                        : TextStyle.escapedLines(text.get().stripTrailing(), StandardStream.OUT.hasColours()));
         out.flush();
     }
 
@@ -48,7 +49,7 @@ public final class CommandOutputMixin {
     /** Like {@link #line}, but keeps the lines and the colours of a table. */
     public void lines(String text) {
         PrintWriter writer = json ? commandLine().getErr() : commandLine().getOut();
-        writer.println(HumanReadableText.escapedLines(text, StandardStream.OUT.hasColours()));
+        writer.println(TextStyle.escapedLines(text, StandardStream.OUT.hasColours()));
         writer.flush();
     }
 

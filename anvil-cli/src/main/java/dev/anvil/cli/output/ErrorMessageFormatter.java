@@ -4,8 +4,6 @@ import dev.anvil.client.RefusalReasonTrailer;
 import dev.anvil.model.FailureMessage;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import java.net.UnknownHostException;
-import java.nio.file.FileSystemException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -27,18 +25,8 @@ public final class ErrorMessageFormatter {
             when RefusalReasonTrailer.isEncryptionRefused(grpc) ->
                 grpc.getStatus().getDescription() + " with --keep-encryption";
             case StatusRuntimeException grpc -> ofStatus(grpc.getStatus());
-            case InterruptedException _ -> "interrupted";
-            case FileSystemException file
-            when "Input/output error".equals(file.getReason()) ->
-                FailureMessage.of(file) + ". Its disk may have failed: see docs/operations/disks.md";
-            case FileSystemException _, UnknownHostException _ -> FailureMessage.of(failure);
-            // The messages of commands are complete, and may have several lines.
-            default -> hasOwnMessage(failure) ? String.valueOf(failure.getMessage()) : FailureMessage.of(failure);
+            default -> FailureMessage.inFull(failure);
         };
-    }
-
-    private static boolean hasOwnMessage(Throwable failure) {
-        return failure.getMessage() != null && !failure.getMessage().equals(String.valueOf(failure.getCause()));
     }
 
     private static String ofStatus(Status status) {

@@ -1,5 +1,7 @@
 package dev.anvil.cli.output;
 
+import dev.anvil.model.HumanReadableBytes;
+import dev.anvil.model.HumanReadableText;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

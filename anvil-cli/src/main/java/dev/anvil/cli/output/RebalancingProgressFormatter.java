@@ -1,6 +1,8 @@
 package dev.anvil.cli.output;
 
 import dev.anvil.admin.v1.RebalancingStatus;
+import dev.anvil.model.HumanReadableBytes;
+import dev.anvil.model.HumanReadableText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -43,7 +45,7 @@ public final class RebalancingProgressFormatter {
             return "idle";
         }
         return "idle; the last pass began "
-                + HumanReadableText.ago(Instant.ofEpochMilli(rebalancing.getStartedMillis()))
+                + HumanReadableText.ago(Instant.ofEpochMilli(rebalancing.getStartedMillis()), Instant.now())
                 + " and moved "
                 + (rebalancing.getMovedBytes() == 0 ? "nothing" : new HumanReadableBytes(rebalancing.getMovedBytes()));
     }

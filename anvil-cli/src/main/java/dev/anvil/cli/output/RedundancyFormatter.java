@@ -1,8 +1,11 @@
 package dev.anvil.cli.output;
 
+import dev.anvil.model.HumanReadableBytes;
+import dev.anvil.model.HumanReadableText;
 import dev.anvil.model.redundancy.CatalogueServer;
 import dev.anvil.model.redundancy.LastBackup;
 import dev.anvil.model.redundancy.RedundancyReport;
+import dev.anvil.status.CatalogueFormatter;
 import java.time.Instant;
 
 /** Describes the parts of the report about the redundancy, each in one line. */
@@ -22,20 +25,12 @@ public final class RedundancyFormatter {
             table.row("repair", repair(report.repair()));
         }
         for (CatalogueServer server : report.catalogue()) {
-            table.row("catalogue", server(server));
-            server.standbys().forEach(standby -> table.row("  copy", standby(standby)));
+            table.row("catalogue", CatalogueFormatter.server(server));
+            server.standbys().forEach(standby -> table.row("  copy", CatalogueFormatter.standby(standby)));
         }
         if (report.isKnown()) {
             table.row("last backup", backup(report.backup()));
         }
-    }
-
-    public static String server(CatalogueServer server) {
-        Long free = server.freeBytes();
-        return server.place()
-                + (server.databases().size() == 1 ? " (" + server.databases().getFirst() + ")" : "")
-                + ", " + new HumanReadableBytes(server.sizeBytes()) + " used"
-                + (free == null ? "" : ", " + new HumanReadableBytes(free) + " free") + ", " + server.copies();
     }
 
     /** Tells the operator who has added a node what the included catalogue survives with this many nodes. */
@@ -55,19 +50,10 @@ public final class RedundancyFormatter {
                 + (repair.timeLeft().isZero() ? "" : ", done in about " + HumanReadableText.about(repair.timeLeft()));
     }
 
-    public static String standby(CatalogueServer.Standby standby) {
-        Long lag = standby.lagBytes();
-        return standby.place() + ": " + standby.state() + (lag == null ? "" : ", lag " + new HumanReadableBytes(lag))
-                + (standby.note().isEmpty() ? "" : "; " + standby.note())
-                + (standby.state() == CatalogueServer.Standby.State.CONNECTED
-                        ? " (grant pg_monitor to see its state and lag)"
-                        : "");
-    }
-
     private static String backup(LastBackup backup) {
         Instant time = backup.time();
         return time == null
                 ? "none by Anvil; `anvil up --backup-to FOLDER` creates one every day"
-                : HumanReadableText.ago(time) + ", in " + backup.place();
+                : HumanReadableText.ago(time, Instant.now()) + ", in " + backup.place();
     }
 }

@@ -1,5 +1,6 @@
 package dev.anvil.cli.output;
 
+import dev.anvil.model.HumanReadableText;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +45,7 @@ public final class Table {
             return styled;
         }
         if (value instanceof Instant time && heading.equals("SINCE")) {
-            return style.cell(HumanReadableText.ago(time));
+            return style.cell(HumanReadableText.ago(time, Instant.now()));
         }
         if (heading.equals("STATE")) {
             return TextStyle.ofState(text).cell(text);

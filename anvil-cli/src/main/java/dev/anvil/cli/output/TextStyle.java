@@ -1,5 +1,6 @@
 package dev.anvil.cli.output;
 
+import dev.anvil.model.HumanReadableText;
 import java.util.Locale;
 
 /** The colours of text in terminals. */
@@ -40,8 +41,13 @@ public enum TextStyle {
         return apply(stream.hasColours(), text);
     }
 
+    /** Escapes control characters. If the stream has colours, the sequences of the styles are kept. */
+    static String escapedLines(String text, boolean colours) {
+        return HumanReadableText.escapedLines(text, index -> colours && beginsAt(text, index));
+    }
+
     /** Returns whether the escape sequence of a style begins at this index. */
-    static boolean beginsAt(String text, int index) {
+    private static boolean beginsAt(String text, int index) {
         for (TextStyle style : values()) {
             if (text.startsWith("\u001b[" + style.code + "m", index)) {
                 return true;

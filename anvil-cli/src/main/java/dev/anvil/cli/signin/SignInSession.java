@@ -1,7 +1,5 @@
 package dev.anvil.cli.signin;
 
-import dev.anvil.cli.instance.EnvFile;
-import dev.anvil.cli.instance.InstanceVariables;
 import dev.anvil.client.CaFile;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.signin.OpenIdClient;
@@ -9,6 +7,8 @@ import dev.anvil.client.signin.SignInProvider;
 import dev.anvil.client.signin.SignInTokens;
 import dev.anvil.client.signin.StsClient;
 import dev.anvil.client.signin.TemporaryCredentials;
+import dev.anvil.datafolder.EnvFile;
+import dev.anvil.datafolder.InstanceVariables;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.DateTimeException;

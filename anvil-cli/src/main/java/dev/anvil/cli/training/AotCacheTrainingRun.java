@@ -1,10 +1,10 @@
 package dev.anvil.cli.training;
 
 import dev.anvil.cli.AnvilCli;
-import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.cli.instance.EnvFile;
-import dev.anvil.cli.instance.InstanceLock;
-import dev.anvil.cli.instance.InstanceVariables;
+import dev.anvil.datafolder.DataFolder;
+import dev.anvil.datafolder.EnvFile;
+import dev.anvil.datafolder.InstanceLock;
+import dev.anvil.datafolder.InstanceVariables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

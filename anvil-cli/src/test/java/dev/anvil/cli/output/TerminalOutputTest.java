@@ -2,6 +2,7 @@ package dev.anvil.cli.output;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.model.HumanReadableText;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
@@ -35,7 +36,7 @@ class TerminalOutputTest {
     @Test
     void resultKeepsOnlyTheColoursOfStyles() {
         String folder = TextStyle.FOLDER.apply(true, "a/");
-        assertThat(HumanReadableText.escapedLines(folder + "\u001b[8m", true)).isEqualTo(folder + "\\x1b[8m");
+        assertThat(TextStyle.escapedLines(folder + "\u001b[8m", true)).isEqualTo(folder + "\\x1b[8m");
     }
 
     @Command

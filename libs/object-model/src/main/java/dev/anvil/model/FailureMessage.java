@@ -4,6 +4,7 @@ import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.util.List;
@@ -40,6 +41,23 @@ public final class FailureMessage {
         String outer = messages.getFirst();
         String root = messages.getLast();
         return outer.contains(root) ? shortened(outer) : shortened(outer) + " (" + shortened(root) + ")";
+    }
+
+    /** Describes the failure that ends a command. Unlike {@link #of}, it does not shorten a message. */
+    public static String inFull(Throwable failure) {
+        return switch (failure) {
+            case InterruptedException _ -> "interrupted";
+            case FileSystemException file
+            when "Input/output error".equals(file.getReason()) ->
+                of(file) + ". Its disk may have failed: see docs/operations/disks.md";
+            case FileSystemException _, UnknownHostException _ -> of(failure);
+            // The messages of commands are complete, and may have several lines.
+            default -> hasOwnMessage(failure) ? String.valueOf(failure.getMessage()) : of(failure);
+        };
+    }
+
+    private static boolean hasOwnMessage(Throwable failure) {
+        return failure.getMessage() != null && !failure.getMessage().equals(String.valueOf(failure.getCause()));
     }
 
     private static String ownMessage(Throwable failure) {

@@ -1,14 +1,14 @@
 package dev.anvil.standalone.backup;
 
-import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.cli.instance.DataFolderOwner;
-import dev.anvil.cli.instance.InstanceLock;
-import dev.anvil.cli.instance.InvokedCommandName;
 import dev.anvil.cli.output.CommandOutputMixin;
-import dev.anvil.cli.output.HumanReadableBytes;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.datafolder.DataFolder;
+import dev.anvil.datafolder.DataFolderOwner;
+import dev.anvil.datafolder.InstanceLock;
+import dev.anvil.datafolder.InvokedCommandName;
 import dev.anvil.model.FailureMessage;
+import dev.anvil.model.HumanReadableBytes;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.standalone.setting.BackupSettings;
 import dev.anvil.standalone.setting.DriveSelection;

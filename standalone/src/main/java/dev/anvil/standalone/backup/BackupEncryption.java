@@ -1,7 +1,7 @@
 package dev.anvil.standalone.backup;
 
-import dev.anvil.cli.instance.InstanceVariables;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.datafolder.InstanceVariables;
 import dev.anvil.metadata.secret.SecretEncryptor;
 import dev.anvil.model.crypto.AesGcm;
 import dev.anvil.model.crypto.Hashes;

@@ -1,9 +1,9 @@
 package dev.anvil.standalone.backup;
 
-import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.cli.instance.EnvFile;
-import dev.anvil.cli.instance.InstanceLock;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.datafolder.DataFolder;
+import dev.anvil.datafolder.EnvFile;
+import dev.anvil.datafolder.InstanceLock;
 import dev.anvil.runtime.setting.PostgresUrl;
 import dev.anvil.runtime.vault.WrappedKeys;
 import dev.anvil.standalone.member.MemberFolder;

@@ -1,8 +1,8 @@
 package dev.anvil.standalone.backup;
 
-import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.cli.instance.InstanceLock;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.datafolder.DataFolder;
+import dev.anvil.datafolder.InstanceLock;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.standalone.database.DatabaseDump;
 import dev.anvil.standalone.database.PostgresSession;

@@ -1,8 +1,8 @@
 package dev.anvil.standalone.backup;
 
-import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.datafolder.DataFolder;
+import dev.anvil.datafolder.EnvFile;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.model.DurableFile;
 import dev.anvil.model.FailureMessage;

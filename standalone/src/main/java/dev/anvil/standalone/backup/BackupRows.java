@@ -1,9 +1,9 @@
 package dev.anvil.standalone.backup;
 
 import dev.anvil.catalogue.redundancy.BlobCount;
-import dev.anvil.cli.output.HumanReadableBytes;
-import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.model.HumanReadableBytes;
+import dev.anvil.model.HumanReadableText;
 import dev.anvil.standalone.database.PostgresSession;
 import dev.anvil.standalone.setting.DatabaseUrls;
 import java.sql.SQLException;

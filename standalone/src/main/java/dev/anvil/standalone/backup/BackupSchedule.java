@@ -1,7 +1,7 @@
 package dev.anvil.standalone.backup;
 
-import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.datafolder.DataFolder;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.standalone.setting.BackupSettings;
 import dev.anvil.standalone.setting.DatabaseUrls;

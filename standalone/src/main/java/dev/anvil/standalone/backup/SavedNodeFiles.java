@@ -1,8 +1,8 @@
 package dev.anvil.standalone.backup;
 
-import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.cli.instance.EnvFile;
-import dev.anvil.cli.instance.InstanceVariables;
+import dev.anvil.datafolder.DataFolder;
+import dev.anvil.datafolder.EnvFile;
+import dev.anvil.datafolder.InstanceVariables;
 import dev.anvil.standalone.setting.RememberedOptions;
 import dev.anvil.standalone.setting.SecretKind;
 import dev.anvil.standalone.setting.Secrets;

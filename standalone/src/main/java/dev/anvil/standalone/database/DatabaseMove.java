@@ -1,11 +1,11 @@
 package dev.anvil.standalone.database;
 
-import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.cli.output.HumanReadableText;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.datafolder.DataFolder;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.model.DurableFile;
 import dev.anvil.model.FailureMessage;
+import dev.anvil.model.HumanReadableText;
 import dev.anvil.standalone.output.StartupProgress;
 import dev.anvil.standalone.setting.DatabaseUrls;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.standalone.database;
 
-import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.datafolder.EnvFile;
 import dev.anvil.metadata.database.DatabaseSessionNames;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.model.crypto.AesGcm;

@@ -1,6 +1,6 @@
 package dev.anvil.standalone.https;
 
-import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.datafolder.DataFolder;
 import dev.anvil.model.DurableFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;

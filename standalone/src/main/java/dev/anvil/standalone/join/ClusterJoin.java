@@ -1,7 +1,7 @@
 package dev.anvil.standalone.join;
 
-import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.datafolder.EnvFile;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.standalone.database.MetadataRoleCheck;
 import dev.anvil.standalone.https.ServedCertificate;

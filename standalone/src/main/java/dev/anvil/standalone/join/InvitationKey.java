@@ -1,6 +1,6 @@
 package dev.anvil.standalone.join;
 
-import dev.anvil.cli.instance.EnvFile;
+import dev.anvil.datafolder.EnvFile;
 import dev.anvil.model.crypto.AesGcm;
 import dev.anvil.model.crypto.Hashes;
 import java.nio.charset.StandardCharsets;

@@ -1,8 +1,8 @@
 package dev.anvil.standalone.join;
 
-import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.datafolder.DataFolder;
+import dev.anvil.datafolder.EnvFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

@@ -1,6 +1,6 @@
 package dev.anvil.standalone.join;
 
-import dev.anvil.cli.instance.EnvFile;
+import dev.anvil.datafolder.EnvFile;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.runtime.failure.ServiceFailure.Kind;
 import dev.anvil.standalone.join.InvitationKey.Sender;

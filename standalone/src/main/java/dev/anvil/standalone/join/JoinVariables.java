@@ -1,6 +1,6 @@
 package dev.anvil.standalone.join;
 
-import dev.anvil.cli.instance.InstanceVariables;
+import dev.anvil.datafolder.InstanceVariables;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.KnownSetting;
 import dev.anvil.standalone.https.ServedCertificate;

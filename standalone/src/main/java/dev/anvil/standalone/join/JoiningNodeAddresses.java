@@ -1,6 +1,6 @@
 package dev.anvil.standalone.join;
 
-import dev.anvil.cli.instance.EnvFile;
+import dev.anvil.datafolder.EnvFile;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.standalone.join.PortProbe.UdpResult;
 import dev.anvil.standalone.setting.UpSettings;

@@ -1,6 +1,6 @@
 package dev.anvil.standalone.member;
 
-import dev.anvil.cli.local.DownCommand;
+import dev.anvil.datafolder.DataFolder;
 import dev.anvil.failover.CatalogueMember;
 import dev.anvil.failover.Failover;
 import dev.anvil.failover.FailoverStep;
@@ -538,7 +538,7 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
         Failover current = failover;
         String id = current.self().id();
         boolean isPrimary = current.roster().hasFailover() && current.roster().isPrimary(id);
-        outageAfterStop(current).ifPresent(reason -> LOG.warn("{}: {}", DownCommand.OUTAGE_WARNING, reason));
+        outageAfterStop(current).ifPresent(reason -> LOG.warn("{}: {}", DataFolder.OUTAGE_WARNING, reason));
         current.prepareStop();
         hurry();
         if (isPrimary) {

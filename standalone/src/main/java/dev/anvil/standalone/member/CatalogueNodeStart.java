@@ -1,7 +1,7 @@
 package dev.anvil.standalone.member;
 
-import dev.anvil.cli.instance.InvokedCommandName;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.datafolder.InvokedCommandName;
 import dev.anvil.failover.Roster;
 import dev.anvil.model.DurableFile;
 import dev.anvil.model.FailureMessage;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.standalone.member;
 
-import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.datafolder.DataFolder;
+import dev.anvil.datafolder.EnvFile;
 import dev.anvil.failover.CatalogueMember;
 import dev.anvil.failover.LogPosition;
 import dev.anvil.failover.Roster;

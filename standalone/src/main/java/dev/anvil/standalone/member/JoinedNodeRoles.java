@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.standalone.member;
 
-import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.datafolder.DataFolder;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.standalone.member.rpc.CatalogueMovedException;

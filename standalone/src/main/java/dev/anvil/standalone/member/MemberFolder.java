@@ -1,7 +1,7 @@
 package dev.anvil.standalone.member;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
-import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.datafolder.DataFolder;
 import dev.anvil.failover.Roster;
 import dev.anvil.failover.raft.RosterJson;
 import dev.anvil.model.DurableFile;

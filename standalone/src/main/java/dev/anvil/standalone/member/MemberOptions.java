@@ -1,6 +1,6 @@
 package dev.anvil.standalone.member;
 
-import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.datafolder.DataFolder;
 import dev.anvil.failover.CatalogueMember;
 import dev.anvil.failover.Roster;
 import dev.anvil.runtime.channel.ServiceChannelFactory;

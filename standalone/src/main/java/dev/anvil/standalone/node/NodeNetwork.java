@@ -1,6 +1,6 @@
 package dev.anvil.standalone.node;
 
-import dev.anvil.cli.instance.InstanceVariables;
+import dev.anvil.datafolder.InstanceVariables;
 import dev.anvil.runtime.channel.InProcessServers;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClusterSecret;

@@ -1,14 +1,14 @@
 package dev.anvil.standalone.output;
 
-import dev.anvil.cli.instance.InvokedCommandName;
-import dev.anvil.cli.output.HumanReadableText;
-import dev.anvil.cli.output.RedundancyFormatter;
+import dev.anvil.datafolder.InvokedCommandName;
+import dev.anvil.model.HumanReadableText;
 import dev.anvil.model.redundancy.CatalogueServer;
 import dev.anvil.model.redundancy.RedundancyReport;
 import dev.anvil.standalone.peer.InitialTenantCreator;
 import dev.anvil.standalone.setting.EphemeralSettings;
 import dev.anvil.standalone.setting.ServiceRole;
 import dev.anvil.standalone.setting.UpSettings;
+import dev.anvil.status.CatalogueFormatter;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -100,10 +100,10 @@ public record ReadyMessage(
     private static String redundancyLines(RedundancyReport report) {
         StringBuilder lines = new StringBuilder(report.text());
         for (CatalogueServer server : report.catalogue()) {
-            lines.append("\n  catalogue               ").append(RedundancyFormatter.server(server));
+            lines.append("\n  catalogue               ").append(CatalogueFormatter.server(server));
             server.members()
                     .forEach(member ->
-                            lines.append("\n    copy                  ").append(RedundancyFormatter.standby(member)));
+                            lines.append("\n    copy                  ").append(CatalogueFormatter.standby(member)));
         }
         if (report.isKnown()) {
             report.warnings()

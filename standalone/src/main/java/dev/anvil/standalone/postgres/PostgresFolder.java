@@ -1,6 +1,6 @@
 package dev.anvil.standalone.postgres;
 
-import dev.anvil.cli.instance.PostgresProcesses;
+import dev.anvil.datafolder.PostgresProcesses;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

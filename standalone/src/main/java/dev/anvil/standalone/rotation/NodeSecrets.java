@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.standalone.rotation;
 
-import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.datafolder.DataFolder;
 import dev.anvil.standalone.join.Invitations;
 import dev.anvil.standalone.rotation.rpc.SecretHolder;
 import dev.anvil.standalone.setting.SecretKind;

@@ -2,9 +2,9 @@
 package dev.anvil.standalone.rotation;
 
 import dev.anvil.cli.argument.DurationConverter;
-import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.cli.output.Terminal;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.datafolder.DataFolder;
 import dev.anvil.metadata.secret.SecretEncryptor;
 import dev.anvil.runtime.credential.AuditActorContext;
 import dev.anvil.runtime.vault.WrappedKeys;

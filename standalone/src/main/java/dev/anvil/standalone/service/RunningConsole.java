@@ -1,9 +1,9 @@
 package dev.anvil.standalone.service;
 
-import dev.anvil.cli.instance.InstanceVariables;
 import dev.anvil.console.ConsoleApplication;
 import dev.anvil.console.session.OneTimeSignInLink;
 import dev.anvil.console.session.SessionKey;
+import dev.anvil.datafolder.InstanceVariables;
 import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.http.EvictingHttp11Protocol;
 import dev.anvil.runtime.http.SharedListener;

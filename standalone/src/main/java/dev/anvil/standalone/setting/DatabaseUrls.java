@@ -1,7 +1,7 @@
 package dev.anvil.standalone.setting;
 
-import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.datafolder.EnvFile;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.runtime.setting.PostgresUrl;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.standalone.setting;
 
-import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.datafolder.DataFolder;
 import dev.anvil.model.DriveList;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.storage.drive.DriveCandidate;

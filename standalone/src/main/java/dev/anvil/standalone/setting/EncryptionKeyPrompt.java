@@ -1,9 +1,9 @@
 package dev.anvil.standalone.setting;
 
-import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.cli.instance.EnvFile;
-import dev.anvil.cli.instance.InstanceVariables;
 import dev.anvil.cli.output.Terminal;
+import dev.anvil.datafolder.DataFolder;
+import dev.anvil.datafolder.EnvFile;
+import dev.anvil.datafolder.InstanceVariables;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.runtime.vault.VaultClient;
 import dev.anvil.runtime.vault.WrappedKeys;

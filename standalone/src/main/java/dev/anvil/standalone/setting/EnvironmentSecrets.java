@@ -1,6 +1,6 @@
 package dev.anvil.standalone.setting;
 
-import dev.anvil.cli.instance.InstanceVariables;
+import dev.anvil.datafolder.InstanceVariables;
 import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.credential.LiveSecret;
 import dev.anvil.runtime.setting.InvalidSettingException;

@@ -2,8 +2,8 @@ package dev.anvil.standalone.setting;
 
 import static dev.anvil.runtime.setting.InvalidSettingException.throwIf;
 
-import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.cli.instance.InstanceVariables;
+import dev.anvil.datafolder.DataFolder;
+import dev.anvil.datafolder.InstanceVariables;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.runtime.setting.UrlValidator;

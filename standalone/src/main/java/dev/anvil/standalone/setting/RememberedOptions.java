@@ -1,7 +1,7 @@
 package dev.anvil.standalone.setting;
 
-import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.cli.instance.InstanceVariables;
+import dev.anvil.datafolder.DataFolder;
+import dev.anvil.datafolder.InstanceVariables;
 import dev.anvil.runtime.setting.KnownSetting;
 import java.io.IOException;
 import java.nio.file.Path;

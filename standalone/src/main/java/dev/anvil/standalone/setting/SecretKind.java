@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.standalone.setting;
 
-import dev.anvil.cli.instance.InstanceVariables;
+import dev.anvil.datafolder.InstanceVariables;
 import dev.anvil.runtime.credential.ClusterSecret;
 import java.util.List;
 import java.util.Locale;

@@ -1,8 +1,8 @@
 package dev.anvil.standalone.setting;
 
-import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.cli.instance.EnvFile;
-import dev.anvil.cli.instance.InstanceVariables;
+import dev.anvil.datafolder.DataFolder;
+import dev.anvil.datafolder.EnvFile;
+import dev.anvil.datafolder.InstanceVariables;
 import dev.anvil.runtime.credential.LiveSecret;
 import dev.anvil.runtime.credential.LiveSecrets;
 import dev.anvil.runtime.setting.InvalidSettingException;

@@ -1,7 +1,7 @@
 package dev.anvil.standalone.setting;
 
-import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.cli.instance.InstanceLock;
+import dev.anvil.datafolder.DataFolder;
+import dev.anvil.datafolder.InstanceLock;
 import dev.anvil.model.DurableFile;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.InvalidSettingException;

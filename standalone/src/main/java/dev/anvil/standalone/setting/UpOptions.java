@@ -1,6 +1,6 @@
 package dev.anvil.standalone.setting;
 
-import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.datafolder.DataFolder;
 import dev.anvil.runtime.setting.KnownSetting;
 import java.nio.file.Path;
 import java.util.HashMap;

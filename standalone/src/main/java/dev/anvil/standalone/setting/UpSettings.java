@@ -1,6 +1,6 @@
 package dev.anvil.standalone.setting;
 
-import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.datafolder.DataFolder;
 import dev.anvil.model.DriveList;
 import dev.anvil.model.RegionName;
 import dev.anvil.runtime.log.LogLevel;

@@ -1,7 +1,7 @@
 package dev.anvil.standalone.standby;
 
-import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.cli.instance.EnvFile;
+import dev.anvil.datafolder.DataFolder;
+import dev.anvil.datafolder.EnvFile;
 import dev.anvil.model.DurableFile;
 import dev.anvil.model.crypto.AesGcm;
 import dev.anvil.model.crypto.Hashes;

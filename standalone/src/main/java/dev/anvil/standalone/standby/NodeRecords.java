@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.standalone.standby;
 
-import dev.anvil.cli.instance.PostgresProcesses;
+import dev.anvil.datafolder.PostgresProcesses;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.model.NodeId;
 import dev.anvil.standalone.postgres.PostgresFolder;

@@ -1,9 +1,9 @@
 package dev.anvil.standalone.standby;
 
-import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.cli.instance.InvokedCommandName;
-import dev.anvil.cli.instance.PostgresProcesses;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.datafolder.DataFolder;
+import dev.anvil.datafolder.InvokedCommandName;
+import dev.anvil.datafolder.PostgresProcesses;
 import dev.anvil.model.DurableFile;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.runtime.background.BackgroundTask;

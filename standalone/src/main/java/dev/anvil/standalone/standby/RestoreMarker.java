@@ -1,6 +1,6 @@
 package dev.anvil.standalone.standby;
 
-import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.datafolder.DataFolder;
 import dev.anvil.model.DurableFile;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.standalone.postgres.PostgresFolder;

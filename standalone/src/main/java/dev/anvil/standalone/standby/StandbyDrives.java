@@ -1,6 +1,6 @@
 package dev.anvil.standalone.standby;
 
-import dev.anvil.cli.instance.PostgresProcesses;
+import dev.anvil.datafolder.PostgresProcesses;
 import dev.anvil.standalone.postgres.PostgresFolder;
 import dev.anvil.standalone.postgres.PostgresTools;
 import dev.anvil.storage.drive.Disk;

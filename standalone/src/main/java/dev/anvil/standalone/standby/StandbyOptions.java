@@ -1,6 +1,6 @@
 package dev.anvil.standalone.standby;
 
-import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.datafolder.DataFolder;
 import dev.anvil.model.DriveList;
 import dev.anvil.runtime.membership.NodeName;
 import dev.anvil.standalone.setting.Secrets;

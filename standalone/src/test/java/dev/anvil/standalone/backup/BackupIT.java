@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.cli.instance.EnvFile;
+import dev.anvil.datafolder.DataFolder;
+import dev.anvil.datafolder.EnvFile;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.metadata.secret.SecretEncryptor;
 import dev.anvil.standalone.database.DatabaseDump;

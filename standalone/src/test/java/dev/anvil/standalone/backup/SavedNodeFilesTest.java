@@ -4,7 +4,7 @@ import static dev.anvil.standalone.backup.BackupEncryption.FORMER_KEYS;
 import static dev.anvil.standalone.backup.BackupEncryption.KEY;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.cli.instance.EnvFile;
+import dev.anvil.datafolder.EnvFile;
 import dev.anvil.standalone.standby.InstanceFiles;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

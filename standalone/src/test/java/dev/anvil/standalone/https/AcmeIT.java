@@ -3,7 +3,7 @@ package dev.anvil.standalone.https;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.datafolder.DataFolder;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.tls.TrustedAuthorities;
 import dev.anvil.standalone.node.AcmeAccountKey;

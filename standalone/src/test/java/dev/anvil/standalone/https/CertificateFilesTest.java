@@ -3,7 +3,7 @@ package dev.anvil.standalone.https;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.datafolder.DataFolder;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.standalone.node.AcmeAccountKey;
 import dev.anvil.standalone.setting.UpOptions;

@@ -3,9 +3,9 @@ package dev.anvil.standalone.join;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.anvil.cli.instance.DataFolder;
-import dev.anvil.cli.instance.EnvFile;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.datafolder.DataFolder;
+import dev.anvil.datafolder.EnvFile;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.standalone.join.InvitationKey.Sender;
 import java.io.IOException;

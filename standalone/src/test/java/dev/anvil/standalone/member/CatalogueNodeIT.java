@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import dev.anvil.cli.local.DownCommand;
+import dev.anvil.datafolder.DataFolder;
 import dev.anvil.failover.CatalogueMember;
 import dev.anvil.failover.Roster;
 import dev.anvil.model.redundancy.CatalogueServer;
@@ -123,7 +123,7 @@ class CatalogueNodeIT {
     }
 
     private static boolean warnsOfOutage(ILoggingEvent event) {
-        return event.getFormattedMessage().startsWith(DownCommand.OUTAGE_WARNING);
+        return event.getFormattedMessage().startsWith(DataFolder.OUTAGE_WARNING);
     }
 
     @Test

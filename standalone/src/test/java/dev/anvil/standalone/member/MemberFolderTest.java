@@ -4,7 +4,7 @@ package dev.anvil.standalone.member;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.datafolder.DataFolder;
 import dev.anvil.failover.CatalogueMember;
 import dev.anvil.failover.Roster;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.anvil.standalone.member;
 
-import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.datafolder.DataFolder;
 import dev.anvil.metadata.database.CatalogueCopiesReader;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.model.NodeId;

@@ -1,7 +1,7 @@
 package dev.anvil.standalone.peer;
 
-import dev.anvil.cli.instance.EnvFile;
-import dev.anvil.cli.instance.ServiceAddresses;
+import dev.anvil.datafolder.EnvFile;
+import dev.anvil.datafolder.ServiceAddresses;
 import dev.anvil.runtime.channel.InProcessServers;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClusterSecret;

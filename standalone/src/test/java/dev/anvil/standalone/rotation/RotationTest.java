@@ -4,8 +4,8 @@ package dev.anvil.standalone.rotation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.anvil.cli.instance.DataFolder;
 import dev.anvil.client.ClientFailure;
+import dev.anvil.datafolder.DataFolder;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.standalone.setting.EnvironmentSecrets;
 import dev.anvil.standalone.setting.SecretKind;

@@ -4,7 +4,7 @@ package dev.anvil.standalone.setting;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.datafolder.DataFolder;
 import dev.anvil.model.DriveList;
 import dev.anvil.model.NodeId;
 import dev.anvil.runtime.setting.InvalidSettingException;

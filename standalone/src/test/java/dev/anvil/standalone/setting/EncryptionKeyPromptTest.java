@@ -2,7 +2,7 @@ package dev.anvil.standalone.setting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.datafolder.DataFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

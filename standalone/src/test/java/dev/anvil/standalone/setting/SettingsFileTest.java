@@ -3,7 +3,7 @@ package dev.anvil.standalone.setting;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.anvil.cli.instance.DataFolder;
+import dev.anvil.datafolder.DataFolder;
 import dev.anvil.standalone.join.JoinVariables;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -27,6 +27,7 @@ enum Module {
     COPIER,
     POLICY,
     CLIENT,
+    DATAFOLDER,
     METADATA,
     STORAGE,
     MEMBERSHIP,
@@ -48,13 +49,14 @@ enum Module {
             case PLACEMENT, RUNTIME, POLICY, STATUS -> EnumSet.of(MODEL);
             case SIGNATURE, SELECT -> EnumSet.of(MODEL, S3);
             case CLIENT -> EnumSet.of(MODEL, S3, STATUS);
+            case DATAFOLDER -> EnumSet.of(MODEL, CLIENT);
             case BLOB -> EnumSet.of(MODEL, ERASURE, PLACEMENT, RUNTIME);
             case CATALOGUE -> EnumSet.of(MODEL, RUNTIME, S3, STATUS);
             case COPIER -> EnumSet.of(MODEL, RUNTIME, S3, CATALOGUE);
             // Services do not depend on each other.
             case METADATA, STORAGE, GC, GATEWAY -> LIBRARIES;
             case MEMBERSHIP -> EnumSet.of(MODEL, RUNTIME, LIBP2P);
-            case CLI -> EnumSet.of(MODEL, PLACEMENT, RUNTIME, CLIENT, S3, STATUS);
+            case CLI -> EnumSet.of(MODEL, PLACEMENT, RUNTIME, CLIENT, DATAFOLDER, S3, STATUS);
             case CONSOLE -> EnumSet.of(MODEL, RUNTIME, CLIENT, S3, STATUS);
             case STANDALONE -> EnumSet.complementOf(EnumSet.of(STANDALONE));
         };
@@ -69,6 +71,7 @@ enum Module {
                     CHECKSUM,
                     PLACEMENT,
                     FAILOVER,
+                    DATAFOLDER,
                     LIBP2P,
                     POLICY,
                     S3,

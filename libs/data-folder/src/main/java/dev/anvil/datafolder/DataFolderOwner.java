@@ -1,4 +1,4 @@
-package dev.anvil.cli.instance;
+package dev.anvil.datafolder;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 

@@ -1,4 +1,4 @@
-package dev.anvil.cli.instance;
+package dev.anvil.datafolder;
 
 /** The names in {@code anvil.env}, which contains everything that a client or a second node needs. */
 public final class InstanceVariables {

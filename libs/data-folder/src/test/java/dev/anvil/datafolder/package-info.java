@@ -1,4 +1,4 @@
 @NullMarked
-package dev.anvil.cli.instance;
+package dev.anvil.datafolder;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,11 +1,11 @@
-package dev.anvil.cli.output;
+package dev.anvil.model;
 
-import dev.anvil.model.ControlCharacters;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import java.util.function.IntPredicate;
 
 /** Formats values for people. */
 public final class HumanReadableText {
@@ -22,15 +22,15 @@ public final class HumanReadableText {
 
     /** Like {@link #escaped}, but keeps line feeds and tabs. */
     public static String escapedLines(String text) {
-        return escapedLines(text, false);
+        return escapedLines(text, _ -> false);
     }
 
-    /** @param colours whether the sequences of {@link TextStyle} are kept as well */
-    static String escapedLines(String text, boolean colours) {
+    /** @param keepsEscapeAt whether the escape sequence that begins at this index is kept as well */
+    public static String escapedLines(String text, IntPredicate keepsEscapeAt) {
         StringBuilder escaped = new StringBuilder(text.length());
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
-            if (c == '\n' || c == '\t' || (colours && c == '\u001b' && TextStyle.beginsAt(text, i))) {
+            if (c == '\n' || c == '\t' || (c == '\u001b' && keepsEscapeAt.test(i))) {
                 escaped.append(c);
             } else {
                 ControlCharacters.appendEscaped(c, escaped);
@@ -58,8 +58,8 @@ public final class HumanReadableText {
         return duration.toMinutes() >= 2 ? duration.toMinutes() + " min" : Math.max(0, duration.toSeconds()) + " s";
     }
 
-    public static String ago(Instant time) {
-        return about(Duration.between(time, Instant.now())) + " ago";
+    public static String ago(Instant time, Instant now) {
+        return about(Duration.between(time, now)) + " ago";
     }
 
     /** Formats a time in the local time zone, in a form that options accept: {@code 2026-12-24 18:00:05}. */

@@ -1,4 +1,4 @@
-package dev.anvil.cli.instance;
+package dev.anvil.datafolder;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,4 +1,4 @@
-package dev.anvil.cli.instance;
+package dev.anvil.datafolder;
 
 import dev.anvil.client.ClientFailure;
 import dev.anvil.model.DriveList;
@@ -15,6 +15,9 @@ import java.util.stream.Stream;
 /** The data folder of an instance and the paths of its files. */
 public record DataFolder(Path root) {
     public static final String VARIABLE = "ANVIL_DATA";
+
+    /** A node that stops may begin a warning in its {@link #log} with these words. {@code anvil down} repeats it. */
+    public static final String OUTAGE_WARNING = "The cluster refuses requests without this node";
 
     private static final String DEFAULT_PATH = "./anvil-data";
 

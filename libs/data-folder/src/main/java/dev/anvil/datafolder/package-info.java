@@ -1,5 +1,5 @@
 /** The files in the data folder of an instance, written by {@code up} and read by commands. */
 @NullMarked
-package dev.anvil.cli.instance;
+package dev.anvil.datafolder;
 
 import org.jspecify.annotations.NullMarked;

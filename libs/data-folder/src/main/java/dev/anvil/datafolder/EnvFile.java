@@ -1,4 +1,4 @@
-package dev.anvil.cli.instance;
+package dev.anvil.datafolder;
 
 import dev.anvil.model.DurableFile;
 import java.io.IOException;

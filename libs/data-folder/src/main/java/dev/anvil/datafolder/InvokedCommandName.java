@@ -1,4 +1,4 @@
-package dev.anvil.cli.instance;
+package dev.anvil.datafolder;
 
 /** The name by which the user called {@code anvil}, so that suggested commands can be copied. */
 public final class InvokedCommandName {

@@ -1,4 +1,4 @@
-package dev.anvil.cli.output;
+package dev.anvil.model;
 
 import java.util.Locale;
 

@@ -1,4 +1,4 @@
-package dev.anvil.cli.instance;
+package dev.anvil.datafolder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
