@@ -223,9 +223,8 @@ begin
 end $$;
 
 -- Returns versions to be copied, which are not available to others until the lease ends. Adds existing versions of some
--- replications while fewer than p_limit of them are available. Leaves out the stores in p_busy_endpoints. Gateways of
--- earlier releases know only the replication 0 of each bucket; for them, p_all is false.
-create or replace function lease_versions(p_limit integer, p_lease interval, p_busy_endpoints text[], p_all boolean)
+-- replications while fewer than p_limit of them are available. Leaves out the stores in p_busy_endpoints.
+create or replace function lease_versions(p_limit integer, p_lease interval, p_busy_endpoints text[])
 returns table (
     bucket_id uuid, key text, "position" bigint, version_id uuid, existing boolean, attempts integer,
     replication_started timestamptz, settings_only boolean, restores boolean, replication_id bigint, endpoint text
@@ -259,7 +258,6 @@ begin
                 from (
                     select r.bucket_id, r.replication_id from replicated_bucket r
                     where not is_paused(r.retry_at) and r.endpoint <> all (p_busy_endpoints)
-                        and (p_all or r.replication_id = 0)
                     order by random()) as replicated
                 cross join lateral (
                     select u.ctid as row_id from unreplicated_version u
@@ -272,18 +270,6 @@ begin
             v.restores, v.replication_id, r.endpoint
         from leased v join replicated_bucket r using (bucket_id, replication_id);
 end $$;
-
--- For earlier releases.
-create or replace function lease_unreplicated_versions(p_limit integer, p_lease interval)
-returns table (
-    bucket_id uuid, key text, "position" bigint, version_id uuid, existing boolean, attempts integer,
-    replication_started timestamptz, settings_only boolean, restores boolean
-)
-language sql as $$
-    select v.bucket_id, v.key, v.position, v.version_id, v.existing, v.attempts, v.replication_started, v.settings_only,
-        v.restores
-    from lease_versions(p_limit, p_lease, '{}', false) v
-$$;
 
 -- Removes a version that was copied, and leases the next one of its key to the same caller.
 create or replace function complete_replication(

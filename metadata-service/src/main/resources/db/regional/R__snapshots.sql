@@ -102,10 +102,8 @@ end $$;
 
 -- A bucket without a name, for objects that are to become visible together in p_target, for which they count. It is
 -- deleted when its lease ends.
-create or replace function create_staging_bucket(
-    p_bucket uuid, p_target uuid default null, p_lease interval default '1 day'
-) returns void language sql
-as $$
+create or replace function create_staging_bucket(p_bucket uuid, p_target uuid, p_lease interval) returns void
+language sql as $$
     insert into bucket (bucket_id, versioning, history_retention, expires, target_id)
     values (p_bucket, versioning_off(), '0', now() + p_lease, p_target)
 $$;

@@ -141,6 +141,7 @@ final class FakeSuite implements AutoCloseable {
                                             .map(drive -> Drive.newBuilder()
                                                     .setDriveId(drive)
                                                     .setCapacityBytes(1 << 20)
+                                                    .setUsableBytes(1 << 20)
                                                     .setWritable(true)
                                                     .setReadable(true)
                                                     .build())

@@ -93,14 +93,14 @@ public final class GatewayClient implements CredentialCheck, UserNameLookup, Aut
 
     /** Returns the bursts of a bucket, the newest first, or none if the person may not list all of it. */
     public List<Burst> bursts(ConsoleSession session, String bucket) {
-        return ifOffered(() -> history(session)
+        return ifAvailable(() -> history(session)
                 .listBursts(ListBurstsRequest.newBuilder().setBucket(bucket).build())
                 .getBurstsList());
     }
 
     /** Returns the edits of an object, the newest first, or none if the person may not see them. */
     public List<Edit> edits(ConsoleSession session, String bucket, String key) {
-        return ifOffered(() -> history(session)
+        return ifAvailable(() -> history(session)
                 .listEdits(ListEditsRequest.newBuilder()
                         .setBucket(bucket)
                         .setKey(key)
@@ -108,16 +108,12 @@ public final class GatewayClient implements CredentialCheck, UserNameLookup, Aut
                 .getEditsList());
     }
 
-    /** The pages of folders and files also work without authors: during an upgrade, or if the catalogue is busy. */
-    private static <T> List<T> ifOffered(Supplier<List<T>> call) {
+    /** The pages of folders and files also work without authors if the catalogue is busy. */
+    private static <T> List<T> ifAvailable(Supplier<List<T>> call) {
         try {
             return EmptyIfAccessDenied.get(call).orElse(List.of());
         } catch (StatusRuntimeException e) {
-            // A gateway reports a method that its metadata service lacks as an invalid request.
-            Status.Code code = e.getStatus().getCode();
-            if (code == Status.Code.UNIMPLEMENTED
-                    || code == Status.Code.INVALID_ARGUMENT
-                    || code == Status.Code.ABORTED) {
+            if (e.getStatus().getCode() == Status.Code.ABORTED) {
                 return List.of();
             }
             throw e;

@@ -1,6 +1,6 @@
 package dev.anvil.gateway.peer;
 
-import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callIfImplemented;
+import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callOnce;
 
 import dev.anvil.gateway.backend.cluster.GatewayAnnouncementSource;
 import dev.anvil.gateway.background.alert.AlertLeases;
@@ -36,9 +36,8 @@ final class GrpcAlertLeases implements AlertLeases {
                 .setReceiver(receiver)
                 .setDocument(update.map(FindingJsonCodec::write).orElse(""))
                 .build();
-        return callIfImplemented(() -> stub.leaseReceiver(request))
-                .filter(LeaseReceiverResponse::hasDocument)
-                .map(response -> FindingJsonCodec.told(response.getDocument()));
+        LeaseReceiverResponse response = callOnce(() -> stub.leaseReceiver(request));
+        return response.hasDocument() ? Optional.of(FindingJsonCodec.told(response.getDocument())) : Optional.empty();
     }
 
     /** The oldest gateway does, because one that has started during the outage cannot read the stored receivers. */

@@ -16,7 +16,6 @@ import dev.anvil.metadata.v1.ReplicationOutcome;
 import dev.anvil.metadata.v1.ReportReplicationRequest;
 import dev.anvil.metadata.v1.ReportReplicationResponse;
 import dev.anvil.model.BucketId;
-import dev.anvil.runtime.failure.RefusalReason;
 import io.grpc.Channel;
 import java.time.Duration;
 import java.util.Collection;
@@ -37,7 +36,6 @@ final class GrpcReplicationQueue implements ReplicationQueue {
     public List<UnreplicatedVersion> lease(int limit, Duration lease, Duration wait, Set<String> busyEndpoints) {
         LeaseVersionsRequest request = LeaseVersionsRequest.newBuilder()
                 .setLimit(limit)
-                .setAllReplications(true)
                 .addAllBusyEndpoints(busyEndpoints)
                 .setLeaseSeconds((int) lease.toSeconds())
                 .setWaitMillis((int) wait.toMillis())
@@ -96,11 +94,6 @@ final class GrpcReplicationQueue implements ReplicationQueue {
                 .setReplicationId(replication)
                 .build();
         ReplicationTarget response = CatalogueCallExecutor.callWithRetries(() -> stub.getReplicationTarget(request));
-        if (response.getReplicationId() != replication) {
-            throw RefusalReason.CATALOGUE_AWAY.failure("the metadata service is of an earlier release");
-        }
-        return new NamedReplicationTarget(
-                response.getSourceBucket().isEmpty() ? id.toString() : response.getSourceBucket(),
-                ReplicationProtoConverter.target(response));
+        return new NamedReplicationTarget(response.getSourceBucket(), ReplicationProtoConverter.target(response));
     }
 }

@@ -30,9 +30,7 @@ final class GrpcReplicationRuleCatalogue implements ReplicationRuleCatalogue {
         GetReplicationRulesRequest request = GetReplicationRulesRequest.newBuilder()
                 .setBucketId(IdBytesConverter.of(bucket.id()))
                 .build();
-        return CatalogueCallExecutor.callIfImplemented(() -> stub.getReplicationRules(request))
-                .map(ReplicationProtoConverter::rules)
-                .orElse(ReplicationRules.NONE);
+        return ReplicationProtoConverter.rules(CatalogueCallExecutor.callOnce(() -> stub.getReplicationRules(request)));
     }
 
     @Override

@@ -1,10 +1,10 @@
 package dev.anvil.gateway.peer;
 
 import dev.anvil.gateway.backend.cache.InvalidationListener;
-import dev.anvil.metadata.v1.Change;
-import dev.anvil.metadata.v1.ChangeFeedGrpc;
-import dev.anvil.metadata.v1.ChangeFeedGrpc.ChangeFeedStub;
-import dev.anvil.metadata.v1.WatchChangesRequest;
+import dev.anvil.metadata.v1.Invalidation;
+import dev.anvil.metadata.v1.InvalidationsGrpc;
+import dev.anvil.metadata.v1.InvalidationsGrpc.InvalidationsStub;
+import dev.anvil.metadata.v1.WatchInvalidationsRequest;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.TenantId;
 import dev.anvil.runtime.background.BackgroundTask;
@@ -28,19 +28,19 @@ final class InvalidationWatcher {
     private static final Logger LOG = LoggerFactory.getLogger(InvalidationWatcher.class);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
-    private final ChangeFeedStub stub;
+    private final InvalidationsStub stub;
     private final List<InvalidationListener> listeners;
 
     InvalidationWatcher(Channel channel, List<InvalidationListener> listeners) {
-        this.stub = ChangeFeedGrpc.newStub(channel);
+        this.stub = InvalidationsGrpc.newStub(channel);
         this.listeners = List.copyOf(listeners);
     }
 
     /** Returns when the stream has ended, with the delay until it should be opened again. */
     Duration watch() throws InterruptedException {
-        ChangeObserver observer = new ChangeObserver();
+        InvalidationObserver observer = new InvalidationObserver();
         try (Context.CancellableContext context = Context.current().withCancellation()) {
-            context.run(() -> stub.watchChanges(WatchChangesRequest.getDefaultInstance(), observer));
+            context.run(() -> stub.watchInvalidations(WatchInvalidationsRequest.getDefaultInstance(), observer));
             observer.ended.await();
             return RETRY_DELAY;
         } finally {
@@ -49,11 +49,11 @@ final class InvalidationWatcher {
         }
     }
 
-    private final class ChangeObserver implements StreamObserver<Change> {
+    private final class InvalidationObserver implements StreamObserver<Invalidation> {
         private final CountDownLatch ended = new CountDownLatch(1);
 
         @Override
-        public void onNext(Change change) {
+        public void onNext(Invalidation change) {
             switch (change.getSubjectCase()) {
                 case BUCKET_NAME -> bucketChanged(change.getBucketName());
                 case CLIENT_ID -> listeners.forEach(listener -> listener.credentialChanged(change.getClientId()));

@@ -29,8 +29,6 @@ import dev.anvil.model.ShardPlacement;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.runtime.failure.ServiceFailure.Kind;
 import io.grpc.Channel;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -104,20 +102,7 @@ final class GrpcBlobCatalogue implements BlobCatalogue, ShardPlacementClient {
                 .setPlacementVersion(placementVersion)
                 .setNeedsSpace(needsSpace)
                 .build();
-        return CatalogueCallExecutor.callOnce(() -> {
-            try {
-                return stub.replaceShards(request).getReplaced();
-            } catch (StatusRuntimeException e) {
-                // An earlier release can swap a single shard, as drains need it. A wider scheme has at least two.
-                if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED
-                        || replacements.shards().size() != 1) {
-                    throw e;
-                }
-                Map.Entry<Integer, ShardPlacement> shard =
-                        replacements.shards().entrySet().iterator().next();
-                return swap(replacements.blob(), shard.getKey(), placementVersion, shard.getValue());
-            }
-        });
+        return CatalogueCallExecutor.callOnce(() -> stub.replaceShards(request).getReplaced());
     }
 
     @Override
@@ -171,7 +156,7 @@ final class GrpcBlobCatalogue implements BlobCatalogue, ShardPlacementClient {
                 .setBlobId(IdBytesConverter.of(blob))
                 .addAllShardIds(IdBytesConverter.ofShards(shards))
                 .build();
-        var _ = CatalogueCallExecutor.callIfImplemented(() -> stub.noteIntactShards(request));
+        var _ = CatalogueCallExecutor.callOnce(() -> stub.noteIntactShards(request));
     }
 
     @Override
@@ -180,9 +165,8 @@ final class GrpcBlobCatalogue implements BlobCatalogue, ShardPlacementClient {
                 .setDriveId(drive.toString())
                 .setSwept(swept)
                 .build();
-        return CatalogueCallExecutor.callIfImplemented(
-                        () -> stub.settleAbandonedShards(request).getRemaining())
-                .orElse(0L);
+        return CatalogueCallExecutor.callOnce(
+                () -> stub.settleAbandonedShards(request).getRemaining());
     }
 
     @Override

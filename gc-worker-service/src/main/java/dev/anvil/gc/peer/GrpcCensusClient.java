@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.springframework.stereotype.Component;
 
-/** Accesses the census through the metadata service. While that is of an earlier release, there is nothing to do. */
+/** Accesses the census through the metadata service. */
 @Component
 final class GrpcCensusClient implements CensusClient {
     /** A step takes much longer than usual if its blobs are not cached. */
@@ -48,10 +48,8 @@ final class GrpcCensusClient implements CensusClient {
                 .setSkipCount(skipCount)
                 .setDrives(CensusProtoConverter.message(drives))
                 .build();
-        return CatalogueCallExecutor.callIfImplemented(
-                        () -> stub.withDeadlineAfter(STEP_DEADLINE).advanceCensus(request))
-                .map(CensusProtoConverter::step)
-                .orElseGet(() -> new CensusStep(false, true, drives.lost(), Set.of(), false));
+        return CensusProtoConverter.step(CatalogueCallExecutor.callOnce(
+                () -> stub.withDeadlineAfter(STEP_DEADLINE).advanceCensus(request)));
     }
 
     @Override
@@ -59,7 +57,7 @@ final class GrpcCensusClient implements CensusClient {
         TakeAuditRangeRequest request = TakeAuditRangeRequest.newBuilder()
                 .setIntervalSeconds(Math.clamp(interval.toSeconds(), 1, Integer.MAX_VALUE))
                 .build();
-        return CatalogueCallExecutor.callIfImplemented(() -> stub.takeAuditRange(request))
+        return Optional.of(CatalogueCallExecutor.callOnce(() -> stub.takeAuditRange(request)))
                 .filter(range -> !range.getAfter().isEmpty())
                 .map(range -> new AuditRange(
                         new BlobIdRange(
@@ -74,13 +72,13 @@ final class GrpcCensusClient implements CensusClient {
                 .setLast(IdBytesConverter.of(range.ids().last()))
                 .setRound(range.round())
                 .build();
-        var _ = CatalogueCallExecutor.callIfImplemented(() -> stub.finishAuditRange(request));
+        var _ = CatalogueCallExecutor.callOnce(() -> stub.finishAuditRange(request));
     }
 
     @Override
     public void requestAudit(Optional<DriveId> incomplete) {
         RequestAuditRequest.Builder request = RequestAuditRequest.newBuilder();
         incomplete.map(DriveId::toString).ifPresent(request::setIncompleteDriveId);
-        var _ = CatalogueCallExecutor.callIfImplemented(() -> stub.requestAudit(request.build()));
+        var _ = CatalogueCallExecutor.callOnce(() -> stub.requestAudit(request.build()));
     }
 }

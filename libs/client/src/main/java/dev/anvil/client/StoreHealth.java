@@ -19,7 +19,6 @@ public final class StoreHealth {
             return RedundancyProtoConverter.report(server.getRedundancy(GetRedundancyRequest.getDefaultInstance()));
         } catch (StatusRuntimeException e) {
             return switch (e.getStatus().getCode()) {
-                case UNIMPLEMENTED -> RedundancyReport.unknown(null, "The gateway is of an earlier release.");
                 case UNAVAILABLE, DEADLINE_EXCEEDED -> RedundancyReport.unknown(null, "The store does not answer.");
                 default -> throw e;
             };
@@ -34,7 +33,6 @@ public final class StoreHealth {
                     .toList();
         } catch (StatusRuntimeException e) {
             return switch (e.getStatus().getCode()) {
-                case UNIMPLEMENTED -> redundancy(server).findings();
                 case UNAVAILABLE, DEADLINE_EXCEEDED ->
                     RedundancyReport.unknown(null, "The store does not answer.").findings();
                 default -> throw e;

@@ -247,8 +247,7 @@ public final class Failover {
                                 primary.forks(),
                                 primary.current(),
                                 selection(primary).changesMembers())),
-                failure(),
-                true);
+                failure());
     }
 
     private String failure() {

@@ -108,8 +108,7 @@ record MemberSelection(
                 && machines.values().stream()
                                 .filter(machine -> !machine.retiring())
                                 .count()
-                        < Roster.SIZE
-                && contacts.recent().stream().allMatch(status -> Boolean.TRUE.equals(status.canShrink()));
+                        < Roster.SIZE;
     }
 
     /** A node can return with another address or name. */

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What two nodes tell each other, in a call and in its answer. All values refer to the term of the roster.
@@ -16,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * @param reachesPrimary whether the primary has answered the sender within the length of a lease
  * @param suspects whether the sender wants an election
  * @param failure why the sender cannot do its part, or empty
- * @param canShrink null if the sender has an earlier release, which knows only rosters that grow
  */
 public record MemberStatus(
         CatalogueMember sender,
@@ -28,8 +26,7 @@ public record MemberStatus(
         boolean reachesPrimary,
         boolean suspects,
         Optional<Primary> primary,
-        String failure,
-        @Nullable Boolean canShrink) {
+        String failure) {
     /**
      * What only a primary knows.
      *

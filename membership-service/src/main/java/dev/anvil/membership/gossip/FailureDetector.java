@@ -166,7 +166,6 @@ public final class FailureDetector {
             countJoinsAndLeaves(before == NodeState.DOWN, peer.isDown());
             if (peer.state() != before
                     || heartbeat.status() != last.status()
-                    || (heartbeat.intervalFactor() == 0) != (last.intervalFactor() == 0)
                     || !heartbeat.addresses().equals(last.addresses())
                     || !NodeEntry.differOnlyInUse(heartbeat.services(), last.services())) {
                 revision++;
@@ -346,8 +345,7 @@ public final class FailureDetector {
 
     private int chooseIntervalFactor() {
         int size = peers.size() + 1;
-        if (size <= MAX_SMALL_CLUSTER
-                || peers.values().stream().anyMatch(peer -> peer.lastHeartbeat().intervalFactor() == 0)) {
+        if (size <= MAX_SMALL_CLUSTER) {
             return 1;
         }
         // A healthy peer must not be forgotten between two heartbeats.

@@ -18,8 +18,7 @@ import java.util.List;
  * @param failureReports the peers that the sender considers suspect or down
  * @param intents the operators' requests for nodes that the sender knows
  * @param lost the lost nodes that the sender knows
- * @param intervalFactor how many times less often than in a small cluster the sender publishes; 0 for an earlier
- * release, which needs the heartbeats of all others at the full rate
+ * @param intervalFactor how many times less often than in a small cluster the sender publishes
  */
 public record PeerHeartbeat(
         PeerName peer,
@@ -48,7 +47,7 @@ public record PeerHeartbeat(
         failureReports = List.copyOf(failureReports);
         intents = List.copyOf(intents);
         lost = List.copyOf(lost);
-        if (intervalFactor < 0 || intervalFactor > FailureDetector.MAX_PEERS) {
+        if (intervalFactor < 1 || intervalFactor > FailureDetector.MAX_PEERS) {
             throw new IllegalArgumentException("a heartbeat cannot have the interval factor " + intervalFactor);
         }
         if (intents.size() > MAX_INTENTS || lost.size() > MAX_INTENTS) {

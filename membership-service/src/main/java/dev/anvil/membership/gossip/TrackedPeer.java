@@ -50,7 +50,7 @@ final class TrackedPeer {
         TrackedPeer peer = new TrackedPeer(last, heardAt);
         peer.hearsay = true;
         peer.left = last.status() == SelfReportedStatus.LEAVING;
-        Duration downAfter = timings.downAfter().multipliedBy(Math.max(1, last.intervalFactor()));
+        Duration downAfter = timings.downAfter().multipliedBy(last.intervalFactor());
         if (peer.left || silence.compareTo(downAfter) >= 0) {
             peer.markUnhealthy(NodeState.DOWN, heardAt);
         } else {

@@ -51,7 +51,6 @@ final class RegistrationStreamHandler implements StreamObserver<Announcement> {
     private final Condition signal = lock.newCondition();
     private boolean ended;
     private @Nullable NodeId node;
-    private volatile boolean acceptsChanges;
 
     RegistrationStreamHandler(
             NodeRegistry registry,
@@ -78,7 +77,6 @@ final class RegistrationStreamHandler implements StreamObserver<Announcement> {
         try {
             dev.anvil.membership.view.Announcement announcement = read(message, ClusterProtoConverter::announcement);
             requireSameNode(announcement.node());
-            acceptsChanges = message.getAcceptsChanges();
             registration.announce(announcement);
             wake();
         } catch (RuntimeException e) {
@@ -163,9 +161,8 @@ final class RegistrationStreamHandler implements StreamObserver<Announcement> {
     }
 
     private boolean send(@Nullable MembershipView previous, MembershipView view) {
-        ClusterView message = previous != null && acceptsChanges
-                ? ClusterProtoConverter.changes(previous, view, toMessage)
-                : toMessage.apply(view);
+        ClusterView message =
+                previous != null ? ClusterProtoConverter.changes(previous, view, toMessage) : toMessage.apply(view);
         lock.lock();
         try {
             if (!ended) {

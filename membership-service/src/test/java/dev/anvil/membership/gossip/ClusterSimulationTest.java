@@ -130,24 +130,13 @@ class ClusterSimulationTest {
     }
 
     @Test
-    void largeClusterKeepsTheFullRateWhileAPeerHasAnEarlierRelease() {
-        SimulatedCluster cluster = new SimulatedCluster(LARGE, 0, seed);
-        Machine last = cluster.machine(0);
-        last.earlierRelease = true;
-        assertThat(heartbeatsPerSecond(cluster)).isGreaterThan(LARGE - 2);
+    void largeClusterBoundsTheHeartbeatsAndNeighboursOfEachPeer() {
+        SimulatedCluster cluster = settled(LARGE);
 
-        last.earlierRelease = false;
-        cluster.restart(last);
         assertThat(heartbeatsPerSecond(cluster)).isLessThan(22);
         assertThat(cluster.machines())
                 .allMatch(machine -> machine.cluster.neighbours().size() == 9);
-
-        last.stopped = true;
-        cluster.run(TO_SETTLE);
-        last.earlierRelease = true;
-        cluster.restart(last);
-        assertThat(heartbeatsPerSecond(cluster)).as("after a downgrade").isGreaterThan(LARGE - 2);
-        assertOthersWereNeverDown(cluster, 1);
+        assertOthersWereNeverDown(cluster, 0);
     }
 
     private static long heartbeatsPerSecond(SimulatedCluster cluster) {

@@ -38,19 +38,17 @@ class MembershipCostSpeedTest {
     private static final int SECONDS = 60;
 
     @ParameterizedTest
-    @CsvSource({"3, true", "100, true", "3, false", "100, false", "1000, false"})
-    void gossip(int size, boolean allToAll) {
+    @CsvSource({"3", "100", "1000"})
+    void gossip(int size) {
         SimulatedCluster cluster = new SimulatedCluster(size, 0, Seed.value());
-        cluster.machine(0).earlierRelease = allToAll;
-        cluster.run(Duration.ofSeconds(allToAll ? 5 : 120));
+        cluster.run(Duration.ofSeconds(120));
         cluster.heartbeats = 0;
         cluster.pings = 0;
         cluster.run(Duration.ofSeconds(SECONDS));
         double heartbeats = (double) cluster.heartbeats / size / SECONDS;
         System.out.printf(
-                "%d nodes%s: %.1f heartbeats/s, %.0f bytes/s, %.1f pings/s, %.1f connections%n",
+                "%d nodes: %.1f heartbeats/s, %.0f bytes/s, %.1f pings/s, %.1f connections%n",
                 size,
-                allToAll ? ", all to all" : "",
                 heartbeats,
                 heartbeats * heartbeatBytes(),
                 (double) cluster.pings / size / SECONDS,

@@ -41,8 +41,6 @@ final class SimulatedCluster {
         int timesDown;
 
         int timesSuspect;
-        /** An earlier release announces no interval factor, ignores that of others, and cannot be asked for peers. */
-        boolean earlierRelease;
 
         private long observedRevision = -1;
         private Set<PeerName> neighbours = Set.of();
@@ -154,27 +152,9 @@ final class SimulatedCluster {
         for (Machine to : machines) {
             if (to != from && arrives(from, to)) {
                 heartbeats++;
-                PeerHeartbeat read = from.earlierRelease || to.earlierRelease ? withoutFactor(heartbeat) : heartbeat;
-                later(to, () -> to.cluster.receive(read, clockOf(to)));
+                later(to, () -> to.cluster.receive(heartbeat, clockOf(to)));
             }
         }
-    }
-
-    private static PeerHeartbeat withoutFactor(PeerHeartbeat heartbeat) {
-        return new PeerHeartbeat(
-                heartbeat.peer(),
-                heartbeat.addresses(),
-                heartbeat.publicAddress(),
-                heartbeat.createdAt(),
-                heartbeat.instance(),
-                heartbeat.incarnation(),
-                heartbeat.sequence(),
-                heartbeat.status(),
-                heartbeat.services(),
-                heartbeat.failureReports(),
-                heartbeat.intents(),
-                heartbeat.lost(),
-                0);
     }
 
     private void fetch(Machine asking) {
@@ -183,7 +163,7 @@ final class SimulatedCluster {
             return;
         }
         Machine source = connected.get(random.nextInt(connected.size()));
-        if (!source.earlierRelease && answers(asking, source)) {
+        if (answers(asking, source)) {
             List<FetchedPeer> all = source.cluster.peersAfter("", clockOf(source));
             later(asking, () -> all.forEach(peer -> asking.cluster.receiveFetched(peer, clockOf(asking))));
         }

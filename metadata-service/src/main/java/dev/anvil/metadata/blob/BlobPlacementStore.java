@@ -64,7 +64,7 @@ public final class BlobPlacementStore {
                             case when state <> blob_forgotten() then pack_blob(blob) end as packed,
                             case when state = blob_dead() then ceil(1000 * greatest(
                                 extract(epoch from dead_at + :delay::interval - clock_timestamp()),
-                                -- A task for a kept blob can come from a restored queue, or from the earlier release.
+                                -- A task for a kept blob can come from a restored queue.
                                 (select 86400 from kept_blob where kept_blob.blob_id = blob.blob_id),
                                 -- Nothing is reclaimed while the sweep is halted.
                                 (select case when halted_at is null then 0 else 60 end from catalogue)))
@@ -221,11 +221,6 @@ public final class BlobPlacementStore {
         return database.list((row, _) -> live(row), """
                         select placement_version, damaged_shards, pack_blob(blob) as packed from blob
                         where state = blob_live() and blob_id > ? and blob_id <= ? order by blob_id limit ?""", after.value(), last.value(), limit);
-    }
-
-    /** Records that a shard of the blob is missing or corrupt, which schedules a repair. */
-    public void noteDamage(BlobId blob) {
-        database.call("select note_damage(?, ?::interval)", blob.value(), SqlValues.interval(DAMAGE_REPORT_INTERVAL));
     }
 
     /** Records that shards of a drive are corrupt. Returns how many of them were not known. */

@@ -165,18 +165,13 @@ public final class BranchStore {
         return branches;
     }
 
-    /** Gateways of the earlier release name no target and do not renew the lease, which then lasts a day. */
-    public BucketId createStagingBucket(@Nullable BucketId target) {
+    public BucketId createStagingBucket(BucketId target) {
         BucketId bucket = BucketId.create();
-        if (target == null) {
-            database.call("select create_staging_bucket(?)", bucket.value());
-        } else {
-            database.call(
-                    "select create_staging_bucket(?, ?, ?::interval)",
-                    bucket.value(),
-                    target.value(),
-                    SqlValues.interval(STAGING_LEASE));
-        }
+        database.call(
+                "select create_staging_bucket(?, ?, ?::interval)",
+                bucket.value(),
+                target.value(),
+                SqlValues.interval(STAGING_LEASE));
         return bucket;
     }
 

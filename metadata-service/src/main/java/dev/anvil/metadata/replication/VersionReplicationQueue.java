@@ -66,26 +66,21 @@ public final class VersionReplicationQueue {
         database.deleteUnreplicatedVersions(bucket.value());
     }
 
-    /**
-     * @param busyEndpoints the stores that are left out
-     * @param all false for gateways of earlier releases, which know only the replication 0 of each bucket
-     */
-    public List<UnreplicatedVersion> lease(
-            int limit, Duration lease, List<String> busyEndpoints, boolean all, LongPoll poll)
+    /** @param busyEndpoints the stores that are left out */
+    public List<UnreplicatedVersion> lease(int limit, Duration lease, List<String> busyEndpoints, LongPoll poll)
             throws InterruptedException {
         return poll.poll(
-                () -> lease(limit, lease, busyEndpoints, all),
+                () -> lease(limit, lease, busyEndpoints),
                 pause -> isAnyBucketReplicated() ? LongPoll.shorter(pause, MAX_PAUSE) : PAUSE_WITHOUT_REPLICATION);
     }
 
-    private List<UnreplicatedVersion> lease(int limit, Duration lease, List<String> busyEndpoints, boolean all) {
+    private List<UnreplicatedVersion> lease(int limit, Duration lease, List<String> busyEndpoints) {
         return database.list(
                 (row, _) -> version(row, row.getLong("replication_id"), row.getString("endpoint")),
-                "select * from lease_versions(?, ?::interval, ?::text[], ?)",
+                "select * from lease_versions(?, ?::interval, ?::text[])",
                 limit,
                 interval(lease),
-                busyEndpoints.toArray(String[]::new),
-                all);
+                busyEndpoints.toArray(String[]::new));
     }
 
     private boolean isAnyBucketReplicated() {

@@ -42,8 +42,6 @@ import dev.anvil.metadata.v1.MeasureBlobsRequest;
 import dev.anvil.metadata.v1.MeasureBlobsResponse;
 import dev.anvil.metadata.v1.NoteBrokenShardsRequest;
 import dev.anvil.metadata.v1.NoteBrokenShardsResponse;
-import dev.anvil.metadata.v1.NoteDamageRequest;
-import dev.anvil.metadata.v1.NoteDamageResponse;
 import dev.anvil.metadata.v1.NoteIntactShardsRequest;
 import dev.anvil.metadata.v1.NoteIntactShardsResponse;
 import dev.anvil.metadata.v1.NoteSeenEpochRequest;
@@ -168,16 +166,6 @@ final class BlobCatalogueService extends BlobCatalogueImplBase {
                             dead.stream().map(blob -> IdBytesConverter.of(blob)).toList())
                     .setStayMillis(blobs.reclaimDelay().toMillis())
                     .build();
-        });
-    }
-
-    @Override
-    public void noteDamage(NoteDamageRequest request, StreamObserver<NoteDamageResponse> observer) {
-        respond(observer, () -> {
-            BlobId blob = read(request.getBlobId(), IdBytesConverter::blob);
-            LOG.info("Blob is damaged: {}, slots {}: {}", blob, request.getSlotsList(), request.getReason());
-            blobs.noteDamage(blob);
-            return NoteDamageResponse.getDefaultInstance();
         });
     }
 

@@ -72,9 +72,7 @@ final class HistoryCatalogueService extends HistoryCatalogueImplBase {
     public void createStagingBucket(CreateStagingBucketRequest request, StreamObserver<StagingBucket> observer) {
         respond(observer, () -> {
             space.requireForAddition();
-            BucketId target = request.getTargetBucketId().isEmpty()
-                    ? null
-                    : read(request.getTargetBucketId(), IdBytesConverter::bucket);
+            BucketId target = read(request.getTargetBucketId(), IdBytesConverter::bucket);
             return StagingBucket.newBuilder()
                     .setBucketId(IdBytesConverter.of(branches.createStagingBucket(target)))
                     .build();

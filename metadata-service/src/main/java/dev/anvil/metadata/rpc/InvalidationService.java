@@ -2,16 +2,16 @@ package dev.anvil.metadata.rpc;
 
 import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.invalidation.InvalidationHub;
-import dev.anvil.metadata.v1.Change;
-import dev.anvil.metadata.v1.ChangeFeedGrpc;
-import dev.anvil.metadata.v1.WatchChangesRequest;
+import dev.anvil.metadata.v1.Invalidation;
+import dev.anvil.metadata.v1.InvalidationsGrpc;
+import dev.anvil.metadata.v1.WatchInvalidationsRequest;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import org.springframework.grpc.server.service.GrpcService;
 
 @GrpcService
 @ConditionalOnGlobalDatabase
-final class InvalidationService extends ChangeFeedGrpc.ChangeFeedImplBase {
+final class InvalidationService extends InvalidationsGrpc.InvalidationsImplBase {
     private final InvalidationHub hub;
     private final ShutdownSignal shutdown;
 
@@ -21,7 +21,7 @@ final class InvalidationService extends ChangeFeedGrpc.ChangeFeedImplBase {
     }
 
     @Override
-    public void watchChanges(WatchChangesRequest request, StreamObserver<Change> observer) {
-        new InvalidationStream((ServerCallStreamObserver<Change>) observer, hub, shutdown).open();
+    public void watchInvalidations(WatchInvalidationsRequest request, StreamObserver<Invalidation> observer) {
+        new InvalidationStream((ServerCallStreamObserver<Invalidation>) observer, hub, shutdown).open();
     }
 }

@@ -3,7 +3,7 @@ package dev.anvil.metadata.rpc;
 import dev.anvil.metadata.invalidation.CacheInvalidation;
 import dev.anvil.metadata.invalidation.InvalidationHub;
 import dev.anvil.metadata.invalidation.InvalidationQueue;
-import dev.anvil.metadata.v1.Change;
+import dev.anvil.metadata.v1.Invalidation;
 import dev.anvil.runtime.failure.GrpcStatusConverter;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.runtime.failure.ServiceFailure.Kind;
@@ -18,14 +18,14 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 final class InvalidationStream {
     private final ReentrantLock lock = new ReentrantLock();
-    private final ServerCallStreamObserver<Change> observer;
+    private final ServerCallStreamObserver<Invalidation> observer;
     private final InvalidationHub hub;
     private final ShutdownSignal shutdown;
     private final InvalidationQueue queue = new InvalidationQueue(this::send);
     private final Runnable onShutdown = this::closeForShutdown;
     private boolean closed;
 
-    InvalidationStream(ServerCallStreamObserver<Change> observer, InvalidationHub hub, ShutdownSignal shutdown) {
+    InvalidationStream(ServerCallStreamObserver<Invalidation> observer, InvalidationHub hub, ShutdownSignal shutdown) {
         this.observer = observer;
         this.hub = hub;
         this.shutdown = shutdown;
@@ -93,16 +93,17 @@ final class InvalidationStream {
         shutdown.removeListener(onShutdown);
     }
 
-    private static Change toProto(CacheInvalidation invalidation) {
+    private static Invalidation toProto(CacheInvalidation invalidation) {
         return switch (invalidation.kind()) {
             case BUCKET ->
-                Change.newBuilder().setBucketName(invalidation.subject()).build();
+                Invalidation.newBuilder().setBucketName(invalidation.subject()).build();
             case CREDENTIAL ->
-                Change.newBuilder().setClientId(invalidation.subject()).build();
-            case ROLE -> Change.newBuilder().setRoleId(invalidation.subject()).build();
+                Invalidation.newBuilder().setClientId(invalidation.subject()).build();
+            case ROLE ->
+                Invalidation.newBuilder().setRoleId(invalidation.subject()).build();
             case IDENTITIES ->
-                Change.newBuilder().setTenantId(invalidation.subject()).build();
-            case EVERYTHING -> Change.newBuilder().setEverything(true).build();
+                Invalidation.newBuilder().setTenantId(invalidation.subject()).build();
+            case EVERYTHING -> Invalidation.newBuilder().setEverything(true).build();
         };
     }
 }

@@ -123,7 +123,6 @@ final class ReplicationCatalogueService extends ReplicationCatalogueImplBase {
             Replication replication = replications.getWithSecret(
                     read(request.getBucketId(), IdBytesConverter::bucket), request.getReplicationId());
             return ReplicationProtoConverter.message(replication.target()).toBuilder()
-                    .setReplicationId(replication.id())
                     .setSourceBucket(replication.bucket().value())
                     .build();
         });
@@ -214,7 +213,6 @@ final class ReplicationCatalogueService extends ReplicationCatalogueImplBase {
                             ClampedPageSize.of(request.getLimit(), VersionReplicationQueue.MAX_LEASES),
                             lease(request.getLeaseSeconds()),
                             request.getBusyEndpointsList(),
-                            request.getAllReplications(),
                             new LongPoll(wait, () -> !call.isCancelled() && !shutdown.isShuttingDown()));
             LeaseVersionsResponse.Builder response = LeaseVersionsResponse.newBuilder();
             leased.forEach(version -> response.addVersions(ReplicationProtoConverter.message(version)));

@@ -171,15 +171,21 @@ class BlobPlacementStoreIT {
 
     @Test
     void repeatedReportsOfDamageCreateOneRepairTask() {
-        BlobId blob = put("k").blob();
+        BlobLayout layout = put("k");
+        BlobId blob = layout.blob();
         for (int reader = 0; reader < 5; reader++) {
-            CATALOGUE.blobs.noteDamage(blob);
+            reportDamage(slot(layout, reader % 2));
         }
         assertThat(CATALOGUE.repairs()).containsOnlyOnce(blob);
-        CATALOGUE.blobs.swapShard(blob, 0, 0, fresh());
-        CATALOGUE.blobs.noteDamage(blob);
+        ShardPlacement repaired = fresh();
+        CATALOGUE.blobs.swapShard(blob, 0, 0, repaired);
+        reportDamage(repaired);
         assertThat(CATALOGUE.repairs()).filteredOn(blob::equals).hasSize(2);
-        CATALOGUE.blobs.noteDamage(BlobId.create(Instant.now()));
+        reportDamage(fresh());
+    }
+
+    private static void reportDamage(ShardPlacement damaged) {
+        CATALOGUE.blobs.noteBrokenShards(damaged.drive(), List.of(damaged.shard()));
     }
 
     @Test

@@ -101,29 +101,6 @@ class SchemaIT {
                 .isZero();
     }
 
-    /** During a rolling upgrade, the earlier release calls these functions with these numbers of arguments. */
-    @Test
-    void callsOfTheOlderReleaseStillFindTheirFunctions() {
-        String calls = """
-                abort_upload/4 abort_uploads/3 advance_epoch/0 begin_completion/3 close_bucket/1
-                complete_replication/4 describe_parts/5 fail_replication/6 find_version/3 fold_usage/1 forget_shards/3
-                garbage_shards/4 hold_object/8 lease_unreplicated_versions/2 list_objects/6
-                list_uploads/6 list_versions/6 lock_bucket_exclusively/1 merge_replica/8 note_broken_shards/3
-                note_damage/2 pack_blob/1 pack_parts/6 pause_replication/3 protection_of/1 put_object_acl/6
-                receives_replicas/1 set_versioning/2 start_replication/1 start_replication/2 swap_shard/7 tag_object/6
-                """;
-        List<String> possible = JdbcClient.create(
-                        TestPostgres.migrated(Schema.REGIONAL).dataSource())
-                .sql("""
-                        select proname || '/' || generate_series(pronargs - pronargdefaults, pronargs::int)
-                        from pg_proc where pronamespace = current_schema()::regnamespace""")
-                .query(String.class)
-                .list();
-        assertThat(calls.strip().split("\\s+", -1))
-                .filteredOn(call -> !possible.contains(call))
-                .isEmpty();
-    }
-
     /** The earlier release calls overloads with lists of parameters, which only its own migrations define. */
     @Test
     void functionsOfTheOlderReleaseAreNotDropped() {
@@ -283,53 +260,6 @@ class SchemaIT {
                 .containsExactly(true, true, true, false);
         Invariants.hold(jdbc);
         Invariants.holdsAreExact(jdbc);
-    }
-
-    @Test
-    void replicationOfAnEarlierSchemaContinuesWhereItWas() {
-        TestPostgres global = TestPostgres.empty();
-        TestPostgres regional = TestPostgres.empty();
-        assertThat(Schema.GLOBAL.createTables(global.dataSource(), "11")).isTrue();
-        assertThat(Schema.REGIONAL.createTables(regional.dataSource(), "23")).isTrue();
-        JdbcClient settings = JdbcClient.create(global.dataSource());
-        JdbcClient queue = JdbcClient.create(regional.dataSource());
-        settings.sql("""
-                alter table replication drop constraint replication_bucket_id_fkey;
-                insert into replication values (repeat('1', 32)::uuid, 'http://b/', 'copy', '', 'key', '', '', true)
-                """).update();
-        // The search for existing versions has passed the key a, which has two entries.
-        queue.sql("""
-                insert into bucket (bucket_id, versioning) values (repeat('1', 32)::uuid, 1);
-                insert into object_version (
-                    bucket_id, version_id, commit_id, size, ordinal, modified, part_count, latest, delete_marker,
-                    copied, key, etag)
-                select bucket_id, bucket_id, gen_random_uuid(), 0, 1, 'epoch', 0, true, key = 'c', false, key, ''
-                from bucket, unnest('{a,b,c}'::text[]) as key;
-                insert into replicated_bucket (bucket_id, started, scanned_key, scanned_ordinal, restores)
-                select bucket_id, now(), 'a', 1, true from bucket;
-                insert into unreplicated_version (bucket_id, key, version_id, existing, restores, due)
-                select bucket_id, 'a', bucket_id, true, true, due
-                from bucket, unnest('{epoch,infinity}'::timestamptz[]) as due""").update();
-
-        Schema.GLOBAL.migrate(global.dataSource());
-        Schema.REGIONAL.migrate(regional.dataSource());
-        settings.sql("""
-                insert into replication
-                values (repeat('1', 32)::uuid, 'http://c/', 'copy', '', 'key', '', '', true, now(), 7)""").update();
-        List<String> both = texts(settings, "select " + RegionalDatabase.REPLICATIONS + " from replication");
-        assertThat(texts(queue, "select set_replications(bucket_id, ?::jsonb)::text from bucket", both.getFirst()))
-                .containsExactly("true");
-
-        assertThat(texts(queue, "select " + RegionalDatabase.REPLICATIONS + " from replicated_bucket"))
-                .isEqualTo(both);
-        assertThat(texts(queue, "select key || ' ' || restores from lease_unreplicated_versions(10, '1 hour')"))
-                .as("the leases of the earlier release")
-                .containsExactlyInAnyOrder("a true", "b true", "c true");
-        String complete = "select c.position from bucket b, complete_replication(b.bucket_id, 'a', ?, '1 hour') c";
-        assertThat(texts(queue, complete, 1)).containsExactly("2");
-        assertThat(texts(queue, complete, 2)).isEmpty();
-        assertThat(texts(queue, "select endpoint || key from lease_versions(10, '1 hour', '{}', true)"))
-                .containsExactlyInAnyOrder("http://c/a", "http://c/b", "http://c/c");
     }
 
     @Test

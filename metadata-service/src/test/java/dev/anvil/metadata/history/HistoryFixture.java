@@ -78,7 +78,7 @@ final class HistoryFixture implements AutoCloseable {
     /** Returns a bucket for the files of an archive. */
     BucketId stagingBucket() {
         BucketId staging = BucketId.create();
-        catalogue.database.call("select create_staging_bucket(?)", staging.value());
+        catalogue.database.call("select create_staging_bucket(?, null, '1 day')", staging.value());
         return staging;
     }
 

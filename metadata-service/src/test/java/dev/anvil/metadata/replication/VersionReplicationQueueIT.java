@@ -195,19 +195,6 @@ final class VersionReplicationQueueIT {
         assertThat(copyAllExcept()).containsExactly(version);
     }
 
-    @Test
-    void earlierReleaseGetsOnlyTheReplicationThatItKnows() throws InterruptedException {
-        startReplication();
-        VersionId existing = put("a");
-        setReplications(replication(0, "", true), replication(1, "", true));
-
-        assertThat(CATALOGUE.database.value(
-                        Integer.class, "select count(*) from lease_unreplicated_versions(10, '1 minute')"))
-                .isEqualTo(1);
-        assertThat(copyAllExcept("store-0")).containsExactly(existing);
-        assertThat(versions.progress(bucket, 0).orElseThrow().pending()).isEqualTo(1);
-    }
-
     private static String replication(int id, String prefix, boolean deleteMarkers) {
         return """
                 {"id": %d, "endpoint": "store-%d", "filters": [{"prefix": "%s", "deleteMarkers": %b}]}
@@ -225,7 +212,7 @@ final class VersionReplicationQueueIT {
     private List<VersionId> copyAllExcept(String... endpoints) throws InterruptedException {
         List<VersionId> copied = new ArrayList<>();
         for (UnreplicatedVersion first :
-                versions.lease(10, LEASE, List.of(endpoints), true, new LongPoll(Duration.ZERO, () -> true))) {
+                versions.lease(10, LEASE, List.of(endpoints), new LongPoll(Duration.ZERO, () -> true))) {
             for (var next = Optional.of(first); next.isPresent(); next = versions.complete(next.get(), LEASE)) {
                 copied.add(next.get().version());
             }
@@ -379,7 +366,7 @@ final class VersionReplicationQueueIT {
         versions.pause(version, "connection refused");
         assertThat(versions.progress(bucket, 0).orElseThrow().error()).isEqualTo("connection refused");
         List<UnreplicatedVersion> again =
-                versions.lease(10, LEASE, List.of(), true, new LongPoll(Duration.ofSeconds(10), () -> true));
+                versions.lease(10, LEASE, List.of(), new LongPoll(Duration.ofSeconds(10), () -> true));
         assertThat(again).containsExactly(version);
         assertThat(versions.complete(version, LEASE)).isEmpty();
         assertThat(versions.progress(bucket, 0).orElseThrow().error()).isEmpty();
@@ -826,6 +813,6 @@ final class VersionReplicationQueueIT {
     }
 
     private List<UnreplicatedVersion> lease(int limit) throws InterruptedException {
-        return versions.lease(limit, LEASE, List.of(), true, new LongPoll(Duration.ZERO, () -> true));
+        return versions.lease(limit, LEASE, List.of(), new LongPoll(Duration.ZERO, () -> true));
     }
 }

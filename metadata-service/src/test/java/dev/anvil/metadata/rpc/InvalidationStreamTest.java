@@ -3,7 +3,7 @@ package dev.anvil.metadata.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.metadata.invalidation.InvalidationHub;
-import dev.anvil.metadata.v1.Change;
+import dev.anvil.metadata.v1.Invalidation;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.util.ArrayList;
@@ -12,11 +12,11 @@ import org.junit.jupiter.api.Test;
 
 class InvalidationStreamTest {
     /** A call whose client is connected, but to which no message can be sent. */
-    private static final class BrokenCall extends ServerCallStreamObserver<Change> {
+    private static final class BrokenCall extends ServerCallStreamObserver<Invalidation> {
         private final List<Status.Code> ends = new ArrayList<>();
 
         @Override
-        public void onNext(Change change) {
+        public void onNext(Invalidation change) {
             throw new IllegalArgumentException("injected");
         }
 

@@ -9,12 +9,12 @@ import dev.anvil.admin.v1.Tenant;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.metadata.database.TestPostgres;
 import dev.anvil.metadata.v1.AppCatalogueGrpc;
-import dev.anvil.metadata.v1.Change;
-import dev.anvil.metadata.v1.ChangeFeedGrpc;
 import dev.anvil.metadata.v1.IamRequest;
 import dev.anvil.metadata.v1.IdentityCatalogueGrpc;
+import dev.anvil.metadata.v1.Invalidation;
+import dev.anvil.metadata.v1.InvalidationsGrpc;
 import dev.anvil.metadata.v1.TenantCatalogueGrpc;
-import dev.anvil.metadata.v1.WatchChangesRequest;
+import dev.anvil.metadata.v1.WatchInvalidationsRequest;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import io.grpc.Status;
@@ -33,8 +33,8 @@ import org.junit.jupiter.api.TestInstance;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @RunsIn(Level.CI)
 class InvalidationsIT {
-    private static final Change EVERYTHING =
-            Change.newBuilder().setEverything(true).build();
+    private static final Invalidation EVERYTHING =
+            Invalidation.newBuilder().setEverything(true).build();
 
     private final TestPostgres global = TestPostgres.empty();
     private final TestPostgres regional = TestPostgres.empty();
@@ -53,10 +53,10 @@ class InvalidationsIT {
     /** A replica that does not listen yet would send its watchers `everything` later instead of the change. */
     private void awaitListening(Watcher watcher, String replica) throws InterruptedException {
         for (int attempt = 0; attempt < 100; attempt++) {
-            Change expected = Change.newBuilder()
+            Invalidation expected = Invalidation.newBuilder()
                     .setClientId(createUser(replica + "-listens-" + attempt))
                     .build();
-            for (Change heard = watcher.heard.poll(1, TimeUnit.SECONDS);
+            for (Invalidation heard = watcher.heard.poll(1, TimeUnit.SECONDS);
                     heard != null;
                     heard = watcher.heard.poll(200, TimeUnit.MILLISECONDS)) {
                 if (heard.equals(expected)) {
@@ -80,7 +80,7 @@ class InvalidationsIT {
         here.next(EVERYTHING);
         there.next(EVERYTHING);
         String clientId = createUser("heard");
-        Change change = Change.newBuilder().setClientId(clientId).build();
+        Invalidation change = Invalidation.newBuilder().setClientId(clientId).build();
         here.next(change);
         there.next(change);
     }
@@ -94,7 +94,7 @@ class InvalidationsIT {
         Watcher watcher = new Watcher(other);
         watcher.next(EVERYTHING);
         tenants.deleteTenant(DeleteTenantRequest.newBuilder().setName("ending").build());
-        watcher.next(Change.newBuilder().setTenantId(tenant).build());
+        watcher.next(Invalidation.newBuilder().setTenantId(tenant).build());
     }
 
     /** Other tenants keep their cached credentials. */
@@ -116,7 +116,7 @@ class InvalidationsIT {
                 tenant,
                 "CreatePolicyVersion",
                 Map.of("PolicyArn", policy, "PolicyDocument", "{}", "SetAsDefault", "true"));
-        watcher.next(Change.newBuilder().setTenantId(tenant.getTenantId()).build());
+        watcher.next(Invalidation.newBuilder().setTenantId(tenant.getTenantId()).build());
     }
 
     private void callIam(Tenant account, String action, Map<String, String> parameters) {
@@ -139,7 +139,7 @@ class InvalidationsIT {
                         where datname = current_database() and pid <> pg_backend_pid()""").query(Boolean.class).list();
         watcher.next(EVERYTHING);
         String clientId = createUser("after-the-break");
-        watcher.next(Change.newBuilder().setClientId(clientId).build());
+        watcher.next(Invalidation.newBuilder().setClientId(clientId).build());
     }
 
     @Test
@@ -161,17 +161,18 @@ class InvalidationsIT {
                 .getClientId();
     }
 
-    private static final class Watcher implements StreamObserver<Change> {
-        private final BlockingQueue<Change> heard = new LinkedBlockingQueue<>();
+    private static final class Watcher implements StreamObserver<Invalidation> {
+        private final BlockingQueue<Invalidation> heard = new LinkedBlockingQueue<>();
         private final CompletableFuture<Status> ended = new CompletableFuture<>();
 
         Watcher(RunningService service) {
-            ChangeFeedGrpc.newStub(service.channel()).watchChanges(WatchChangesRequest.getDefaultInstance(), this);
+            InvalidationsGrpc.newStub(service.channel())
+                    .watchInvalidations(WatchInvalidationsRequest.getDefaultInstance(), this);
         }
 
         /** Ignores changes of other tests in between. */
-        void next(Change expected) throws InterruptedException {
-            for (Change change = heard.poll(20, TimeUnit.SECONDS);
+        void next(Invalidation expected) throws InterruptedException {
+            for (Invalidation change = heard.poll(20, TimeUnit.SECONDS);
                     !expected.equals(change);
                     change = heard.poll(20, TimeUnit.SECONDS)) {
                 assertThat(change).as("a change before %s", expected).isNotNull();
@@ -179,7 +180,7 @@ class InvalidationsIT {
         }
 
         @Override
-        public void onNext(Change change) {
+        public void onNext(Invalidation change) {
             heard.add(change);
         }
 

@@ -32,7 +32,7 @@ import dev.anvil.metadata.v1.ListUploadsRequest;
 import dev.anvil.metadata.v1.ListVersionsRequest;
 import dev.anvil.metadata.v1.LookUpBlobsRequest;
 import dev.anvil.metadata.v1.LookUpObjectRequest;
-import dev.anvil.metadata.v1.NoteDamageRequest;
+import dev.anvil.metadata.v1.NoteBrokenShardsRequest;
 import dev.anvil.metadata.v1.ObjectAttributes;
 import dev.anvil.metadata.v1.ObjectCatalogueGrpc;
 import dev.anvil.metadata.v1.ObjectCatalogueGrpc.ObjectCatalogueBlockingStub;
@@ -217,9 +217,10 @@ class RegionalCatalogueIT {
         CommitObjectRequest commit = commit("k");
         objects.commitObject(commit);
         ByteString blob = commit.getBlob().getBlobId();
-        blobs.noteDamage(NoteDamageRequest.newBuilder()
-                .setBlobId(blob)
-                .addSlots(1)
+        ShardPlacement broken = commit.getBlob().getShards(1);
+        blobs.noteBrokenShards(NoteBrokenShardsRequest.newBuilder()
+                .setDriveId(broken.getDriveId())
+                .addShardIds(broken.getShardId())
                 .setReason("a test")
                 .build());
         var status = look(blob);

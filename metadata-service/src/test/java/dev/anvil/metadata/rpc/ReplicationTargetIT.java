@@ -47,7 +47,6 @@ class ReplicationTargetIT {
                         .build()))
                 .isEqualTo(target("b", "new").toBuilder()
                         .setSourceBucket(bucket.getName())
-                        .setReplicationId(id)
                         .build());
         assertThat(replications
                         .listReplicationTargets(ListReplicationTargetsRequest.getDefaultInstance())

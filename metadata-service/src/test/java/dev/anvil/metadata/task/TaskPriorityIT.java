@@ -123,30 +123,6 @@ class TaskPriorityIT {
         assertThat(leased).isTrue();
     }
 
-    /** During an upgrade the previous release adds and leases tasks in the same table. */
-    @Test
-    void previousReleaseContinuesToWork() {
-        RegionName region = new RegionName("upgrade-1");
-        jdbc.sql("insert into task (type, region, subject, due, created) values (1, ?, 'by the old', now(), now())")
-                .param(region.value())
-                .update();
-        insert(region, TaskType.REPAIR_BLOB.number());
-        List<String> leasedByTheOld =
-                jdbc.sql("""
-                        with leasable as (
-                            select task_id from task
-                            where region = ? and state <> 'DEAD_LETTER' and coalesce(lease_until, due) <= now()
-                            order by coalesce(lease_until, due)
-                            limit 1
-                            for update skip locked)
-                        update task set state = 'RUNNING', lease_until = now() + interval '1 minute',
-                            attempts = attempts + 1, fence = fence + 1, worker = 'old'
-                        from leasable where task.task_id = leasable.task_id
-                        returning subject""").param(region.value()).query(String.class).list();
-        assertThat(leasedByTheOld).hasSize(1);
-        assertThat(rows.lease(region, WORKER, 9, TERM.length(), 3, false)).hasSize(1);
-    }
-
     private static List<Task> lease(RegionName region, int limit) throws InterruptedException {
         return queue.lease(region, WORKER, limit, TERM, Duration.ZERO, () -> true);
     }

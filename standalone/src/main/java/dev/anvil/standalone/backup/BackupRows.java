@@ -40,7 +40,7 @@ final class BackupRows implements AutoCloseable {
     }
 
     /**
-     * @param purged how much of its content was purged at most; zero if that is not known
+     * @param purged how much of its content was purged at most
      * @param lostDrives the drives of the backup that are missing, or of which shards were damaged or repaired
      */
     record Row(
@@ -109,13 +109,11 @@ final class BackupRows implements AutoCloseable {
         return session.isTrue("halted_at is not null from catalogue");
     }
 
-    /** The catalogue may not be migrated yet, so newer columns are read through JSON. */
     List<Row> newestFirst() throws SQLException {
         return session.rows(
                 """
                 select name, place, finished is not null as finished, tested, has_objects, losses, spare_shards,
-                    to_jsonb(backup) ->> 'purged_blobs' as purged_blobs,
-                    to_jsonb(backup) ->> 'purged_bytes' as purged_bytes,
+                    purged_blobs, purged_bytes,
                     (select count(*) from unnest(drives) as id where id = any (missing_drives || repaired_drives)) as lost
                 from backup order by number desc""",
                 (row, _) -> new Row(

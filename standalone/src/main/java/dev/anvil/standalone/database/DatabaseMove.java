@@ -1,16 +1,11 @@
 package dev.anvil.standalone.database;
 
 import dev.anvil.client.ClientFailure;
-import dev.anvil.datafolder.DataFolder;
 import dev.anvil.metadata.database.Schema;
-import dev.anvil.model.DurableFile;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.model.HumanReadableText;
 import dev.anvil.standalone.output.StartupProgress;
 import dev.anvil.standalone.setting.DatabaseUrls;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -202,19 +197,6 @@ public final class DatabaseMove {
             }
         } catch (SQLException e) {
             throw new ClientFailure(moved + FailureMessage.of(e), e);
-        }
-    }
-
-    /** Earlier versions kept the state of a move in a file. */
-    static void undoIfInterrupted(DataFolder folder, DatabaseUrls sources) throws IOException, InterruptedException {
-        Path started = folder.postgres().resolve("move.started");
-        if (Files.exists(started)) {
-            try (MoveSource source = new MoveSource(sources)) {
-                source.undo();
-            } catch (SQLException e) {
-                throw new IOException("cannot undo the move of the databases: " + FailureMessage.of(e), e);
-            }
-            DurableFile.delete(started);
         }
     }
 }

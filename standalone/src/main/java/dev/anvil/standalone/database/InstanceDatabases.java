@@ -348,7 +348,6 @@ public final class InstanceDatabases implements MovedDatabaseUrls, PrimaryWait, 
 
     private void startIncluded(StartupProgress progress) throws IOException, InterruptedException {
         included = ReplicatedPostgres.start(standbys, progress);
-        DatabaseMove.undoIfInterrupted(folder, Objects.requireNonNull(included).urls());
     }
 
     private void watchForMove() {

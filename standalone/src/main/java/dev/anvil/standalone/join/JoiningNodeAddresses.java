@@ -13,7 +13,7 @@ import java.util.Map;
 /**
  * The addresses of a machine that wants to join, and the greeting by which its ports are recognized.
  *
- * @param name the name of the node; empty if it is of an earlier release
+ * @param name the name of the node
  * @param host the address at which other machines reach it
  */
 record JoiningNodeAddresses(String name, String host, int apiPort, int s3Port, int clusterPort, byte[] greeting) {

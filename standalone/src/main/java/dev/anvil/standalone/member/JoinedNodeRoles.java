@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 
 /**
  * Decides before a start whether a joined node runs a metadata service. It does if the cluster shares its included
- * PostgreSQL, and that has connections left. This also converts the nodes that an earlier version has joined.
+ * PostgreSQL, and that has connections left. A node that was not admitted asks again at its next start.
  *
  * <p>A node whose operator has left out the role has seeds, but not the role. It stays as it is.
  */
@@ -82,8 +82,7 @@ public record JoinedNodeRoles(
                     return Optional.empty();
                 } catch (StatusRuntimeException e) {
                     if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-                        progress.accept("The node at " + other + " does not share its catalogue. If it has an earlier"
-                                + " version of Anvil, upgrade it, and then restart this node once more.");
+                        progress.accept("The node at " + other + " does not share its catalogue.");
                         return Optional.empty();
                     }
                     Thread.sleep(RETRY_INTERVAL);

@@ -26,7 +26,7 @@ public final class MetadataNodes {
     /** The times at which nodes were admitted. They appear in the view only after their start. */
     private final Map<String, Long> admitted = new HashMap<>();
 
-    /** Returns the running ones. Those of earlier versions, and those outside of a network, announce no address. */
+    /** Returns the running ones. Those outside of a network announce no address. */
     public static List<HostPort> in(ClusterView view) {
         return view.nodes(NodeRole.METADATA).stream()
                 .filter(node -> node.state() == NodeState.UP || node.state() == NodeState.DRAINING)

@@ -71,7 +71,7 @@ final class Rotation {
             throw new ClientFailure(
                     "nothing was changed, because " + node.name()
                             + (Status.fromThrowable(e).getCode() == Status.Code.UNIMPLEMENTED
-                                    ? " runs an earlier version of Anvil, or lacks the role membership"
+                                    ? " lacks the role membership"
                                     : " does not answer (" + FailureMessage.of(e) + "): start it, or see --without"),
                     e);
         }

@@ -47,7 +47,7 @@ final class PostgresConfigurationFiles {
         return new InstanceFiles(contents);
     }
 
-    /** The records of earlier versions lack these files, so the generated ones stay. */
+    /** If the primary lacked one of these files, the generated one stays. */
     static void restore(InstanceFiles files, PostgresFolder recovered) throws IOException {
         for (String name : GENERATED.keySet()) {
             if (files.contents().containsKey(FOLDER + name)) {

@@ -151,7 +151,7 @@ class MemberOperationsIT {
     }
 
     @Test
-    void nodesOfAnEarlierVersionGetTheRoleWhileThereAreConnections() throws Exception {
+    void joinedNodesGetTheRoleWhileThereAreConnections() throws Exception {
         String first = join().address.toString();
         Map<String, String> earlier = Map.of("METADATA_ADDRS", first, "ANVIL_ROLES", ROLES);
         RememberedOptions chosen = new RememberedOptions(earlier).with(RememberedOptions.CATALOGUE, first);

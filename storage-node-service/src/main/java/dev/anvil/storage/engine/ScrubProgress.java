@@ -59,9 +59,8 @@ record ScrubProgress(long after, int lastSegment, Instant finished) {
         }
         Instant finished = Instant.parse(fields[1]);
         String[] position = fields[0].split("/", 2);
-        // Earlier releases stored the id of a shard instead. Their interrupted scrub begins again.
         return position.length < 2
-                ? new ScrubProgress(0, 0, finished)
+                ? NONE
                 : new ScrubProgress(Long.parseLong(position[0]), Integer.parseInt(position[1]), finished);
     }
 

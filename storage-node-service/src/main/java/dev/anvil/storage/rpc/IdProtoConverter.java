@@ -22,7 +22,7 @@ final class IdProtoConverter {
         return UuidBytes.of(shard.value());
     }
 
-    /** Empty if the sender is an older release. */
+    /** Returns empty if the request has no stamp, like those of a verification. */
     static Optional<CatalogueStamp> stamp(dev.anvil.storage.v1.CatalogueStamp message) {
         if (message.getCatalogueId().isEmpty()) {
             return Optional.empty();

@@ -2,10 +2,8 @@ package dev.anvil.storage.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.storage.engine.disk.DriveFile;
 import dev.anvil.testkit.Seed;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -101,13 +99,5 @@ class ScrubTest {
         assertThat(scrub.verifiedBytes()).isEqualTo(3 * UNIT);
         scrub.run(_ -> true);
         assertThat(scrub.verifiedBytes()).isEqualTo((3 + 6) * UNIT);
-    }
-
-    @Test
-    void progressOfAnEarlierReleaseKeepsTheTimeOfTheLastScrub() throws IOException {
-        try (DriveFile file = fixture.disk.create("scrub-00000001")) {
-            file.write(0, StandardCharsets.UTF_8.encode(fixture.sealed(1).id().value() + " " + fixture.now + "\n"));
-        }
-        assertThat(ScrubProgress.readFrom(fixture.disk)).isEqualTo(new ScrubProgress(0, 0, fixture.now));
     }
 }

@@ -70,21 +70,12 @@ public final class MembershipPlacementViewSource implements PlacementViewSource 
         }
         return switch (node.state()) {
             case UP -> readable(drive, drive.writable() ? DriveState.UP : DriveState.READ_ONLY);
-            case SUSPECT -> readable(drive, whileSuspect(drive));
+            // Suspect nodes often recover.
+            case SUSPECT -> readable(drive, drive.writable() ? DriveState.SUSPECT : DriveState.READ_ONLY);
             case DRAINING -> readable(drive, DriveState.DRAINING);
             case JOINING, DOWN, LOST -> DriveState.DOWN;
             case DECOMMISSIONED -> DriveState.DECOMMISSIONED;
         };
-    }
-
-    /** Suspect nodes often recover. The views of earlier releases do not tell whether they are being drained. */
-    private DriveState whileSuspect(DriveView drive) {
-        if (current.drive(drive.id())
-                .filter(before -> before.state() == DriveState.DRAINING)
-                .isPresent()) {
-            return DriveState.DRAINING;
-        }
-        return drive.writable() ? DriveState.SUSPECT : DriveState.READ_ONLY;
     }
 
     private static DriveState readable(DriveView drive, DriveState state) {

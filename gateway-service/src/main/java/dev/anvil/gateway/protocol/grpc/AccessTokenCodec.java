@@ -10,7 +10,6 @@ import java.time.InstantSource;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Supplier;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
@@ -42,10 +41,6 @@ final class AccessTokenCodec {
             String session) {
         Claims {
             scopes = List.copyOf(scopes);
-            // Absent in tokens of an earlier version.
-            session = Objects.requireNonNullElse(session, "");
-            app = Objects.requireNonNullElse(app, "");
-            secretHash = Objects.requireNonNullElse(secretHash, "");
         }
     }
 
@@ -102,10 +97,9 @@ final class AccessTokenCodec {
         return claims;
     }
 
-    /** Returns whether the token was requested with this secret. Tokens of an earlier version name none. */
+    /** Returns whether the token was requested with this secret. */
     boolean matchesSecret(Claims claims, String secret) {
-        return claims.secretHash().isEmpty()
-                || keys.get().stream().anyMatch(key -> hash(key, secret).equals(claims.secretHash()));
+        return keys.get().stream().anyMatch(key -> hash(key, secret).equals(claims.secretHash()));
     }
 
     /** Users choose their secrets. A fingerprint has no dot, so its signature is never that of a token. */

@@ -1,6 +1,6 @@
 package dev.anvil.gateway.protocol.grpc;
 
-import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callIfImplemented;
+import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callOnce;
 import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callWithRetries;
 
 import com.google.protobuf.ByteString;
@@ -81,8 +81,9 @@ final class GrpcStoreFacts implements StoreFacts {
 
     @Override
     public List<StoreFacts.MassDeletion> massDeletions() {
-        return callIfImplemented(() -> alerts.listMassDeletions(ListMassDeletionsRequest.getDefaultInstance())).stream()
-                .flatMap(response -> response.getDeletionsList().stream())
+        return callOnce(() -> alerts.listMassDeletions(ListMassDeletionsRequest.getDefaultInstance()))
+                .getDeletionsList()
+                .stream()
                 .map(each -> new StoreFacts.MassDeletion(
                         each.getTenant(),
                         each.getBucket(),
@@ -97,17 +98,14 @@ final class GrpcStoreFacts implements StoreFacts {
     public List<EventTargetStatus> eventTargets() {
         ListEventTargetsRequest request = ListEventTargetsRequest.getDefaultInstance();
         var subscriptions = SubscriptionCatalogueGrpc.newBlockingStub(metadata);
-        return callIfImplemented(() -> subscriptions.listEventTargets(request)).stream()
-                .flatMap(response -> response.getTargetsList().stream())
-                .toList();
+        return callOnce(() -> subscriptions.listEventTargets(request)).getTargetsList();
     }
 
     @Override
     public List<Finding> sharedFindings() {
         ListSharedFindingsRequest request =
                 ListSharedFindingsRequest.newBuilder().setGatewayId(gateway).build();
-        return callIfImplemented(() -> alerts.listSharedFindings(request)).stream()
-                .flatMap(response -> response.getDocumentsList().stream())
+        return callOnce(() -> alerts.listSharedFindings(request)).getDocumentsList().stream()
                 .flatMap(document -> FindingJsonCodec.findings(document).stream())
                 .toList();
     }
@@ -118,6 +116,6 @@ final class GrpcStoreFacts implements StoreFacts {
                 .setGatewayId(gateway)
                 .setDocument(FindingJsonCodec.write(findings))
                 .build();
-        var _ = callIfImplemented(() -> alerts.shareFindings(request));
+        var _ = callOnce(() -> alerts.shareFindings(request));
     }
 }

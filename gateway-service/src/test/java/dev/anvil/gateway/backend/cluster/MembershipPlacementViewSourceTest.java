@@ -58,9 +58,10 @@ final class MembershipPlacementViewSourceTest {
 
     @Test
     void drainingNodeGetsNoShardsWhileItIsSuspect() {
-        for (NodeState state : List.of(NodeState.DRAINING, NodeState.SUSPECT, NodeState.SUSPECT)) {
-            assertThat(stateOf(node(state, true, true))).isEqualTo(DriveState.DRAINING);
-        }
+        views.accept(ClusterView.of(1, false, List.of(node(NodeState.SUSPECT, true, true)))
+                .withDraining(Set.of(drive)));
+
+        assertThat(views.current().drive(drive).orElseThrow().state()).isEqualTo(DriveState.DRAINING);
     }
 
     @Test

@@ -63,7 +63,7 @@ class AllowedActionsTest {
 
     private List<String> allowed(String resource, List<String> scopes, String... actions) {
         Metadata headers = new Metadata();
-        headers.put(BearerInterceptor.AUTHORIZATION, "Bearer " + api.tokens.issue("EVE", "", "", scopes, ""));
+        headers.put(BearerInterceptor.AUTHORIZATION, "Bearer " + api.tokenOf("EVE", scopes));
         return AuthServiceGrpc.newBlockingStub(api.channel)
                 .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
                 .listAllowedActions(ListAllowedActionsRequest.newBuilder()

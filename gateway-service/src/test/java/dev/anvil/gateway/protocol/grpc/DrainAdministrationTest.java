@@ -143,6 +143,7 @@ class DrainAdministrationTest {
                         .setDriveId(disk == 1 ? DRIVE : DriveId.create().toString())
                         .setDiskId(disk)
                         .setCapacityBytes(1L << 40)
+                        .setUsableBytes(1L << 40)
                         .setReadable(true)
                         .setWritable(true);
             }

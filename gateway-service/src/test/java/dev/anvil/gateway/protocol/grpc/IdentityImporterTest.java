@@ -26,7 +26,7 @@ class IdentityImporterTest {
     private void importIdentity(AdminRole role, String action, Map<String, String> parameters) {
         api.credentials.put("KEY", MemoryGateway.credential("default", "KEY", role));
         Metadata headers = new Metadata();
-        headers.put(BearerInterceptor.AUTHORIZATION, "Bearer " + api.tokens.issue("KEY", "", "", List.of(), ""));
+        headers.put(BearerInterceptor.AUTHORIZATION, "Bearer " + api.tokenOf("KEY", List.of()));
         var _ = AdminServiceGrpc.newBlockingStub(api.channel)
                 .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
                 .importIdentity(ImportIdentityRequest.newBuilder()

@@ -30,7 +30,7 @@ class IdentityProviderAdministrationTest {
     void signIn() {
         api.credentials.put("ADMIN", MemoryGateway.credential("default", "ADMIN", AdminRole.SUPER_ADMIN));
         Metadata headers = new Metadata();
-        headers.put(BearerInterceptor.AUTHORIZATION, "Bearer " + api.tokens.issue("ADMIN", "", "", List.of(), ""));
+        headers.put(BearerInterceptor.AUTHORIZATION, "Bearer " + api.tokenOf("ADMIN", List.of()));
         admin = AdminServiceGrpc.newBlockingStub(api.channel)
                 .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers));
     }

@@ -79,7 +79,7 @@ final class IsolationTest {
         return methods()
                 .filter(method -> !ABOUT_THE_CALLER.contains(method.getBareMethodName()) || isAdmin(method))
                 .map(method -> DynamicTest.dynamicTest(method.getFullMethodName(), () -> {
-                    Outcome outcome = call(method, Optional.of(api.tokens.issue("OTHER", "", "", List.of(), "")));
+                    Outcome outcome = call(method, Optional.of(api.tokenOf("OTHER", List.of())));
                     assertThat(outcome.status().getCode())
                             .as(outcome.status().toString())
                             .isIn(isAdmin(method) ? Set.of(Status.Code.PERMISSION_DENIED) : REFUSALS);
@@ -105,7 +105,7 @@ final class IsolationTest {
                         .noneMatch(Objects.requireNonNull(method.getBareMethodName())::startsWith))
                 .map(method -> DynamicTest.dynamicTest(
                         method.getFullMethodName(),
-                        () -> assertThat(call(method, Optional.of(api.tokens.issue("VIEWER", "", "", List.of(), "")))
+                        () -> assertThat(call(method, Optional.of(api.tokenOf("VIEWER", List.of())))
                                         .status()
                                         .getCode())
                                 .isEqualTo(Status.Code.PERMISSION_DENIED)));
@@ -116,7 +116,7 @@ final class IsolationTest {
         return methods()
                 .filter(method -> ABOUT_THE_CALLER.contains(method.getBareMethodName()) && !isAdmin(method))
                 .map(method -> DynamicTest.dynamicTest(method.getFullMethodName(), () -> {
-                    Outcome outcome = call(method, Optional.of(api.tokens.issue("OTHER", "", "", List.of(), "")));
+                    Outcome outcome = call(method, Optional.of(api.tokenOf("OTHER", List.of())));
                     assertThat(outcome.messages().toString()).doesNotContain(BUCKET);
                     assertThat(api.gateway
                                     .buckets

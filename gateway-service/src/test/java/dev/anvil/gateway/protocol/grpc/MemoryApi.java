@@ -69,6 +69,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.hc.client5.http.SystemDefaultDnsResolver;
@@ -288,6 +289,13 @@ final class MemoryApi implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Returns the token that a sign-in with this access key would return. */
+    String tokenOf(String clientId, List<String> scopes) {
+        Credential credential = Objects.requireNonNull(credentials.get(clientId));
+        return tokens.issue(
+                clientId, credential.user().toString(), credential.secrets().getFirst(), scopes, "");
     }
 
     @Override

@@ -2,7 +2,6 @@ package dev.anvil.catalogue.peer;
 
 import dev.anvil.runtime.failure.GrpcStatusConverter;
 import dev.anvil.runtime.failure.ServiceFailure;
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.AbstractStub;
 import java.time.Duration;
@@ -41,18 +40,6 @@ public final class CatalogueCallExecutor {
      */
     public static <S extends AbstractStub<S>, T> T callOnce(S stub, Duration wait, Function<S, T> call) {
         return callOnce(() -> call.apply(stub.withDeadlineAfter(wait.plus(GRACE).toMillis(), TimeUnit.MILLISECONDS)));
-    }
-
-    /** Executes a call once. Returns empty if the service is of an earlier release, which lacks the method. */
-    public static <T> Optional<T> callIfImplemented(Supplier<T> call) {
-        try {
-            return Optional.of(call.get());
-        } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-                return Optional.empty();
-            }
-            throw GrpcStatusConverter.fromStatus(e);
-        }
     }
 
     /** Executes an idempotent call, with repetitions. */

@@ -32,7 +32,6 @@ public final class MembershipProtoConverter {
                 .setZone(self.zone())
                 .setProcessNodeId(processNodeId)
                 .setName(nodeName)
-                .setAcceptsChanges(true)
                 .addAllDrives(self.drives().stream()
                         .map(MembershipProtoConverter::drive)
                         .toList())
@@ -105,10 +104,6 @@ public final class MembershipProtoConverter {
     }
 
     public static DriveView drive(Drive drive) {
-        // A writable drive has usable bytes, so only an earlier release announces none.
-        long usableBytes = drive.getWritable() && drive.getUsableBytes() == 0
-                ? Math.max(0, drive.getCapacityBytes() - drive.getUsedBytes())
-                : drive.getUsableBytes();
         return new DriveView(
                 DriveId.parse(drive.getDriveId()),
                 drive.getCapacityBytes(),
@@ -116,7 +111,7 @@ public final class MembershipProtoConverter {
                 drive.getWritable(),
                 drive.getReadable(),
                 drive.getDiskId(),
-                new DriveView.Space(usableBytes, drive.getDeadBytes()),
+                new DriveView.Space(drive.getUsableBytes(), drive.getDeadBytes()),
                 new DriveView.Details(
                         drive.getFolder(),
                         drive.getDevice(),

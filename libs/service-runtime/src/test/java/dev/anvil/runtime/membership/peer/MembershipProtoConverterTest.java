@@ -15,23 +15,6 @@ import org.junit.jupiter.api.Test;
 
 class MembershipProtoConverterTest {
     @Test
-    void writableDriveOfAnEarlierReleaseIsNotFull() {
-        Drive.Builder drive = Drive.newBuilder()
-                .setDriveId(DriveId.create().toString())
-                .setCapacityBytes(1_000)
-                .setUsedBytes(300);
-
-        assertThat(MembershipProtoConverter.drive(drive.setWritable(true).build())
-                        .space()
-                        .usableBytes())
-                .isEqualTo(700);
-        assertThat(MembershipProtoConverter.drive(drive.setWritable(false).build())
-                        .space()
-                        .usableBytes())
-                .isZero();
-    }
-
-    @Test
     void viewContainsOnlyTheDrivesOfLostNodes() {
         DriveId drive = DriveId.create();
         Instant since = Instant.parse("2026-01-01T00:00:00Z");

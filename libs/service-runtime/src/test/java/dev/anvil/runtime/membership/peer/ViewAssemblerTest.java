@@ -29,7 +29,7 @@ class ViewAssemblerTest {
     }
 
     @Test
-    void completeViewOfAnEarlierReleaseReplacesAllNodes() {
+    void completeViewReplacesAllNodes() {
         assembler.apply(view(1, node(1), node(2)).build());
 
         assertThat(assembler.apply(view(2, node(3)).build()).nodes()).hasSize(1);
