@@ -55,7 +55,6 @@
     <module>libs/service-runtime</module>
     <module>libs/blob-io</module>
     <module>libs/catalogue</module>
-    <module>libs/version-copier</module>
     <module>tests/memory-catalogue</module>
     <module>metadata-service</module>
     <module>storage-node-service</module>
@@ -185,11 +184,6 @@
       <dependency>
         <groupId>dev.anvil</groupId>
         <artifactId>s3-select</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.anvil</groupId>
-        <artifactId>version-copier</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -61,10 +61,6 @@
       <artifactId>s3-select</artifactId>
     </dependency>
     <dependency>
-      <groupId>dev.anvil</groupId>
-      <artifactId>version-copier</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-webmvc</artifactId>
       <exclusions>

@@ -105,10 +105,6 @@
       <artifactId>signatures</artifactId>
     </dependency>
     <dependency>
-      <groupId>dev.anvil</groupId>
-      <artifactId>version-copier</artifactId>
-    </dependency>
-    <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>
       <scope>test</scope>

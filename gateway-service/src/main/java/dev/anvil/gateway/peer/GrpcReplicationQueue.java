@@ -5,7 +5,7 @@ import dev.anvil.catalogue.peer.CatalogueCallExecutor;
 import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.catalogue.peer.ReplicationProtoConverter;
 import dev.anvil.catalogue.queue.UnreplicatedVersion;
-import dev.anvil.copier.NamedReplicationTarget;
+import dev.anvil.gateway.background.replication.NamedReplicationTarget;
 import dev.anvil.gateway.background.replication.ReplicationQueue;
 import dev.anvil.metadata.v1.ExtendVersionLeasesRequest;
 import dev.anvil.metadata.v1.GetReplicationTargetRequest;

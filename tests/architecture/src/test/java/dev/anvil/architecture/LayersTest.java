@@ -72,7 +72,6 @@ class LayersTest {
                 "dev.anvil.s3..",
                 "dev.anvil.signature..",
                 "dev.anvil.select..",
-                "dev.anvil.copier..",
                 "dev.anvil.gc.blob.."
             })
     void coresDoNotDependOnFrameworks(String core) {

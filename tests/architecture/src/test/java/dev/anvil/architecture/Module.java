@@ -24,7 +24,6 @@ enum Module {
     LIBP2P,
     BLOB,
     CATALOGUE,
-    COPIER,
     POLICY,
     CLIENT,
     DATAFOLDER,
@@ -38,7 +37,7 @@ enum Module {
     STANDALONE;
 
     private static final Set<Module> LIBRARIES = EnumSet.of(
-            MODEL, ERASURE, CHECKSUM, PLACEMENT, RUNTIME, BLOB, CATALOGUE, POLICY, S3, SIGNATURE, SELECT, COPIER,
+            MODEL, ERASURE, CHECKSUM, PLACEMENT, RUNTIME, BLOB, CATALOGUE, POLICY, S3, SIGNATURE, SELECT,
             STATUS);
 
     Set<Module> permittedModules() {
@@ -52,7 +51,6 @@ enum Module {
             case DATAFOLDER -> EnumSet.of(MODEL, CLIENT);
             case BLOB -> EnumSet.of(MODEL, ERASURE, PLACEMENT, RUNTIME);
             case CATALOGUE -> EnumSet.of(MODEL, RUNTIME, S3, STATUS);
-            case COPIER -> EnumSet.of(MODEL, RUNTIME, S3, CATALOGUE);
             // Services do not depend on each other.
             case METADATA, STORAGE, GC, GATEWAY -> LIBRARIES;
             case MEMBERSHIP -> EnumSet.of(MODEL, RUNTIME, LIBP2P);
@@ -76,8 +74,7 @@ enum Module {
                     POLICY,
                     S3,
                     SIGNATURE,
-                    SELECT,
-                    COPIER -> false;
+                    SELECT -> false;
             case STATUS,
                     RUNTIME,
                     BLOB,

@@ -1,7 +1,6 @@
 package dev.anvil.gateway.background.replication;
 
 import dev.anvil.catalogue.ObjectCatalogue;
-import dev.anvil.copier.VersionCopier;
 import dev.anvil.gateway.backend.outbound.LocalAddressFilter;
 import dev.anvil.gateway.operation.content.ContentReader;
 import dev.anvil.gateway.operation.encryption.DataKeyFactory;

@@ -1,7 +1,6 @@
 package dev.anvil.gateway.background.replication;
 
 import dev.anvil.catalogue.queue.UnreplicatedVersion;
-import dev.anvil.copier.NamedReplicationTarget;
 import dev.anvil.model.BucketId;
 import java.time.Duration;
 import java.util.Collection;

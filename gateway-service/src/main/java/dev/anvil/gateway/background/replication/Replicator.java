@@ -3,8 +3,6 @@ package dev.anvil.gateway.background.replication;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import dev.anvil.catalogue.queue.UnreplicatedVersion;
-import dev.anvil.copier.NamedReplicationTarget;
-import dev.anvil.copier.VersionCopier;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.runtime.background.LeasedQueueConsumer;

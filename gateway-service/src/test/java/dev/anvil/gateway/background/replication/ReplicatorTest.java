@@ -8,8 +8,6 @@ import ch.qos.logback.core.read.ListAppender;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.queue.ReplicationTarget;
 import dev.anvil.catalogue.queue.UnreplicatedVersion;
-import dev.anvil.copier.NamedReplicationTarget;
-import dev.anvil.copier.VersionCopier;
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;

@@ -1,4 +1,4 @@
-package dev.anvil.copier;
+package dev.anvil.gateway.background.replication;
 
 import dev.anvil.catalogue.DeleteMarker;
 import dev.anvil.catalogue.ObjectCatalogue;
@@ -41,7 +41,7 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
  * Copies a version or delete marker to another store, with metadata, tags, object lock and checksums. Anvil and MinIO
  * keep the ids and times of the originals; other stores give the copies ids of their own.
  */
-public final class VersionCopier {
+final class VersionCopier {
     private static final Logger LOG = LoggerFactory.getLogger(VersionCopier.class);
     private static final int PRECONDITION_FAILED = 412;
     private static final int PARTS_PER_PAGE = 1_000;
@@ -51,7 +51,7 @@ public final class VersionCopier {
             EnumSet.of(Algorithm.CRC32, Algorithm.CRC32C, Algorithm.CRC64NVME, Algorithm.SHA1, Algorithm.SHA256);
 
     /** Provides the decrypted content of a version that was looked up with the bytes of the range. */
-    public interface ContentOpener {
+    interface ContentOpener {
         InputStream open(ObjectVersion version, ByteRange range) throws IOException;
     }
 
@@ -59,14 +59,14 @@ public final class VersionCopier {
     private final ContentOpener content;
     private final InstantSource clock;
 
-    public VersionCopier(ObjectCatalogue objects, ContentOpener content, InstantSource clock) {
+    VersionCopier(ObjectCatalogue objects, ContentOpener content, InstantSource clock) {
         this.clock = clock;
         this.objects = objects;
         this.content = content;
     }
 
     /** Does nothing if the version no longer exists, or was copied before. */
-    public void copy(UnreplicatedVersion unreplicated, NamedReplicationTarget bucket, S3Client store)
+    void copy(UnreplicatedVersion unreplicated, NamedReplicationTarget bucket, S3Client store)
             throws IOException {
         ReplicationTarget target = bucket.target();
         Optional<ResolvedVersion> found = find(unreplicated, null);

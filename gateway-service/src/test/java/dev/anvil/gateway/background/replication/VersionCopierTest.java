@@ -1,4 +1,4 @@
-package dev.anvil.copier;
+package dev.anvil.gateway.background.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

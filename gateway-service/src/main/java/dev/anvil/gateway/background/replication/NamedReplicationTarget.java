@@ -1,4 +1,4 @@
-package dev.anvil.copier;
+package dev.anvil.gateway.background.replication;
 
 import dev.anvil.catalogue.queue.ReplicationTarget;
 import dev.anvil.catalogue.queue.UnreplicatedVersion;

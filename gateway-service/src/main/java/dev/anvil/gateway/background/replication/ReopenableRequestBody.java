@@ -1,4 +1,4 @@
-package dev.anvil.copier;
+package dev.anvil.gateway.background.replication;
 
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.anvil.copier;
-
-import org.jspecify.annotations.NullMarked;
