@@ -113,8 +113,8 @@ gateway:
   s3Domain: ""
   # The maximum number of concurrent requests per pod. 0: calculated from the heap size.
   maxRequests: 0
-  # The maximum request rate of an app per pod. 0: no limit.
-  appRequestsPerSecond: 0
+  # The maximum request rate of a user per pod. 0: no limit.
+  userRequestsPerSecond: 0
   # Addresses or ranges of proxies whose X-Forwarded-For and X-Forwarded-Proto are trusted, such as the ingress:
   # [10.0.0.0/8].
   trustedProxies: []

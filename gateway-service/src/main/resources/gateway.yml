@@ -72,7 +72,7 @@ anvil:
     website-domain: ${ANVIL_WEBSITE_DOMAIN:${anvil.website-domain-default:}}
     max-requests: ${ANVIL_MAX_REQUESTS:0}
     max-connections: ${ANVIL_MAX_CONNECTIONS:0}
-    app-requests-per-second: ${ANVIL_APP_REQUESTS_PER_SECOND:0}
+    user-requests-per-second: ${ANVIL_USER_REQUESTS_PER_SECOND:0}
     client-silence: ${ANVIL_CLIENT_SILENCE:60s}
     client-min-rate: ${ANVIL_CLIENT_MIN_RATE:1000}
     sig-v2: ${ANVIL_SIGV2:true}

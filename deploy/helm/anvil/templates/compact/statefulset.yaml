@@ -69,7 +69,7 @@ spec:
                 "ANVIL_DRIVES" $v.drives.count
                 "ANVIL_S3_DOMAIN" .Values.gateway.s3Domain
                 "ANVIL_MAX_REQUESTS" .Values.gateway.maxRequests
-                "ANVIL_APP_REQUESTS_PER_SECOND" .Values.gateway.appRequestsPerSecond
+                "ANVIL_USER_REQUESTS_PER_SECOND" .Values.gateway.userRequestsPerSecond
                 "ANVIL_TRUSTED_PROXIES" (join "," .Values.gateway.trustedProxies)
                 "ANVIL_SIGV2" .Values.gateway.sigV2
                 "ANVIL_PUBLIC_URL" (.Values.console.publicS3Endpoint | default (printf "http://%s-gateway:9000" $full)) }}

@@ -56,8 +56,8 @@ spec:
               value: {{ $v.s3Domain | quote }}
             - name: ANVIL_MAX_REQUESTS
               value: {{ ternary 0 $v.maxRequests $admin | quote }}
-            - name: ANVIL_APP_REQUESTS_PER_SECOND
-              value: {{ $v.appRequestsPerSecond | quote }}
+            - name: ANVIL_USER_REQUESTS_PER_SECOND
+              value: {{ $v.userRequestsPerSecond | quote }}
             - name: ANVIL_TRUSTED_PROXIES
               value: {{ join "," $v.trustedProxies | quote }}
             - name: ANVIL_SIGV2

@@ -1034,7 +1034,7 @@ spec:
               value: "s3.example.com"
             - name: ANVIL_MAX_REQUESTS
               value: "0"
-            - name: ANVIL_APP_REQUESTS_PER_SECOND
+            - name: ANVIL_USER_REQUESTS_PER_SECOND
               value: "0"
             - name: ANVIL_TRUSTED_PROXIES
               value: ""
@@ -1234,7 +1234,7 @@ spec:
               value: "s3.example.com"
             - name: ANVIL_MAX_REQUESTS
               value: "0"
-            - name: ANVIL_APP_REQUESTS_PER_SECOND
+            - name: ANVIL_USER_REQUESTS_PER_SECOND
               value: "0"
             - name: ANVIL_TRUSTED_PROXIES
               value: ""

@@ -608,7 +608,7 @@ spec:
               value: ""
             - name: ANVIL_MAX_REQUESTS
               value: "0"
-            - name: ANVIL_APP_REQUESTS_PER_SECOND
+            - name: ANVIL_USER_REQUESTS_PER_SECOND
               value: "0"
             - name: ANVIL_TRUSTED_PROXIES
               value: ""

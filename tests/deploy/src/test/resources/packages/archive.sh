@@ -4,7 +4,7 @@ cat >/home/stranger/first <<'END'
 tar -xzf /release/anvil-*-linux-*.tar.gz
 cd anvil-*/
 ANVIL_HISTORY_RETENTION=72h ./anvil up --detach
-./anvil bucket create photos --data anvil-data
+./anvil mb photos --data anvil-data
 ./anvil object put VERSION photos/version --data anvil-data
 curl -fsS -o /dev/null http://127.0.0.1:9001/sign-in
 END

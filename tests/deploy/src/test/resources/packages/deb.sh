@@ -4,7 +4,7 @@ dpkg -i /release/anvil_*.deb
 [ "$(stat -c %U:%a /etc/anvil/anvil.conf)" = root:600 ]
 systemctl enable --now anvil
 timeout 300 sh -c 'until [ -e /var/lib/anvil/anvil.env ]; do sleep 0.2; done'
-anvil bucket create photos --data /var/lib/anvil
+anvil mb photos --data /var/lib/anvil
 anvil object put /opt/anvil/VERSION photos/version --data /var/lib/anvil
 [ "$(stat -c %U /var/lib/anvil/anvil.env)" = anvil ]
 [ -n "$(anvil admin nodes invite --data /var/lib/anvil 2>&1 | grep 'sudo -u anvil')" ]

@@ -10,7 +10,7 @@ export ANVIL_RELEASES=http://127.0.0.1:8000 ANVIL_TRAINING_RUN=false
 curl -fsSL "$ANVIL_RELEASES/latest/download/install.sh" | sh
 PATH=$HOME/.local/bin:$PATH
 anvil up --detach
-anvil bucket create photos --data anvil-data
+anvil mb photos --data anvil-data
 anvil down --data anvil-data
 END
 su - stranger -c 'sh -eux commands'

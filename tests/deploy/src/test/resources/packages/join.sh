@@ -4,7 +4,7 @@ useradd --create-home first
 first() { runuser -l first -c "ANVIL_TRAINING_RUN=false anvil $*"; }
 first up --detach --network 192.0.2.1 --api 0.0.0.0:7051 --s3 0.0.0.0:7000 --management 127.0.0.1:7052 --console off \
     --cluster /ip4/0.0.0.0/udp/7543/quic-v1
-first bucket create photos --data anvil-data
+first mb photos --data anvil-data
 first object put /opt/anvil/VERSION photos/version --data anvil-data
 token=$(first admin nodes invite --data anvil-data | sed -n 's/^ *anvil join //p')
 

@@ -2,7 +2,7 @@
 rpm -i --nodeps /release/anvil-*.rpm
 systemctl enable --now anvil
 timeout 300 sh -c 'until [ -e /var/lib/anvil/anvil.env ]; do sleep 0.2; done'
-anvil bucket create photos --data /var/lib/anvil
+anvil mb photos --data /var/lib/anvil
 anvil status --data /var/lib/anvil
 
 process=$(systemctl show -p MainPID anvil)

@@ -50,20 +50,20 @@ class CommandLineTest {
     @ValueSource(
             strings = {
                 "bucket",
-                "bucket create",
+                "mb",
                 "admin regions create",
                 "admin regions create one two",
                 "object put file bucket-without-key",
                 "admin tasks list --state asleep",
-                "admin policies grant --tenant t --app a --action x",
+                "user test a s3:GetObject",
                 "admin tenants destroy --now",
-                "admin apps update web --tenant t --enable --disable",
+                "user update web --tenant t --enable --disable",
                 "admin tasks show first",
-                "bucket restore photos",
-                "bucket restore photos --to 25:00",
-                "bucket history photos --retention soon",
-                "bucket snapshot schedule photos often",
-                "bucket diff photos@ photos",
+                "restore photos",
+                "restore photos --to 25:00",
+                "history photos --retention soon",
+                "snapshot schedule photos often",
+                "diff photos@ photos",
                 "object purge photos"
             })
     void invalidUsageExitsWithTwoAndExplainsTheCommand(String line) {
@@ -74,19 +74,19 @@ class CommandLineTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "admin apps update web --tenant t --expires never --disable",
-                "admin apps update web --tenant t --expires 2027-01-31 --role super-admin",
-                "admin apps create web --tenant t --expires 30d --policy object:*|photos/*",
-                "admin apps rotate web --tenant t --overlap 7d",
-                "admin users create alice --role read-only-viewer --expires 2027-01-31T12:00:00Z",
+                "user update web --tenant t --expires never --disable",
+                "user update web --tenant t --expires 2027-01-31 --role super-admin",
+                "user create web --tenant t --expires 30d --policy object:*|photos/*",
+                "user rotate web --tenant t --overlap 7d",
+                "user create alice --role read-only-viewer --expires 2027-01-31T12:00:00Z",
                 "admin tenants update t --quota-bytes 2TiB --quota-objects none",
                 "admin region create europe-west-1",
                 "admin regions create --name europe-west-1",
-                "bucket create photos",
-                "bucket snapshot create photos first",
+                "mb photos",
+                "snapshot create photos first",
                 "object undelete photos/cat.jpg",
                 "admin tasks list --type reclaim-blob --state dead-letter",
-                "admin policies test --tenant t --app a --action object:read --resource b/k"
+                "user test a object:read b/k --tenant t"
             })
     void acceptsTheDocumentedOptions(String line) {
         CommandLine.ParseResult parsed = AnvilCli.commandLine().parseArgs(line.split(" "));
@@ -150,7 +150,7 @@ class CommandLineTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "admin apps update web --tenant t",
+                "user update web --tenant t",
                 "admin tenants update t",
                 "admin buckets update b",
             })

@@ -108,7 +108,7 @@ class DetachIT {
         }
         String data = files.toString();
         assertThat(anvil("status", "--data", data).status()).isZero();
-        assertThat(anvil("bucket", "create", "after-" + signal.toLowerCase(Locale.ROOT), "--data", data)
+        assertThat(anvil("mb", "after-" + signal.toLowerCase(Locale.ROOT), "--data", data)
                         .status())
                 .isZero();
         assertThat(Files.readString(files.log())).contains("Exit code 137");
@@ -137,28 +137,17 @@ class DetachIT {
         Path file = Files.writeString(folder.resolve("words.txt"), "hello".repeat(100_000));
         Path copy = folder.resolve("copy.txt");
         for (List<String> command : List.of(
-                List.of("bucket", "create", "words"),
+                List.of("mb", "words"),
                 List.of("object", "put", file.toString(), "words/a/hello"),
                 List.of("object", "get", "words/a/hello", copy.toString()),
                 List.of("admin", "tenants", "create", "--name", "acme"),
-                List.of("admin", "apps", "create", "--tenant", "acme", "--name", "web", "--json"),
-                List.of(
-                        "admin",
-                        "policies",
-                        "grant",
-                        "--tenant",
-                        "acme",
-                        "--app",
-                        "web",
-                        "--action",
-                        "object:*",
-                        "--resource",
-                        "words/*"),
+                List.of("user", "create", "--tenant", "acme", "--name", "web", "--json"),
+                List.of("user", "grant", "web", "--tenant", "acme", "--policy", "object:*|words/*"),
                 List.of("admin", "nodes", "list"),
                 List.of("admin", "tasks", "count"),
                 List.of("auth", "token"),
                 List.of("object", "rm", "-r", "words"),
-                List.of("bucket", "rm", "words"))) {
+                List.of("rb", "words"))) {
             List<String> whole = new ArrayList<>(command);
             whole.addAll(List.of("--data", data));
             // These commands run in this process, because each start of a JVM takes seconds.

@@ -411,7 +411,7 @@ class HistoryCommandsIT {
         assertThat(refused("undelete undeleted/personal")).contains("no object undeleted/personal");
 
         delete("undeleted", "a");
-        anvil("bucket rm undeleted");
+        anvil("rb undeleted");
         assertThat(anvil("bucket undelete")).contains("undeleted");
         assertThat(anvil("bucket undelete undeleted")).contains("replication or a snapshot schedule");
         assertThat(content("undeleted")).isEqualTo(Map.of("a", "1", "a.bak", "2", "folder/b", "3"));

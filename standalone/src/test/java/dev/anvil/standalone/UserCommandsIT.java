@@ -42,6 +42,7 @@ class UserCommandsIT {
 
         assertThat(anvil(0, "user show shop")).contains("may read shop-images", "read and write shop-images/uploads/");
         assertThat(anvil(0, "user list")).containsPattern("auditor .* read-only-viewer");
+        assertThat(anvil(0, "user administrators")).containsPattern("auditor +default .* read-only-viewer");
         anvil(0, "user test shop s3:PutObject shop-images/uploads/a.png");
         assertThat(anvil(1, "user test shop s3:PutObject shop-images/logo.png")).startsWith("denied");
 
@@ -84,11 +85,12 @@ class UserCommandsIT {
     }
 
     @Test
-    void formerCommandsKeepWorking() {
-        assertThat(anvil(0, "admin apps create --tenant default --name former --policy object:read|photos/*"))
-                .contains("clientId", "clientSecret");
-        assertThat(anvil(0, "admin policies list --app former")).containsPattern("object:read +photos/");
-        anvil(0, "admin apps delete --tenant default --name former");
+    void policiesInTheShortFormAreGrantedAndRevoked() {
+        anvil(0, "user create brief --policy object:read|photos/*");
+        anvil(0, "user test brief object:read photos/cat.jpg");
+
+        assertThat(anvil(0, "user revoke brief --policy object:read|photos/*")).containsPattern("permissions +none");
+        anvil(0, "user delete brief");
     }
 
     private String anvil(int status, String line) {

@@ -7,7 +7,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** The name after a command. Scripts may still give it as {@code --name NAME}. */
+/** The name after a command. It can also be an option, as in {@code anvil admin regions create --name NAME}. */
 final class NameOption {
     @Option(names = "--name", paramLabel = "NAME", hidden = true)
     private @Nullable String option;

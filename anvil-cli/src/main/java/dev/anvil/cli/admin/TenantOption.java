@@ -16,8 +16,4 @@ final class TenantOption {
         }
         return tenant;
     }
-
-    String orElse(String other) {
-        return tenant == null ? other : tenant;
-    }
 }

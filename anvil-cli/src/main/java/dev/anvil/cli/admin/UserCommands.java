@@ -5,6 +5,7 @@ import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.admin.v1.CreateUserRequest;
 import dev.anvil.admin.v1.DeleteUserRequest;
 import dev.anvil.admin.v1.GetUserRequest;
+import dev.anvil.admin.v1.ListAdministratorsRequest;
 import dev.anvil.admin.v1.PolicyRequest;
 import dev.anvil.admin.v1.ResetSecretRequest;
 import dev.anvil.admin.v1.RotateSecretRequest;
@@ -21,12 +22,13 @@ import dev.anvil.client.MessageFields;
 import dev.anvil.client.ShortPolicies;
 import dev.anvil.model.ShortPolicy;
 import dev.anvil.status.EnumWords;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -34,7 +36,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands for people and programs. The administration API calls a user an app. */
+/** The commands for people and programs. */
 @Command(
         name = "user",
         description = "Manage the people and programs that have an access key, and their permissions.",
@@ -47,7 +49,7 @@ import picocli.CommandLine.Parameters;
             "  anvil user test web s3:GetObject photos/cat.jpg",
             "  anvil user create alice --role super-admin --manage '*'"
         })
-public class UserCommands {
+public final class UserCommands {
     /** The credentials of a user that exists at another site, so that its clients can use both. */
     static final class ExistingCredentials {
         @Option(
@@ -80,7 +82,7 @@ public class UserCommands {
                             names = "--role",
                             paramLabel = "ROLE",
                             description = "Its administrative role: none, read-only-viewer or super-admin"
-                                    + " (default: none; with `admin users`: read-only-viewer).")
+                                    + " (default: none).")
                     @Nullable
                     AdminRole role,
             @Mixin PermissionOptions permissions,
@@ -102,9 +104,9 @@ public class UserCommands {
         return admin.run(
                 server -> {
                     UserWithSecret created = server.createUser(CreateUserRequest.newBuilder()
-                            .setTenant(tenantName(tenant, server))
+                            .setTenant(tenant.name(server))
                             .setName(user)
-                            .setAdminRole(role == null ? defaultRole() : role)
+                            .setAdminRole(role == null ? AdminRole.ADMIN_ROLE_NONE : role)
                             .setExpiresMillis(expires == null ? 0 : expires.millis())
                             .setRoot(root)
                             .setClientId(existing == null ? "" : existing.clientId)
@@ -113,7 +115,7 @@ public class UserCommands {
                     grantOrDelete(server, created, policies);
                     return created;
                 },
-                this::text);
+                UserCommands::text);
     }
 
     /** A policy that is refused must not leave a user behind whose secret was never shown. */
@@ -134,7 +136,7 @@ public class UserCommands {
         }
     }
 
-    String text(UserWithSecret key) {
+    private static String text(UserWithSecret key) {
         return "user " + key.getUser().getName() + " of tenant " + key.getUser().getTenantName()
                 + "\naccess key  " + key.getUser().getClientId()
                 + "\nsecret key  " + key.getClientSecret()
@@ -143,7 +145,7 @@ public class UserCommands {
 
     @Command(name = "list", aliases = "ls", description = "List the users.", mixinStandardHelpOptions = true)
     int list(@Mixin AdminCommandMixin admin, @Mixin TenantOption tenant) {
-        return admin.run(server -> Listings.users(server, tenantName(tenant, server)), users -> {
+        return admin.run(server -> Listings.users(server, tenant.name(server)), users -> {
             Table table = new Table("NAME", "ACCESS KEY", "ROLE", "ENABLED", "EXPIRES");
             users.forEach(user -> table.row(
                     user.getName(),
@@ -155,9 +157,31 @@ public class UserCommands {
         });
     }
 
+    @Command(
+            name = "administrators",
+            description = "List the users of all tenants that have an administrative role.",
+            mixinStandardHelpOptions = true)
+    int administrators(@Mixin AdminCommandMixin admin) {
+        return admin.run(
+                server -> server.listAdministrators(ListAdministratorsRequest.getDefaultInstance())
+                        .getUsersList(),
+                users -> {
+                    Table table = new Table("NAME", "TENANT", "ACCESS KEY", "ROLE", "ENABLED", "EXPIRES");
+                    users.forEach(user -> table.row(
+                            user.getName(),
+                            user.getTenantName(),
+                            user.getClientId(),
+                            EnumWords.of(user.getAdminRole()),
+                            user.getEnabled(),
+                            expiry(user)));
+                    return table.render();
+                });
+    }
+
     @Command(name = "show", description = "Show a user and its permissions.", mixinStandardHelpOptions = true)
     int show(@Mixin AdminCommandMixin admin, @Mixin NameOption name, @Mixin TenantOption tenant) {
-        return changeAndShow(admin, name.value(), tenant, _ -> {});
+        String user = name.value();
+        return admin.send(server -> showUser(admin, server, tenant.name(server), user));
     }
 
     @Command(name = "grant", description = "Give a user further permissions.", mixinStandardHelpOptions = true)
@@ -167,7 +191,19 @@ public class UserCommands {
             @Mixin TenantOption tenant,
             @Mixin PermissionOptions permissions) {
         List<UserPolicies.Requested> requested = permissions.atLeastOnePolicy();
-        return changeAndShow(admin, name.value(), tenant, policies -> policies.grant(requested));
+        String user = name.value();
+        return admin.send(server -> {
+            new UserPolicies(server, tenant.name(server), user).grant(requested);
+            try {
+                return showUser(admin, server, tenant.name(server), user);
+            } catch (StatusRuntimeException e) {
+                if (e.getStatus().getCode() != Status.Code.PERMISSION_DENIED) {
+                    throw e;
+                }
+                // The permission policy:grant is sufficient to pass permissions on, but not to read a user.
+                return admin.show(Map.of("name", user), _ -> "permissions granted to user " + user);
+            }
+        });
     }
 
     @Command(
@@ -180,25 +216,22 @@ public class UserCommands {
             @Mixin TenantOption tenant,
             @Mixin PermissionOptions permissions) {
         List<UserPolicies.Requested> requested = permissions.atLeastOnePolicy();
-        return changeAndShow(admin, name.value(), tenant, policies -> policies.revoke(requested));
+        String user = name.value();
+        return admin.send(server -> {
+            new UserPolicies(server, tenant.name(server), user).revoke(requested);
+            return showUser(admin, server, tenant.name(server), user);
+        });
     }
 
-    private int changeAndShow(
-            AdminCommandMixin admin, String name, TenantOption tenant, Consumer<UserPolicies> change) {
-        return admin.send(server -> {
-            UserPolicies policies = new UserPolicies(server, tenantName(tenant, server), name);
-            change.accept(policies);
-            User user = server.getUser(GetUserRequest.newBuilder()
-                    .setTenant(tenantName(tenant, server))
-                    .setName(name)
-                    .build());
-            List<String> permissions = policies.inWords();
-            Map<String, @Nullable Object> fields = MessageFields.of(user);
-            fields.put("permissions", permissions);
-            return admin.show(
-                    fields,
-                    _ -> describe(user) + "\npermissions    " + UserPolicies.text(permissions, "\n               "));
-        });
+    private static int showUser(AdminCommandMixin admin, AdminServiceBlockingStub server, String tenant, String name) {
+        User user = server.getUser(
+                GetUserRequest.newBuilder().setTenant(tenant).setName(name).build());
+        List<String> permissions = new UserPolicies(server, tenant, name).inWords();
+        Map<String, @Nullable Object> fields = MessageFields.of(user);
+        fields.put("permissions", permissions);
+        return admin.show(
+                fields,
+                _ -> describe(user) + "\npermissions    " + UserPolicies.text(permissions, "\n               "));
     }
 
     @Command(
@@ -215,7 +248,7 @@ public class UserCommands {
             @Parameters(paramLabel = "BUCKET[/KEY]", description = "The bucket or the object.") String resource,
             @Mixin TenantOption tenant) {
         TestPolicyResponse answer = admin.send(server -> server.testPolicy(PolicyRequest.newBuilder()
-                .setTenant(tenantName(tenant, server))
+                .setTenant(tenant.name(server))
                 .setUser(user)
                 .setPolicy(ShortPolicies.message(new ShortPolicy(action, resource)))
                 .build()));
@@ -266,8 +299,8 @@ public class UserCommands {
         Optional.ofNullable(role).ifPresent(request::setAdminRole);
         Optional.ofNullable(expires).map(Expiry::millis).ifPresent(request::setExpiresMillis);
         return admin.run(
-                server -> server.updateUser(
-                        request.setTenant(tenantName(tenant, server)).build()),
+                server ->
+                        server.updateUser(request.setTenant(tenant.name(server)).build()),
                 UserCommands::describe);
     }
 
@@ -279,10 +312,10 @@ public class UserCommands {
         String user = name.value();
         return admin.run(
                 server -> server.resetSecret(ResetSecretRequest.newBuilder()
-                        .setTenant(tenantName(tenant, server))
+                        .setTenant(tenant.name(server))
                         .setName(user)
                         .build()),
-                this::text);
+                UserCommands::text);
     }
 
     @Command(
@@ -304,7 +337,7 @@ public class UserCommands {
         String user = name.value();
         return admin.run(
                 server -> server.rotateSecret(RotateSecretRequest.newBuilder()
-                        .setTenant(tenantName(tenant, server))
+                        .setTenant(tenant.name(server))
                         .setName(user)
                         .setOverlapSeconds((int) overlap.toSeconds())
                         .build()),
@@ -321,21 +354,13 @@ public class UserCommands {
         return admin.delete(
                 user,
                 server -> server.deleteUser(DeleteUserRequest.newBuilder()
-                        .setTenant(tenantName(tenant, server))
+                        .setTenant(tenant.name(server))
                         .setName(user)
                         .build()),
                 "user " + user + " deleted");
     }
 
-    AdminRole defaultRole() {
-        return AdminRole.ADMIN_ROLE_NONE;
-    }
-
-    String tenantName(TenantOption tenant, AdminServiceBlockingStub server) {
-        return tenant.name(server);
-    }
-
-    static String expiry(User user) {
+    private static String expiry(User user) {
         return user.getExpiresMillis() == 0
                 ? "never"
                 : Instant.ofEpochMilli(user.getExpiresMillis()).toString();

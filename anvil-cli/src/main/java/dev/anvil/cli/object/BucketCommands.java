@@ -4,12 +4,6 @@ import dev.anvil.api.v1.Bucket;
 import dev.anvil.api.v1.SetPublicAccessRequest;
 import dev.anvil.cli.argument.BucketNameConverter;
 import dev.anvil.cli.connection.ConnectionOptions;
-import dev.anvil.cli.history.BranchCommands;
-import dev.anvil.cli.history.BucketDiffCommand;
-import dev.anvil.cli.history.BucketHistoryCommand;
-import dev.anvil.cli.history.MergeCommand;
-import dev.anvil.cli.history.RestoreCommand;
-import dev.anvil.cli.history.SnapshotCommands;
 import dev.anvil.cli.history.UndeleteBucketCommand;
 import dev.anvil.cli.output.CommandOutputMixin;
 import dev.anvil.cli.output.Table;
@@ -20,11 +14,8 @@ import dev.anvil.client.MessageTimes;
 import dev.anvil.model.HumanReadableText;
 import java.util.List;
 import java.util.Map;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -35,40 +26,8 @@ import picocli.CommandLine.Parameters;
         description = "List buckets, watch one, make one public, or bring a deleted one back.",
         footer = {"", "`anvil mb` makes a bucket, and `anvil rb` removes one."},
         mixinStandardHelpOptions = true,
-        subcommands = {
-            BucketCommands.Create.class,
-            BucketCommands.Remove.class,
-            RestoreCommand.class,
-            UndeleteBucketCommand.class,
-            WatchCommand.class,
-            BucketHistoryCommand.class,
-            SnapshotCommands.class,
-            BranchCommands.class,
-            BucketDiffCommand.class,
-            MergeCommand.class
-        },
-        modelTransformer = BucketCommands.HideFormerNames.class)
+        subcommands = {UndeleteBucketCommand.class, WatchCommand.class})
 public final class BucketCommands {
-    @Command(name = "create", aliases = "mb")
-    static final class Create extends MakeBucketCommand {}
-
-    @Command(name = "rm", aliases = "delete")
-    static final class Remove extends RemoveBucketCommand {}
-
-    /** These commands are at the top. Scripts may still call them here. */
-    static final class HideFormerNames implements IModelTransformer {
-        private static final List<String> NAMES =
-                List.of("create", "rm", "restore", "history", "snapshot", "branch", "diff", "merge");
-
-        @Override
-        public CommandSpec transform(CommandSpec bucket) {
-            for (CommandLine command : bucket.subcommands().values()) {
-                command.getCommandSpec().usageMessage().hidden(NAMES.contains(command.getCommandName()));
-            }
-            return bucket;
-        }
-    }
-
     @Command(
             name = "ls",
             aliases = "list",

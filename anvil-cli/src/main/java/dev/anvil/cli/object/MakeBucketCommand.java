@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "mb", description = "Make a bucket.", mixinStandardHelpOptions = true)
-public class MakeBucketCommand implements Runnable {
+public final class MakeBucketCommand implements Runnable {
     @Mixin
     private final ConnectionOptions connection = new ConnectionOptions();
 

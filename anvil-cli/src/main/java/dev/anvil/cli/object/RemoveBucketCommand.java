@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
         name = "rb",
         description = "Remove a bucket. It must be empty: `anvil rm -r BUCKET` deletes its objects.",
         mixinStandardHelpOptions = true)
-public class RemoveBucketCommand implements Runnable {
+public final class RemoveBucketCommand implements Runnable {
     @Mixin
     private final ConnectionOptions connection = new ConnectionOptions();
 

@@ -9,7 +9,7 @@ import dev.anvil.admin.v1.DeleteTenantResponse;
 import dev.anvil.admin.v1.GetUserRequest;
 import dev.anvil.admin.v1.ListTenantsRequest;
 import dev.anvil.admin.v1.ListTenantsResponse;
-import dev.anvil.admin.v1.Policy;
+import dev.anvil.admin.v1.PolicyRequest;
 import dev.anvil.admin.v1.QuotaChange;
 import dev.anvil.admin.v1.RetentionLimits;
 import dev.anvil.admin.v1.Tenant;
@@ -75,7 +75,7 @@ class AdminCommandsIT {
 
     @Test
     void aListContainsAllPages() {
-        assertThat(run("tenants list")).isZero();
+        assertThat(run("admin tenants list")).isZero();
 
         assertThat(out.toString().lines().map(line -> line.replaceAll(" .*", "")))
                 .containsExactly("NAME", "acme", "zenith");
@@ -85,9 +85,9 @@ class AdminCommandsIT {
     void anUpdateSendsOnlyTheGivenOptions() {
         assertThat(
                         run(
-                                "tenants update acme --quota-bytes 2KiB --quota-objects none --max-history 2h --max-lock unlimited"))
+                                "admin tenants update acme --quota-bytes 2KiB --quota-objects none --max-history 2h --max-lock unlimited"))
                 .isZero();
-        assertThat(run("apps update web --tenant acme --disable")).isZero();
+        assertThat(run("user update web --tenant acme --disable")).isZero();
 
         assertThat(requests)
                 .containsExactly(
@@ -108,36 +108,37 @@ class AdminCommandsIT {
 
     @Test
     void jsonReplacesTheText() {
-        assertThat(run("tenants delete empty --json")).isZero();
+        assertThat(run("admin tenants delete empty --json")).isZero();
 
         assertThat(out.toString()).isEqualToIgnoringWhitespace("{\"deleted\": \"empty\"}");
     }
 
     @Test
     void aRefusalIsOneLineAndExitCodeOne() {
-        assertThat(run("tenants delete acme")).isEqualTo(1);
+        assertThat(run("admin tenants delete acme")).isEqualTo(1);
 
         assertThat(err.toString().lines()).containsExactly("anvil: the tenant owns buckets");
         assertThat(out.toString()).isEmpty();
     }
 
     @Test
-    void revokingAPolicyThatTheUserDoesNotHaveListsItsPolicies() {
-        assertThat(run("policies revoke --tenant acme --app web --action object:write --resource photos/*"))
-                .isEqualTo(1);
+    void aGrantSucceedsForACallerThatMayNotReadTheUser() {
+        assertThat(run("user grant web --tenant acme --policy object:read|photos/*"))
+                .isZero();
 
-        assertThat(err.toString()).contains("its policies: object:read|photos/*");
+        assertThat(requests).singleElement().isInstanceOf(PolicyRequest.class);
+        assertThat(out.toString()).contains("granted to user web");
     }
 
     @Test
     void everyCommandHasHelp() {
-        assertThat(run("tenants create --help")).isZero();
+        assertThat(run("admin tenants create --help")).isZero();
 
         assertThat(out.toString()).startsWith("Usage: anvil admin tenants create");
     }
 
     private int run(String command) {
-        List<String> arguments = new ArrayList<>(List.of(("admin " + command).split(" ")));
+        List<String> arguments = new ArrayList<>(List.of(command.split(" ")));
         arguments.add("--data=" + data);
         return AnvilCli.commandLine()
                 .setOut(new PrintWriter(out))
@@ -198,14 +199,14 @@ class AdminCommandsIT {
         }
 
         @Override
+        public void grantPolicy(PolicyRequest request, StreamObserver<User> observer) {
+            requests.add(request);
+            respond(observer, User.getDefaultInstance());
+        }
+
+        @Override
         public void getUser(GetUserRequest request, StreamObserver<User> observer) {
-            respond(
-                    observer,
-                    User.newBuilder()
-                            .setName(request.getName())
-                            .addPolicies(
-                                    Policy.newBuilder().setAction("object:read").setResource("photos/*"))
-                            .build());
+            observer.onError(Status.PERMISSION_DENIED.asException());
         }
     }
 }

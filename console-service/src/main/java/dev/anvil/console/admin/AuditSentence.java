@@ -35,11 +35,11 @@ public record AuditSentence(String actor, List<Fragment> parts, AuditEntry entry
      * when they start, and can still be refused for a conflict or a quota.
      */
     private static final Map<String, String> SENTENCES = Map.ofEntries(
-            Map.entry("app.create", "created the user {subject}"),
-            Map.entry("app.update", "changed the user {subject}"),
-            Map.entry("app.delete", "deleted the user {subject}"),
-            Map.entry("app.reset-secret", "replaced the secret key of {subject}"),
-            Map.entry("app.rotate", "rotated the secret key of {subject}"),
+            Map.entry("user.create", "created the user {subject}"),
+            Map.entry("user.update", "changed the user {subject}"),
+            Map.entry("user.delete", "deleted the user {subject}"),
+            Map.entry("user.reset-secret", "replaced the secret key of {subject}"),
+            Map.entry("user.rotate", "rotated the secret key of {subject}"),
             Map.entry("policy.grant", "granted {detail} to {subject}"),
             Map.entry("policy.revoke", "revoked {detail} from {subject}"),
             Map.entry("tenant.create", "created the tenant {subject}"),

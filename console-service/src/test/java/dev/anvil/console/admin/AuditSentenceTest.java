@@ -28,7 +28,7 @@ class AuditSentenceTest {
         bucket.setting; photos; cors removed; removed the CORS rules of photos
         bucket.delete; photos; deleted (result unknown); deleted the bucket photos (result unknown)
         branch.merge; photos; started from next; started to merge a branch into photos
-        app.create; default/ada; client id A; created the user ada
+        user.create; default/ada; client id A; created the user ada
         object.purge; photos; {subject}.txt; deleted {subject}.txt in photos permanently
         iam:CreateRole; default; RoleName=auditor, Path=/; created the role auditor
         iam:AttachGroupPolicy; default; GroupName=a,b, PolicyArn=policy/read; attached the policy read to a,b

@@ -8,9 +8,9 @@ import dev.anvil.gateway.backend.catalogue.CredentialSource;
 import dev.anvil.gateway.backend.catalogue.IamUser;
 import dev.anvil.gateway.backend.catalogue.Tenant;
 import dev.anvil.gateway.backend.sharedcache.SharedCache;
-import dev.anvil.metadata.v1.AppCatalogueGrpc;
-import dev.anvil.metadata.v1.AppCatalogueGrpc.AppCatalogueBlockingStub;
 import dev.anvil.metadata.v1.LookUpCredentialRequest;
+import dev.anvil.metadata.v1.UserCatalogueGrpc;
+import dev.anvil.metadata.v1.UserCatalogueGrpc.UserCatalogueBlockingStub;
 import dev.anvil.model.AdminRole;
 import dev.anvil.model.ShortPolicy;
 import dev.anvil.model.UserId;
@@ -25,12 +25,12 @@ import org.springframework.stereotype.Component;
 /** Looks up credentials through the metadata service. */
 @Component
 final class GrpcCredentialSource implements CredentialSource {
-    private final AppCatalogueBlockingStub stub;
+    private final UserCatalogueBlockingStub stub;
     private final SharedCache sharedCache;
 
     GrpcCredentialSource(Channel channel, @Nullable SharedCache sharedCache) {
         this.sharedCache = Objects.requireNonNullElse(sharedCache, SharedCache.NONE);
-        this.stub = AppCatalogueGrpc.newBlockingStub(channel);
+        this.stub = UserCatalogueGrpc.newBlockingStub(channel);
     }
 
     @Override

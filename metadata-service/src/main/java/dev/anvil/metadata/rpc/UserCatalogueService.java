@@ -28,9 +28,9 @@ import dev.anvil.metadata.user.User;
 import dev.anvil.metadata.user.UserChange;
 import dev.anvil.metadata.user.UserName;
 import dev.anvil.metadata.user.UserStore;
-import dev.anvil.metadata.v1.AppCatalogueGrpc.AppCatalogueImplBase;
 import dev.anvil.metadata.v1.Credential;
 import dev.anvil.metadata.v1.LookUpCredentialRequest;
+import dev.anvil.metadata.v1.UserCatalogueGrpc.UserCatalogueImplBase;
 import dev.anvil.model.ShortPolicy;
 import dev.anvil.runtime.failure.RefusalReason;
 import io.grpc.stub.StreamObserver;
@@ -43,7 +43,7 @@ import org.springframework.grpc.server.service.GrpcService;
 
 @GrpcService
 @ConditionalOnGlobalDatabase
-final class UserCatalogueService extends AppCatalogueImplBase {
+final class UserCatalogueService extends UserCatalogueImplBase {
     private final UserStore users;
     private final AuditLog audit;
 
@@ -53,11 +53,11 @@ final class UserCatalogueService extends AppCatalogueImplBase {
     }
 
     @Override
-    public void createApp(CreateUserRequest request, StreamObserver<UserWithSecret> observer) {
+    public void createUser(CreateUserRequest request, StreamObserver<UserWithSecret> observer) {
         respond(observer, () -> {
             NewUser newUser = read(request, UserCatalogueService::newUser);
             return UserProtoConverter.toProto(audit.change(
-                    "app.create",
+                    "user.create",
                     subject(request.getTenant(), request.getName()),
                     created -> "client id " + created.user().clientId() + ", role "
                             + created.user().adminRole() + ", policies "
@@ -87,7 +87,7 @@ final class UserCatalogueService extends AppCatalogueImplBase {
         respond(
                 observer,
                 () -> UserProtoConverter.toProto(audit.change(
-                        "app.reset-secret",
+                        "user.reset-secret",
                         subject(request.getTenant(), request.getName()),
                         "",
                         () -> users.resetSecret(
@@ -99,7 +99,7 @@ final class UserCatalogueService extends AppCatalogueImplBase {
         respond(observer, () -> {
             Duration overlap = Duration.ofSeconds(Integer.toUnsignedLong(request.getOverlapSeconds()));
             return UserProtoConverter.toProto(audit.change(
-                    "app.rotate",
+                    "user.rotate",
                     subject(request.getTenant(), request.getName()),
                     "older secrets stay valid for " + overlap.toSeconds() + " s",
                     () -> users.rotateSecret(
@@ -110,7 +110,7 @@ final class UserCatalogueService extends AppCatalogueImplBase {
     }
 
     @Override
-    public void getApp(GetUserRequest request, StreamObserver<dev.anvil.admin.v1.User> observer) {
+    public void getUser(GetUserRequest request, StreamObserver<dev.anvil.admin.v1.User> observer) {
         respond(
                 observer,
                 () -> UserProtoConverter.toProto(
@@ -118,14 +118,14 @@ final class UserCatalogueService extends AppCatalogueImplBase {
     }
 
     @Override
-    public void updateApp(UpdateUserRequest request, StreamObserver<dev.anvil.admin.v1.User> observer) {
+    public void updateUser(UpdateUserRequest request, StreamObserver<dev.anvil.admin.v1.User> observer) {
         respond(observer, () -> {
             UserChange change = new UserChange(
                     request.hasEnabled() ? request.getEnabled() : null,
                     request.hasAdminRole() ? UserProtoConverter.adminRole(request.getAdminRole()) : null,
                     request.hasExpiresMillis() ? Optional.ofNullable(instant(request.getExpiresMillis())) : null);
             User user = audit.change(
-                    "app.update",
+                    "user.update",
                     subject(request.getTenant(), request.getName()),
                     changed -> (changed.enabled() ? "enabled" : "disabled") + ", role " + changed.adminRole()
                             + ", expires " + (changed.expires() == null ? "never" : changed.expires()),
@@ -148,7 +148,7 @@ final class UserCatalogueService extends AppCatalogueImplBase {
     }
 
     @Override
-    public void listApps(ListUsersRequest request, StreamObserver<ListUsersResponse> observer) {
+    public void listUsers(ListUsersRequest request, StreamObserver<ListUsersResponse> observer) {
         respond(observer, () -> {
             Page<User> page = users.list(
                     read(request.getTenant(), TenantName::new),
@@ -161,10 +161,10 @@ final class UserCatalogueService extends AppCatalogueImplBase {
     }
 
     @Override
-    public void deleteApp(DeleteUserRequest request, StreamObserver<DeleteUserResponse> observer) {
+    public void deleteUser(DeleteUserRequest request, StreamObserver<DeleteUserResponse> observer) {
         respond(
                 observer,
-                () -> audit.change("app.delete", subject(request.getTenant(), request.getName()), "", () -> {
+                () -> audit.change("user.delete", subject(request.getTenant(), request.getName()), "", () -> {
                     users.delete(read(request.getTenant(), TenantName::new), read(request.getName(), UserName::new));
                     return DeleteUserResponse.getDefaultInstance();
                 }));

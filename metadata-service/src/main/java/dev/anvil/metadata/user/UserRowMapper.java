@@ -19,7 +19,7 @@ import java.util.UUID;
 final class UserRowMapper {
     /** One row per access key. */
     static final String SELECT_KEYS = """
-            select app.identity_id, app.unique_id, app.name, app.path, app.root, app.admin_role, app.created, app.expires,
+            select u.identity_id, u.unique_id, u.name, u.path, u.root, u.admin_role, u.created, u.expires,
                 access_key.access_key_id, access_key.secret, access_key.secret_key_id, access_key.enabled,
                 access_key.policy, access_key.valid_until,
                 access_key.last_used is distinct from date_trunc('hour', now()) as unused_this_hour,
@@ -28,11 +28,11 @@ final class UserRowMapper {
                 tenant.tenant_id, tenant.name as tenant_name, tenant.display_name, tenant.email, tenant.canonical_id,
                 tenant.account_id, tenant.created as tenant_created, tenant.quota_bytes, tenant.quota_objects,
                 tenant.max_history_seconds, tenant.max_lock_seconds,
-                array(select short_action from inline_policy p where p.identity_id = app.identity_id
+                array(select short_action from inline_policy p where p.identity_id = u.identity_id
                     and short_action is not null order by short_action, short_resource) as actions,
-                array(select short_resource from inline_policy p where p.identity_id = app.identity_id
+                array(select short_resource from inline_policy p where p.identity_id = u.identity_id
                     and short_action is not null order by short_action, short_resource) as resources
-            from access_key join identity app on app.identity_id = access_key.user_id join tenant using (tenant_id)
+            from access_key join identity u on u.identity_id = access_key.user_id join tenant using (tenant_id)
             """;
 
     /** One row per user, with its oldest access key. */

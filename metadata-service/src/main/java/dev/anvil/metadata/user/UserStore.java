@@ -165,7 +165,7 @@ public final class UserStore {
     /** Returns the users of all tenants that have an admin role. */
     public Page<User> administrators(int limit) {
         return Page.of(
-                jdbc.sql(UserRowMapper.SELECT + " and app.admin_role <> 'NONE' order by tenant.name, app.name limit ?")
+                jdbc.sql(UserRowMapper.SELECT + " and u.admin_role <> 'NONE' order by tenant.name, u.name limit ?")
                         .param(limit + 1)
                         .query(UserRowMapper::user)
                         .list(),
@@ -174,7 +174,7 @@ public final class UserStore {
     }
 
     public User get(TenantName tenant, UserName name) {
-        return jdbc.sql(UserRowMapper.SELECT + " and tenant.name = ? and upper(app.name) = upper(?)")
+        return jdbc.sql(UserRowMapper.SELECT + " and tenant.name = ? and upper(u.name) = upper(?)")
                 .params(tenant.value(), name.value())
                 .query(UserRowMapper::user)
                 .optional()
@@ -184,9 +184,8 @@ public final class UserStore {
     public Page<User> list(TenantName tenant, String after, int limit) {
         Page<User> page = new PageReader(transactions)
                 .read(
-                        jdbc.sql(
-                                        UserRowMapper.SELECT
-                                                + " and tenant.name = :tenant and app.name > :after order by app.name limit :limit")
+                        jdbc.sql(UserRowMapper.SELECT
+                                        + " and tenant.name = :tenant and u.name > :after order by u.name limit :limit")
                                 .param("tenant", tenant.value())
                                 .param("after", after)
                                 .param("limit", limit + 1),

@@ -16,7 +16,6 @@ import dev.anvil.admin.v1.Tenant;
 import dev.anvil.admin.v1.UpdateUserRequest;
 import dev.anvil.metadata.Page;
 import dev.anvil.metadata.rpc.RunningService;
-import dev.anvil.metadata.v1.AppCatalogueGrpc;
 import dev.anvil.metadata.v1.AuditLogGrpc;
 import dev.anvil.metadata.v1.BucketCatalogueGrpc;
 import dev.anvil.metadata.v1.CreateBucketRequest;
@@ -32,6 +31,7 @@ import dev.anvil.metadata.v1.PolicyReferencesRequest;
 import dev.anvil.metadata.v1.PrincipalTag;
 import dev.anvil.metadata.v1.Role;
 import dev.anvil.metadata.v1.TenantCatalogueGrpc;
+import dev.anvil.metadata.v1.UserCatalogueGrpc;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -50,7 +50,8 @@ class IamIT {
     private final RunningService service = RunningService.shared();
     private final IdentityCatalogueGrpc.IdentityCatalogueBlockingStub identities =
             IdentityCatalogueGrpc.newBlockingStub(service.channel());
-    private final AppCatalogueGrpc.AppCatalogueBlockingStub users = AppCatalogueGrpc.newBlockingStub(service.channel());
+    private final UserCatalogueGrpc.UserCatalogueBlockingStub users =
+            UserCatalogueGrpc.newBlockingStub(service.channel());
     private final Tenant account = TenantCatalogueGrpc.newBlockingStub(service.channel())
             .createTenant(CreateTenantRequest.newBuilder()
                     .setName(RunningService.fresh("account"))
@@ -161,12 +162,12 @@ class IamIT {
     @Test
     void pagesOfUsersWithLargePoliciesEndAtASize() {
         List<String> names = IntStream.range(10, 30).mapToObj(i -> "app" + i).toList();
-        names.forEach(name -> users.createApp(userWithLongPolicies(name, 64)));
+        names.forEach(name -> users.createUser(userWithLongPolicies(name, 64)));
         ListUsersRequest.Builder request = ListUsersRequest.newBuilder().setTenant(account.getName());
         List<String> listed = new ArrayList<>();
         ListUsersResponse page;
         do {
-            page = users.listApps(request.build());
+            page = users.listUsers(request.build());
             assertThat(page.getSerializedSize()).isLessThan(Page.MAX_BYTES + 70_000);
             page.getUsersList().forEach(user -> listed.add(user.getName()));
             request.setAfter(listed.getLast());
@@ -176,9 +177,9 @@ class IamIT {
 
     @Test
     void policiesOfAUserAreLimitedInBytes() {
-        assertThatThrownBy(() -> users.createApp(userWithLongPolicies("large", 65)))
+        assertThatThrownBy(() -> users.createUser(userWithLongPolicies("large", 65)))
                 .hasMessageContaining("65536 bytes");
-        users.createApp(userWithLongPolicies("full", 64));
+        users.createUser(userWithLongPolicies("full", 64));
         PolicyRequest.Builder grant =
                 PolicyRequest.newBuilder().setTenant(account.getName()).setUser("full");
         assertThat(users.grantPolicy(grant.setPolicy(longPolicy(0)).build()).getPoliciesCount())
@@ -368,11 +369,11 @@ class IamIT {
         call("UpdateAccessKey", "UserName", "resting", "AccessKeyId", leaked, "Status", "Inactive");
         UpdateUserRequest.Builder update =
                 UpdateUserRequest.newBuilder().setTenant(account.getName()).setName("resting");
-        assertThat(users.updateApp(update.setEnabled(false).build()).getEnabled())
+        assertThat(users.updateUser(update.setEnabled(false).build()).getEnabled())
                 .isFalse();
         assertThat(List.of(first, second, leaked))
                 .noneMatch(key -> lookUp(key).getUser().getEnabled());
-        assertThat(users.updateApp(update.setEnabled(true).build()).getEnabled())
+        assertThat(users.updateUser(update.setEnabled(true).build()).getEnabled())
                 .isTrue();
         assertThat(List.of(first, second)).allMatch(key -> lookUp(key).getUser().getEnabled());
         assertThat(lookUp(leaked).getUser().getEnabled()).isFalse();
@@ -557,7 +558,7 @@ class IamIT {
     }
 
     private String createUser(String name, boolean root, AdminRole role) {
-        return users.createApp(CreateUserRequest.newBuilder()
+        return users.createUser(CreateUserRequest.newBuilder()
                         .setTenant(account.getName())
                         .setName(name)
                         .setRoot(root)

@@ -40,7 +40,6 @@ import dev.anvil.admin.v1.UpdateUserRequest;
 import dev.anvil.admin.v1.UserWithSecret;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.metadata.database.TestPostgres;
-import dev.anvil.metadata.v1.AppCatalogueGrpc;
 import dev.anvil.metadata.v1.AuditLogGrpc;
 import dev.anvil.metadata.v1.BucketCatalogueGrpc;
 import dev.anvil.metadata.v1.CreateBucketRequest;
@@ -52,6 +51,7 @@ import dev.anvil.metadata.v1.SettingCatalogueGrpc;
 import dev.anvil.metadata.v1.TaskQueueGrpc;
 import dev.anvil.metadata.v1.TenantCatalogueGrpc;
 import dev.anvil.metadata.v1.UsageCatalogueGrpc;
+import dev.anvil.metadata.v1.UserCatalogueGrpc;
 import dev.anvil.runtime.credential.AuditActorContext;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.testkit.Level;
@@ -66,7 +66,8 @@ class AdministrationIT {
     private final TenantCatalogueGrpc.TenantCatalogueBlockingStub tenants = TenantCatalogueGrpc.newBlockingStub(
                     service.channel())
             .withInterceptors(AuditActorContext.clientInterceptor("default/admin (ID)"));
-    private final AppCatalogueGrpc.AppCatalogueBlockingStub users = AppCatalogueGrpc.newBlockingStub(service.channel());
+    private final UserCatalogueGrpc.UserCatalogueBlockingStub users =
+            UserCatalogueGrpc.newBlockingStub(service.channel());
     private final BucketCatalogueGrpc.BucketCatalogueBlockingStub buckets =
             BucketCatalogueGrpc.newBlockingStub(service.channel());
     private final UsageCatalogueGrpc.UsageCatalogueBlockingStub usage =
@@ -82,8 +83,8 @@ class AdministrationIT {
                 .build());
     }
 
-    private UserWithSecret createUser(AppCatalogueGrpc.AppCatalogueBlockingStub users, String name, AdminRole role) {
-        return users.createApp(CreateUserRequest.newBuilder()
+    private UserWithSecret createUser(UserCatalogueGrpc.UserCatalogueBlockingStub users, String name, AdminRole role) {
+        return users.createUser(CreateUserRequest.newBuilder()
                 .setTenant(tenant)
                 .setName(name)
                 .setAdminRole(role)
@@ -129,7 +130,7 @@ class AdministrationIT {
         });
         assertThat(log(tenant + "/worker"))
                 .extracting(AuditEntry::getAction)
-                .containsExactly("policy.grant", "app.create");
+                .containsExactly("policy.grant", "user.create");
         assertThat(log(tenant + "/worker").getFirst().getDetail()).isEqualTo("policy:grant|photos/*");
     }
 
@@ -214,14 +215,14 @@ class AdministrationIT {
         UserWithSecret made = createUser(users, "leaving", AdminRole.ADMIN_ROLE_NONE);
         UpdateUserRequest.Builder update =
                 UpdateUserRequest.newBuilder().setTenant(tenant).setName("leaving");
-        assertThat(users.updateApp(update.setEnabled(false).build()).getEnabled())
+        assertThat(users.updateUser(update.setEnabled(false).build()).getEnabled())
                 .isFalse();
         assertThat(lookUp(made).getUser().getEnabled()).isFalse();
         long expires = made.getUser().getCreatedMillis() + 60_000;
-        assertThat(users.updateApp(
+        assertThat(users.updateUser(
                         update.setEnabled(true).setExpiresMillis(expires).build()))
                 .satisfies(user -> assertThat(user.getExpiresMillis()).isEqualTo(expires));
-        assertThat(users.updateApp(update.clearEnabled().setExpiresMillis(0).build())
+        assertThat(users.updateUser(update.clearEnabled().setExpiresMillis(0).build())
                         .getExpiresMillis())
                 .isZero();
     }
@@ -230,7 +231,7 @@ class AdministrationIT {
     @RunsIn(Level.CI)
     void lastAdministratorCannotBeRemoved() {
         try (RunningService fresh = RunningService.start(TestPostgres.empty(), TestPostgres.empty())) {
-            var freshUsers = AppCatalogueGrpc.newBlockingStub(fresh.channel());
+            var freshUsers = UserCatalogueGrpc.newBlockingStub(fresh.channel());
             var freshTenants = TenantCatalogueGrpc.newBlockingStub(fresh.channel());
             var _ = freshTenants.createTenant(
                     CreateTenantRequest.newBuilder().setName(tenant).build());
@@ -242,16 +243,16 @@ class AdministrationIT {
                     UpdateUserRequest.newBuilder().setTenant(tenant).setName("root");
             assertRefused(
                     RefusalReason.LAST_ADMIN,
-                    () -> freshUsers.updateApp(root.setEnabled(false).build()));
+                    () -> freshUsers.updateUser(root.setEnabled(false).build()));
             assertRefused(
                     RefusalReason.LAST_ADMIN,
-                    () -> freshUsers.deleteApp(DeleteUserRequest.newBuilder()
+                    () -> freshUsers.deleteUser(DeleteUserRequest.newBuilder()
                             .setTenant(tenant)
                             .setName("root")
                             .build()));
             createUser(freshUsers, "second", AdminRole.ADMIN_ROLE_SUPER_ADMIN);
             assertThat(freshUsers
-                            .updateApp(root.clearEnabled()
+                            .updateUser(root.clearEnabled()
                                     .setAdminRole(AdminRole.ADMIN_ROLE_READ_ONLY_VIEWER)
                                     .build())
                             .getAdminRole())
@@ -262,7 +263,7 @@ class AdministrationIT {
                     .hasSize(2);
             var _ = freshTenants.createTenant(
                     CreateTenantRequest.newBuilder().setName("successor").build());
-            var _ = freshUsers.createApp(CreateUserRequest.newBuilder()
+            var _ = freshUsers.createUser(CreateUserRequest.newBuilder()
                     .setTenant("successor")
                     .setName("root")
                     .setAdminRole(AdminRole.ADMIN_ROLE_SUPER_ADMIN)
@@ -283,7 +284,7 @@ class AdministrationIT {
                     .createTenant(
                             CreateTenantRequest.newBuilder().setName(tenant).build());
             made = createUser(
-                    AppCatalogueGrpc.newBlockingStub(before.channel()), "kept", AdminRole.ADMIN_ROLE_SUPER_ADMIN);
+                    UserCatalogueGrpc.newBlockingStub(before.channel()), "kept", AdminRole.ADMIN_ROLE_SUPER_ADMIN);
             var _ = SettingCatalogueGrpc.newBlockingStub(before.channel()).putSetting(webhook("shop", "secret"));
         }
         Map<String, String> both =
@@ -298,7 +299,7 @@ class AdministrationIT {
         }
         try (RunningService after =
                 RunningService.start(global.url(), regional.url(), Map.of("anvil.secret-encryption-key", newer))) {
-            assertThat(AppCatalogueGrpc.newBlockingStub(after.channel())
+            assertThat(UserCatalogueGrpc.newBlockingStub(after.channel())
                             .lookUpCredential(LookUpCredentialRequest.newBuilder()
                                     .setClientId(made.getUser().getClientId())
                                     .build())

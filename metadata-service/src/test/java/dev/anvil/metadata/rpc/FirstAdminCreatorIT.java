@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.admin.v1.AdminRole;
 import dev.anvil.metadata.database.TestPostgres;
-import dev.anvil.metadata.v1.AppCatalogueGrpc;
 import dev.anvil.metadata.v1.Credential;
 import dev.anvil.metadata.v1.LookUpCredentialRequest;
+import dev.anvil.metadata.v1.UserCatalogueGrpc;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import java.util.Map;
@@ -27,7 +27,7 @@ class FirstAdminCreatorIT {
                     "anvil.first-admin.client-secret",
                     "a-secret-" + start);
             try (RunningService service = RunningService.start(global.url(), regional.url(), admin)) {
-                Credential credential = AppCatalogueGrpc.newBlockingStub(service.channel())
+                Credential credential = UserCatalogueGrpc.newBlockingStub(service.channel())
                         .lookUpCredential(LookUpCredentialRequest.newBuilder()
                                 .setClientId("FIRSTADMIN")
                                 .build());

@@ -8,12 +8,12 @@ import dev.anvil.admin.v1.DeleteTenantRequest;
 import dev.anvil.admin.v1.Tenant;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.metadata.database.TestPostgres;
-import dev.anvil.metadata.v1.AppCatalogueGrpc;
 import dev.anvil.metadata.v1.IamRequest;
 import dev.anvil.metadata.v1.IdentityCatalogueGrpc;
 import dev.anvil.metadata.v1.Invalidation;
 import dev.anvil.metadata.v1.InvalidationsGrpc;
 import dev.anvil.metadata.v1.TenantCatalogueGrpc;
+import dev.anvil.metadata.v1.UserCatalogueGrpc;
 import dev.anvil.metadata.v1.WatchInvalidationsRequest;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
@@ -152,8 +152,8 @@ class InvalidationsIT {
     }
 
     private String createUser(String name) {
-        return AppCatalogueGrpc.newBlockingStub(one.channel())
-                .createApp(CreateUserRequest.newBuilder()
+        return UserCatalogueGrpc.newBlockingStub(one.channel())
+                .createUser(CreateUserRequest.newBuilder()
                         .setTenant("feeding")
                         .setName(name)
                         .build())

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import dev.anvil.metadata.v1.AppCatalogueGrpc;
 import dev.anvil.metadata.v1.AuditLogGrpc;
 import dev.anvil.metadata.v1.BlobCatalogueGrpc;
 import dev.anvil.metadata.v1.BucketCatalogueGrpc;
@@ -16,6 +15,7 @@ import dev.anvil.metadata.v1.TaskQueueGrpc;
 import dev.anvil.metadata.v1.TenantCatalogueGrpc;
 import dev.anvil.metadata.v1.UploadCatalogueGrpc;
 import dev.anvil.metadata.v1.UsageCatalogueGrpc;
+import dev.anvil.metadata.v1.UserCatalogueGrpc;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import io.grpc.CallOptions;
@@ -41,7 +41,7 @@ class MalformedRequestsIT {
 
     static ServiceDescriptor[] services() {
         return new ServiceDescriptor[] {
-            AppCatalogueGrpc.getServiceDescriptor(),
+            UserCatalogueGrpc.getServiceDescriptor(),
             AuditLogGrpc.getServiceDescriptor(),
             BlobCatalogueGrpc.getServiceDescriptor(),
             BucketCatalogueGrpc.getServiceDescriptor(),

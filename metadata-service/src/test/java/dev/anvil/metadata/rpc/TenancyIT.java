@@ -17,10 +17,10 @@ import dev.anvil.admin.v1.ResetSecretRequest;
 import dev.anvil.admin.v1.Tenant;
 import dev.anvil.admin.v1.User;
 import dev.anvil.admin.v1.UserWithSecret;
-import dev.anvil.metadata.v1.AppCatalogueGrpc;
 import dev.anvil.metadata.v1.Credential;
 import dev.anvil.metadata.v1.LookUpCredentialRequest;
 import dev.anvil.metadata.v1.TenantCatalogueGrpc;
+import dev.anvil.metadata.v1.UserCatalogueGrpc;
 import dev.anvil.runtime.failure.RefusalReason;
 import org.junit.jupiter.api.Test;
 
@@ -28,7 +28,8 @@ class TenancyIT {
     private final RunningService service = RunningService.shared();
     private final TenantCatalogueGrpc.TenantCatalogueBlockingStub tenants =
             TenantCatalogueGrpc.newBlockingStub(service.channel());
-    private final AppCatalogueGrpc.AppCatalogueBlockingStub users = AppCatalogueGrpc.newBlockingStub(service.channel());
+    private final UserCatalogueGrpc.UserCatalogueBlockingStub users =
+            UserCatalogueGrpc.newBlockingStub(service.channel());
     private final String tenant = RunningService.fresh("tenant");
 
     @Test
@@ -86,7 +87,7 @@ class TenancyIT {
     void acceptsGivenClientIdAndSecret() {
         createTenant();
         String clientId = "CHOSEN" + RunningService.fresh("ID");
-        UserWithSecret made = users.createApp(CreateUserRequest.newBuilder()
+        UserWithSecret made = users.createUser(CreateUserRequest.newBuilder()
                 .setTenant(tenant)
                 .setName("chosen")
                 .setClientId(clientId)
@@ -96,7 +97,7 @@ class TenancyIT {
         assertThat(lookUp(clientId).getClientSecret()).isEqualTo("a-secret-of-ones-own/+=");
         assertRefused(
                 RefusalReason.ALREADY_EXISTS,
-                () -> users.createApp(CreateUserRequest.newBuilder()
+                () -> users.createUser(CreateUserRequest.newBuilder()
                         .setTenant(tenant)
                         .setName("another")
                         .setClientId(clientId)
@@ -162,15 +163,15 @@ class TenancyIT {
         String clientId = createUser("gone", "*", "*").getUser().getClientId();
         DeleteUserRequest request =
                 DeleteUserRequest.newBuilder().setTenant(tenant).setName("gone").build();
-        users.deleteApp(request);
+        users.deleteUser(request);
         assertRefused(RefusalReason.NOT_FOUND, () -> lookUp(clientId));
-        assertRefused(RefusalReason.NOT_FOUND, () -> users.deleteApp(request));
+        assertRefused(RefusalReason.NOT_FOUND, () -> users.deleteUser(request));
     }
 
     @Test
     void deletingATenantDeletesItsUsers() {
         createTenant();
-        String clientId = users.createApp(CreateUserRequest.newBuilder()
+        String clientId = users.createUser(CreateUserRequest.newBuilder()
                         .setTenant(tenant)
                         .setName("goes-too")
                         .build())
@@ -180,7 +181,7 @@ class TenancyIT {
         assertRefused(RefusalReason.NOT_FOUND, () -> lookUp(clientId));
         assertRefused(
                 RefusalReason.NOT_FOUND,
-                () -> users.listApps(
+                () -> users.listUsers(
                         ListUsersRequest.newBuilder().setTenant(tenant).build()));
     }
 
@@ -190,10 +191,11 @@ class TenancyIT {
         createUser("mine", "*", "*");
         String other = RunningService.fresh("other");
         tenants.createTenant(CreateTenantRequest.newBuilder().setName(other).build());
-        assertThat(users.listApps(ListUsersRequest.newBuilder().setTenant(other).build())
+        assertThat(users.listUsers(
+                                ListUsersRequest.newBuilder().setTenant(other).build())
                         .getUsersList())
                 .isEmpty();
-        assertThat(users.listApps(
+        assertThat(users.listUsers(
                                 ListUsersRequest.newBuilder().setTenant(tenant).build())
                         .getUsersList())
                 .extracting(User::getName)
@@ -211,7 +213,7 @@ class TenancyIT {
     }
 
     private UserWithSecret createUser(String name, String action, String resource) {
-        return users.createApp(CreateUserRequest.newBuilder()
+        return users.createUser(CreateUserRequest.newBuilder()
                 .setTenant(tenant)
                 .setName(name)
                 .setAdminRole(AdminRole.ADMIN_ROLE_SUPER_ADMIN)

@@ -13,36 +13,36 @@ class SecretEncryptorTest {
 
     @Test
     void decryptsItsOwnSecrets() {
-        assertThat(encryptor.decrypt("app 1", encryptor.encrypt("app 1", "s3cr3t")))
+        assertThat(encryptor.decrypt("user 1", encryptor.encrypt("user 1", "s3cr3t")))
                 .isEqualTo("s3cr3t");
     }
 
     @Test
     void encryptionIsRandomized() {
-        EncryptedSecret encrypted = encryptor.encrypt("app 1", "s3cr3t");
+        EncryptedSecret encrypted = encryptor.encrypt("user 1", "s3cr3t");
         assertThat(encrypted.ciphertext())
-                .isNotEqualTo(encryptor.encrypt("app 1", "s3cr3t").ciphertext());
+                .isNotEqualTo(encryptor.encrypt("user 1", "s3cr3t").ciphertext());
         assertThat(new String(encrypted.ciphertext(), StandardCharsets.ISO_8859_1))
                 .doesNotContain("s3cr3t");
     }
 
     @Test
     void secretIsBoundToItsOwner() {
-        EncryptedSecret encrypted = encryptor.encrypt("app 1", "s3cr3t");
-        assertThatThrownBy(() -> encryptor.decrypt("app 2", encrypted)).isInstanceOf(UnreadableSecretException.class);
+        EncryptedSecret encrypted = encryptor.encrypt("user 1", "s3cr3t");
+        assertThatThrownBy(() -> encryptor.decrypt("user 2", encrypted)).isInstanceOf(UnreadableSecretException.class);
     }
 
     @Test
     void detectsChangedBits() {
-        EncryptedSecret encrypted = encryptor.encrypt("app 1", "s3cr3t");
+        EncryptedSecret encrypted = encryptor.encrypt("user 1", "s3cr3t");
         byte[] bytes = encrypted.ciphertext();
         for (int i = 0; i < bytes.length; i++) {
             byte[] changed = bytes.clone();
             changed[i] ^= 1;
-            assertThatThrownBy(() -> encryptor.decrypt("app 1", new EncryptedSecret(encrypted.keyId(), changed)))
+            assertThatThrownBy(() -> encryptor.decrypt("user 1", new EncryptedSecret(encrypted.keyId(), changed)))
                     .isInstanceOf(UnreadableSecretException.class);
         }
-        assertThatThrownBy(() -> encryptor.decrypt("app 1", new EncryptedSecret(encrypted.keyId(), new byte[3])))
+        assertThatThrownBy(() -> encryptor.decrypt("user 1", new EncryptedSecret(encrypted.keyId(), new byte[3])))
                 .isInstanceOf(UnreadableSecretException.class);
     }
 
@@ -50,7 +50,7 @@ class SecretEncryptorTest {
     void reportsTheIdOfAMissingKey() {
         SecretEncryptor other = new SecretSettings("cd".repeat(32), "").encryptor();
         assertThat(other.keyId()).isNotEqualTo(encryptor.keyId());
-        assertThatThrownBy(() -> other.decrypt("app 1", encryptor.encrypt("app 1", "s3cr3t")))
+        assertThatThrownBy(() -> other.decrypt("user 1", encryptor.encrypt("user 1", "s3cr3t")))
                 .isInstanceOf(UnreadableSecretException.class)
                 .hasMessageContaining(encryptor.keyId());
     }
@@ -75,14 +75,14 @@ class SecretEncryptorTest {
     @Test
     void decryptsWithOlderKeys() {
         String newer = "ef".repeat(32);
-        EncryptedSecret old = encryptor.encrypt("app 1", "a secret");
+        EncryptedSecret old = encryptor.encrypt("user 1", "a secret");
         SecretEncryptor both = new SecretSettings(newer, " " + KEY + ", ").encryptor();
-        assertThat(both.decrypt("app 1", old)).isEqualTo("a secret");
-        assertThat(both.encrypt("app 1", "a secret").keyId())
+        assertThat(both.decrypt("user 1", old)).isEqualTo("a secret");
+        assertThat(both.encrypt("user 1", "a secret").keyId())
                 .isEqualTo(both.keyId())
                 .isNotEqualTo(encryptor.keyId());
         assertThat(both.keyIds()).containsExactly(both.keyId(), encryptor.keyId());
-        assertThatThrownBy(() -> new SecretSettings(newer, "").encryptor().decrypt("app 1", old))
+        assertThatThrownBy(() -> new SecretSettings(newer, "").encryptor().decrypt("user 1", old))
                 .isInstanceOf(UnreadableSecretException.class);
         assertThatThrownBy(() -> new SecretSettings(newer, "short").encryptor())
                 .hasMessageContaining("ANVIL_SECRET_DECRYPTION_KEYS");

@@ -16,13 +16,13 @@ import dev.anvil.admin.v1.UpdateUserRequest;
 import dev.anvil.admin.v1.User;
 import dev.anvil.admin.v1.UserWithSecret;
 import dev.anvil.client.RefusalReasonTrailer;
-import dev.anvil.metadata.v1.AppCatalogueGrpc;
-import dev.anvil.metadata.v1.AppCatalogueGrpc.AppCatalogueBlockingStub;
 import dev.anvil.metadata.v1.LookUpCredentialRequest;
 import dev.anvil.metadata.v1.RegionCatalogueGrpc;
 import dev.anvil.metadata.v1.RegionCatalogueGrpc.RegionCatalogueBlockingStub;
 import dev.anvil.metadata.v1.TenantCatalogueGrpc;
 import dev.anvil.metadata.v1.TenantCatalogueGrpc.TenantCatalogueBlockingStub;
+import dev.anvil.metadata.v1.UserCatalogueGrpc;
+import dev.anvil.metadata.v1.UserCatalogueGrpc.UserCatalogueBlockingStub;
 import dev.anvil.model.RegionName;
 import dev.anvil.runtime.failure.RefusalReason;
 import io.grpc.Channel;
@@ -45,12 +45,12 @@ public final class InitialTenantCreator {
 
     private final RegionCatalogueBlockingStub regions;
     private final TenantCatalogueBlockingStub tenants;
-    private final AppCatalogueBlockingStub users;
+    private final UserCatalogueBlockingStub users;
 
     public InitialTenantCreator(Channel metadata) {
         regions = RegionCatalogueGrpc.newBlockingStub(metadata);
         tenants = TenantCatalogueGrpc.newBlockingStub(metadata);
-        users = AppCatalogueGrpc.newBlockingStub(metadata);
+        users = UserCatalogueGrpc.newBlockingStub(metadata);
     }
 
     /**
@@ -107,7 +107,7 @@ public final class InitialTenantCreator {
     public InitialAccessKey createAgain() {
         createTenant();
         try {
-            var _ = find(() -> users.deleteApp(DeleteUserRequest.newBuilder()
+            var _ = find(() -> users.deleteUser(DeleteUserRequest.newBuilder()
                     .setTenant(TENANT)
                     .setName(USER)
                     .build()));
@@ -117,7 +117,7 @@ public final class InitialTenantCreator {
             }
             // It cannot be deleted while no other administrator can sign in.
             InitialAccessKey key = replaceSecret(Duration.ZERO);
-            var _ = users.updateApp(UpdateUserRequest.newBuilder()
+            var _ = users.updateUser(UpdateUserRequest.newBuilder()
                     .setTenant(TENANT)
                     .setName(USER)
                     .setEnabled(true)
@@ -187,12 +187,12 @@ public final class InitialTenantCreator {
     }
 
     private Optional<User> findUser() {
-        return find(() -> users.getApp(
+        return find(() -> users.getUser(
                 GetUserRequest.newBuilder().setTenant(TENANT).setName(USER).build()));
     }
 
     private Optional<InitialAccessKey> createAccessKey() {
-        return createIfMissing(() -> users.createApp(CreateUserRequest.newBuilder()
+        return createIfMissing(() -> users.createUser(CreateUserRequest.newBuilder()
                         .setTenant(TENANT)
                         .setName(USER)
                         .setAdminRole(AdminRole.ADMIN_ROLE_SUPER_ADMIN)

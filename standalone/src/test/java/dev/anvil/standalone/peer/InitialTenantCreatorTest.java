@@ -14,9 +14,9 @@ import dev.anvil.admin.v1.Region;
 import dev.anvil.admin.v1.Tenant;
 import dev.anvil.admin.v1.User;
 import dev.anvil.admin.v1.UserWithSecret;
-import dev.anvil.metadata.v1.AppCatalogueGrpc;
 import dev.anvil.metadata.v1.RegionCatalogueGrpc;
 import dev.anvil.metadata.v1.TenantCatalogueGrpc;
+import dev.anvil.metadata.v1.UserCatalogueGrpc;
 import dev.anvil.model.RegionName;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
@@ -93,9 +93,9 @@ class InitialTenantCreatorTest {
         }
     }
 
-    private final class Users extends AppCatalogueGrpc.AppCatalogueImplBase {
+    private final class Users extends UserCatalogueGrpc.UserCatalogueImplBase {
         @Override
-        public void getApp(GetUserRequest request, StreamObserver<User> observer) {
+        public void getUser(GetUserRequest request, StreamObserver<User> observer) {
             observer.onError(Status.NOT_FOUND.asRuntimeException());
         }
 
@@ -108,7 +108,7 @@ class InitialTenantCreatorTest {
         }
 
         @Override
-        public void createApp(CreateUserRequest request, StreamObserver<UserWithSecret> observer) {
+        public void createUser(CreateUserRequest request, StreamObserver<UserWithSecret> observer) {
             administrators.add(request.getName());
             send(observer, UserWithSecret.getDefaultInstance());
         }

@@ -54,7 +54,7 @@ class ConventionsTest {
             Map.entry(
                     "DriveOpener",
                     "the indexes of the drives grow with the stored shards, and have a limit of their own"),
-            Map.entry("UserRateLimiter", "two numbers for each app"),
+            Map.entry("UserRateLimiter", "two numbers for each user"),
             Map.entry("QuotaGuard", "two numbers for each bucket"),
             Map.entry("PasswordAttemptLimit", "a number for each hash of a name"),
             Map.entry("SharedPolls", "1,000 cursors; pages with events have the account feed-pages"),

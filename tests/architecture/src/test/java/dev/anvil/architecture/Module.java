@@ -37,8 +37,7 @@ enum Module {
     STANDALONE;
 
     private static final Set<Module> LIBRARIES = EnumSet.of(
-            MODEL, ERASURE, CHECKSUM, PLACEMENT, RUNTIME, BLOB, CATALOGUE, POLICY, S3, SIGNATURE, SELECT,
-            STATUS);
+            MODEL, ERASURE, CHECKSUM, PLACEMENT, RUNTIME, BLOB, CATALOGUE, POLICY, S3, SIGNATURE, SELECT, STATUS);
 
     Set<Module> permittedModules() {
         return switch (this) {

@@ -58,8 +58,7 @@ class BackupRestorationIT {
                     S3Client s3 = suite.client()) {
                 s3.createBucket(b -> b.bucket(BUCKET));
                 put(s3, "in-snapshot");
-                assertThat(suite.anvil("bucket", "snapshot", "create", BUCKET, "first")
-                                .output())
+                assertThat(suite.anvil("snapshot", "create", BUCKET, "first").output())
                         .contains("first");
                 SIZES.forEach(size -> s3.deleteObject(b -> b.bucket(BUCKET).key("in-snapshot-" + size)));
                 put(s3, "before");
@@ -122,12 +121,12 @@ class BackupRestorationIT {
                 }
                 assertThat(findings).doesNotContain("(history)");
                 // Afterwards only this snapshot has the lost content.
-                suite.anvil("bucket", "snapshot", "create", BUCKET, "second");
+                suite.anvil("snapshot", "create", BUCKET, "second");
                 put(s3, "deleted-later");
                 assertThat(verify(suite))
                         .contains("\"versionId\": \"null (history)\"")
                         .doesNotContain("\"versionId\": \"null\"");
-                suite.anvil("bucket", "restore", BUCKET + "/in-snapshot", "--to", "first");
+                suite.anvil("restore", BUCKET + "/in-snapshot", "--to", "first");
                 requireAll(s3, "in-snapshot");
                 put(s3, "new");
                 requireAll(s3, "new");

@@ -162,21 +162,10 @@ final class ErrorChecks {
     private Suite.Keys keysOfAnotherTenant() {
         String tenant = "tenant-" + Long.toUnsignedString(System.nanoTime(), 36);
         suite.anvil("admin", "tenants", "create", "--name", tenant).succeeded();
-        String user = suite.anvil("admin", "apps", "create", "--tenant", tenant, "--name", "visitor", "--json")
+        String user = suite.anvil("user", "create", "--tenant", tenant, "--name", "visitor", "--json")
                 .succeeded()
                 .output();
-        suite.anvil(
-                        "admin",
-                        "policies",
-                        "grant",
-                        "--tenant",
-                        tenant,
-                        "--app",
-                        "visitor",
-                        "--action",
-                        "*",
-                        "--resource",
-                        "*")
+        suite.anvil("user", "grant", "visitor", "--tenant", tenant, "--policy", "*|*")
                 .succeeded();
         Map<String, String> fields = new java.util.HashMap<>();
         for (Matcher matcher = JSON_FIELD.matcher(user); matcher.find(); ) {

@@ -171,7 +171,7 @@ class HttpsIT {
     }
 
     private String share(ClusterNode node) throws IOException {
-        node.run("bucket", "create", "photos").succeeded();
+        node.run("mb", "photos").succeeded();
         node.run("cp", Files.writeString(folder.resolve("cat"), CONTENT).toString(), "s3://photos/cat")
                 .succeeded();
         return find(

@@ -224,7 +224,7 @@ class JoinIT {
                         .contains("uses the included PostgreSQL");
 
                 addDriveFromAnotherNode(machines);
-                anvil(machines, 0, "bucket", "create", "shared").succeeded();
+                anvil(machines, 0, "mb", "shared").succeeded();
                 anvil(machines, 0, "admin", "database", "move", url).succeeded();
 
                 assertThat(anvil(machines, 2, "join", tokens.getLast(), "--drives", "2", "--console", "off")

@@ -134,7 +134,7 @@ class RotateCommandsIT {
     void lostKeyOfTheAdministratorReturns() throws Exception {
         try (ClusterNode node =
                 new ClusterNode(folder, Map.of("CONSOLE_BIND_ADDR", "127.0.0.1:" + FreePorts.one())).up()) {
-            node.run("admin", "apps", "reset-secret", "--tenant", "default", "--name", "admin")
+            node.run("user", "reset-secret", "--tenant", "default", "--name", "admin")
                     .succeeded();
             await().until(() -> !node.keys().secret().equals(env(node).get(ADMIN_KEY)));
             node.run("status").succeeded();

@@ -18,7 +18,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** A suite whose gateway uses a shared cache in Redis. Redis is killed during the test. */
-@TimingSensitive("a revoked app must be refused before its entry in the cache expires")
+@TimingSensitive("a revoked user must be refused before its entry in the cache expires")
 @RunsIn(Level.CI)
 class SharedCacheIT {
     private static final String BUCKET = "shared";
@@ -71,13 +71,12 @@ class SharedCacheIT {
 
     /** Checks that a user is refused within two seconds after it was disabled. */
     private static void revoked(Instance suite, String name) {
-        String made = suite.anvil(
-                        "admin", "apps", "create", "--tenant", "default", "--name", name, "--policy", "*|*", "--json")
+        String made = suite.anvil("user", "create", "--tenant", "default", "--name", name, "--policy", "*|*", "--json")
                 .succeeded()
                 .output();
         try (S3Client user = suite.client(suite.s3Endpoint(), JsonFields.keys(made), suite.region())) {
             assertThat(isServed(user)).isTrue();
-            suite.anvil("admin", "apps", "update", name, "--tenant", "default", "--disable")
+            suite.anvil("user", "update", name, "--tenant", "default", "--disable")
                     .succeeded();
             long disabled = System.nanoTime();
             while (isServed(user)) {

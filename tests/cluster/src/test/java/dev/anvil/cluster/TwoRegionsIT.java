@@ -182,16 +182,7 @@ class TwoRegionsIT {
     private static void assertDisabledUserIsRefusedInBothRegions(Instance first, Instance second)
             throws InterruptedException {
         String made = first.anvil(
-                        "admin",
-                        "apps",
-                        "create",
-                        "--tenant",
-                        "default",
-                        "--name",
-                        "temporary",
-                        "--policy",
-                        "*|*",
-                        "--json")
+                        "user", "create", "--tenant", "default", "--name", "temporary", "--policy", "*|*", "--json")
                 .succeeded()
                 .output();
         try (S3Client temporary = second.client(second.s3Endpoint(), JsonFields.keys(made), SECOND)) {
@@ -199,7 +190,7 @@ class TwoRegionsIT {
                             .getObjectAsBytes(b -> b.bucket("in-second").key("a"))
                             .asUtf8String())
                     .isEqualTo("second");
-            first.anvil("admin", "apps", "update", "temporary", "--tenant", "default", "--disable")
+            first.anvil("user", "update", "temporary", "--tenant", "default", "--disable")
                     .succeeded();
             long disabled = System.nanoTime();
             while (isServed(temporary)) {

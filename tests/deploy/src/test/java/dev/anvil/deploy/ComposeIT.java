@@ -204,7 +204,7 @@ class ComposeIT {
                     ComposeProject b = host("b", subnet + "12", second, "/ip4/" + subnet + "11/udp/7443/quic-v1")) {
                 awaitReady(a.up(), first, ONE_MACHINE);
                 Keys keys = Keys.in(a.run("exec", "-T", "anvil", "sh", "-c", AWAIT_KEYS));
-                anvil(first, keys, "bucket", "create", "before");
+                anvil(first, keys, "mb", "before");
                 awaitReady(b.up(), second, ONE_MACHINE);
                 for (GatewayPorts ports : new GatewayPorts[] {first, second}) {
                     Commands.await(ONE_MACHINE, b::logs, () -> upWith("storage", ports, keys) == 2);
@@ -276,7 +276,7 @@ class ComposeIT {
     private void putAndGet(GatewayPorts ports, Keys keys, String bucket) throws IOException, InterruptedException {
         Path file = folder.resolve("object");
         Files.writeString(file, OBJECT);
-        anvil(ports, keys, "bucket", "create", bucket);
+        anvil(ports, keys, "mb", bucket);
         anvil(ports, keys, "object", "put", file.toString(), bucket + "/hello");
         assertThat(anvil(ports, keys, "object", "get", bucket + "/hello", "-")).contains(OBJECT);
     }

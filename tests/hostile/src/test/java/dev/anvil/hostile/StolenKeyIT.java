@@ -74,7 +74,7 @@ class StolenKeyIT {
                 GatewayConnection server = ConnectionOptions.to(up.data()).open()) {
             s3.createBucket(create -> create.bucket(bucket));
             s3.putObject(put -> put.bucket(bucket).key(KEY), RequestBody.fromString("good"));
-            up.anvil("bucket", "snapshot", "create", bucket, "clean", "--lock-until", "1d")
+            up.anvil("snapshot", "create", bucket, "clean", "--lock-until", "1d")
                     .succeeded();
             s3.putBucketVersioning(put -> put.bucket(bucket).versioningConfiguration(to -> to.status("Enabled")));
             Instant written = s3.listObjectVersions(list -> list.bucket(bucket))

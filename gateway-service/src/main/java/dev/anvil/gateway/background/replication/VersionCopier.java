@@ -66,8 +66,7 @@ final class VersionCopier {
     }
 
     /** Does nothing if the version no longer exists, or was copied before. */
-    void copy(UnreplicatedVersion unreplicated, NamedReplicationTarget bucket, S3Client store)
-            throws IOException {
+    void copy(UnreplicatedVersion unreplicated, NamedReplicationTarget bucket, S3Client store) throws IOException {
         ReplicationTarget target = bucket.target();
         Optional<ResolvedVersion> found = find(unreplicated, null);
         if (found.isEmpty() || isObsolete(unreplicated, target, found.get())) {

@@ -27,13 +27,13 @@ final class AccessTokenCodec {
     /**
      * The claims of a token, named as in RFC 7519; times are in seconds. The session token is empty if there is none.
      *
-     * @param app the user of a permanent access key, because another user can get the same client id after a deletion
+     * @param user the user of a permanent access key, because another user can get the same client id after a deletion
      * @param secretHash identifies the secret of that key. The hash has a key, because clients can read the claims
      */
     record Claims(
             String iss,
             String sub,
-            String app,
+            String user,
             String secretHash,
             long iat,
             long exp,
@@ -60,13 +60,13 @@ final class AccessTokenCodec {
      * @param secret the secret with which the token ends, or empty if it ends with its session
      * @param session the session token, if the credentials are temporary
      */
-    String issue(String clientId, String app, String secret, List<String> scopes, String session) {
+    String issue(String clientId, String user, String secret, List<String> scopes, String session) {
         Instant now = clock.instant();
         AccessTokenSigningKey signingKey = keys.get().getFirst();
         Claims claims = new Claims(
                 ISSUER,
                 clientId,
-                app,
+                user,
                 secret.isEmpty() ? "" : hash(signingKey, secret),
                 now.getEpochSecond(),
                 now.plus(LIFETIME).getEpochSecond(),

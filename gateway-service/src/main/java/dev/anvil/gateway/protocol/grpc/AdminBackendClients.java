@@ -5,8 +5,6 @@ import dev.anvil.admin.v1.Tenant;
 import dev.anvil.api.v1.HistoryServiceGrpc;
 import dev.anvil.membership.v1.MembershipServiceGrpc;
 import dev.anvil.membership.v1.MembershipServiceGrpc.MembershipServiceBlockingStub;
-import dev.anvil.metadata.v1.AppCatalogueGrpc;
-import dev.anvil.metadata.v1.AppCatalogueGrpc.AppCatalogueBlockingStub;
 import dev.anvil.metadata.v1.AuditLogGrpc;
 import dev.anvil.metadata.v1.AuditLogGrpc.AuditLogBlockingStub;
 import dev.anvil.metadata.v1.BlobCatalogueGrpc;
@@ -33,6 +31,8 @@ import dev.anvil.metadata.v1.TenantCatalogueGrpc;
 import dev.anvil.metadata.v1.TenantCatalogueGrpc.TenantCatalogueBlockingStub;
 import dev.anvil.metadata.v1.UsageCatalogueGrpc;
 import dev.anvil.metadata.v1.UsageCatalogueGrpc.UsageCatalogueBlockingStub;
+import dev.anvil.metadata.v1.UserCatalogueGrpc;
+import dev.anvil.metadata.v1.UserCatalogueGrpc.UserCatalogueBlockingStub;
 import dev.anvil.runtime.credential.AuditActorContext;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.runtime.setting.HostPort;
@@ -80,8 +80,8 @@ final class AdminBackendClients implements AutoCloseable {
         return tenants().getTenant(GetTenantRequest.newBuilder().setName(name).build());
     }
 
-    AppCatalogueBlockingStub users() {
-        return withAuditActor(AppCatalogueGrpc.newBlockingStub(metadata));
+    UserCatalogueBlockingStub users() {
+        return withAuditActor(UserCatalogueGrpc.newBlockingStub(metadata));
     }
 
     /** A batch can have thousands of actions. */

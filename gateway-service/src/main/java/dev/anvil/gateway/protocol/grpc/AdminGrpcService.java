@@ -332,7 +332,7 @@ final class AdminGrpcService extends AdminServiceGrpc.AdminServiceImplBase {
 
     @Override
     public void listUsers(ListUsersRequest request, StreamObserver<ListUsersResponse> observer) {
-        view(observer, () -> backends.users().listApps(request));
+        view(observer, () -> backends.users().listUsers(request));
     }
 
     @Override
@@ -342,23 +342,23 @@ final class AdminGrpcService extends AdminServiceGrpc.AdminServiceImplBase {
 
     @Override
     public void getUser(GetUserRequest request, StreamObserver<User> observer) {
-        view(observer, () -> backends.users().getApp(request));
+        view(observer, () -> backends.users().getUser(request));
     }
 
     @Override
     public void createUser(CreateUserRequest request, StreamObserver<UserWithSecret> observer) {
-        change(observer, () -> backends.users().createApp(request));
+        change(observer, () -> backends.users().createUser(request));
     }
 
     @Override
     public void updateUser(UpdateUserRequest request, StreamObserver<User> observer) {
-        change(observer, () -> invalidate(backends.users().updateApp(request)));
+        change(observer, () -> invalidate(backends.users().updateUser(request)));
     }
 
     @Override
     public void deleteUser(DeleteUserRequest request, StreamObserver<DeleteUserResponse> observer) {
         // The client id of the deleted user is not known here.
-        change(observer, () -> invalidateEverything(backends.users().deleteApp(request)));
+        change(observer, () -> invalidateEverything(backends.users().deleteUser(request)));
     }
 
     @Override
@@ -392,7 +392,7 @@ final class AdminGrpcService extends AdminServiceGrpc.AdminServiceImplBase {
     public void testPolicy(PolicyRequest request, StreamObserver<TestPolicyResponse> observer) {
         view(observer, () -> {
             User user = backends.users()
-                    .getApp(GetUserRequest.newBuilder()
+                    .getUser(GetUserRequest.newBuilder()
                             .setTenant(request.getTenant())
                             .setName(request.getUser())
                             .build());

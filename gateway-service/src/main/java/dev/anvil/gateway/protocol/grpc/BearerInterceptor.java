@@ -139,7 +139,7 @@ final class BearerInterceptor implements ServerInterceptor {
         return credentials
                 .find(claims.sub())
                 .filter(Credential::enabled)
-                .filter(credential -> claims.app().equals(credential.user().toString()))
+                .filter(credential -> claims.user().equals(credential.user().toString()))
                 .flatMap(credential -> credential.secrets().stream()
                         .filter(secret -> tokens.matchesSecret(claims, secret))
                         .findFirst()

@@ -112,7 +112,7 @@ class HttpConfiguration {
 
     @Bean
     UserRateLimiter userRateLimiter(HttpSettings settings) {
-        return new UserRateLimiter(settings.appRequestsPerSecond(), System::nanoTime);
+        return new UserRateLimiter(settings.userRequestsPerSecond(), System::nanoTime);
     }
 
     @Bean

@@ -18,8 +18,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
  * Settings of the gateway's ports and limits. Set as HTTP_BIND_ADDR, API_LISTEN_ADDR, REGION, ANVIL_S3_DOMAIN,
- * ANVIL_WEBSITE_DOMAIN, ANVIL_MAX_REQUESTS, ANVIL_MAX_CONNECTIONS, ANVIL_APP_REQUESTS_PER_SECOND, ANVIL_CLIENT_SILENCE,
- * ANVIL_CLIENT_MIN_RATE, ANVIL_SIGV2 and ANVIL_TRUSTED_PROXIES.
+ * ANVIL_WEBSITE_DOMAIN, ANVIL_MAX_REQUESTS, ANVIL_MAX_CONNECTIONS, ANVIL_USER_REQUESTS_PER_SECOND,
+ * ANVIL_CLIENT_SILENCE, ANVIL_CLIENT_MIN_RATE, ANVIL_SIGV2 and ANVIL_TRUSTED_PROXIES.
  */
 @ConfigurationProperties("anvil.gateway")
 record HttpSettings(
@@ -30,7 +30,7 @@ record HttpSettings(
         @DefaultValue("") String region,
         @DefaultValue("0") int maxRequests,
         @DefaultValue("0") int maxConnections,
-        @DefaultValue("0") int appRequestsPerSecond,
+        @DefaultValue("0") int userRequestsPerSecond,
         @DefaultValue("60s") Duration clientSilence,
         @DefaultValue("1000") int clientMinRate,
         @DefaultValue("true") boolean sigV2,
@@ -64,9 +64,9 @@ record HttpSettings(
                 clientMinRate,
                 "give the minimum average rate of a client in bytes per second, or 0 for no limit");
         throwIf(
-                appRequestsPerSecond < 0,
-                "ANVIL_APP_REQUESTS_PER_SECOND",
-                appRequestsPerSecond,
+                userRequestsPerSecond < 0,
+                "ANVIL_USER_REQUESTS_PER_SECOND",
+                userRequestsPerSecond,
                 "give the maximum number of requests per second and user, or 0 for no limit");
         throwIf(
                 maxRequests < 0,

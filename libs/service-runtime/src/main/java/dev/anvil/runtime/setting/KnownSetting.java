@@ -227,7 +227,7 @@ public enum KnownSetting {
             Concurrent requests, S3 and gRPC together. `0`: as many as the heap allows, 16 to 256 ([The
             JVM](#the-jvm)). An upload by gRPC counts as two. Further requests wait for up to ten seconds, then
             get `SlowDown`"""),
-    ANVIL_APP_REQUESTS_PER_SECOND(LIMITS, "G U", SHARED, "`0`", """
+    ANVIL_USER_REQUESTS_PER_SECOND(LIMITS, "G U", SHARED, "`0`", """
             Requests per second of one user, at each gateway. `0`: no limit"""),
     ANVIL_MAX_CONNECTIONS(LIMITS, "G U", LOCAL, "`0`", """
             Connections of the S3 port. `0`: as many as the memory allows ([The JVM](#the-jvm)). At the limit, a
