@@ -131,7 +131,7 @@
     <surefire.runOrder>alphabetical</surefire.runOrder>
     <failsafe.runOrder>alphabetical</failsafe.runOrder>
     <!-- The tests that Maven runs. `anvil test` sets one level: see CONTRIBUTING.md. -->
-    <anvil.levels>quick,ci</anvil.levels>
+    <anvil.levels>rules,quick,ci</anvil.levels>
     <!-- Test JVMs run for seconds, which is too short for the C2 compiler to pay off. -->
     <anvil.test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</anvil.test.jvm>
     <anvil.test.agent/>

@@ -22,10 +22,9 @@ import dev.anvil.runtime.membership.NodeState;
 import dev.anvil.runtime.membership.NodeView;
 import dev.anvil.runtime.membership.peer.MembershipLinkFactory;
 import dev.anvil.runtime.setting.HostPort;
+import dev.anvil.testkit.Latency;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
-import dev.anvil.testkit.TimingSensitive;
-import dev.anvil.testkit.TooSlow;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -220,7 +219,7 @@ class MembershipServiceIT {
     }
 
     @Test
-    @TimingSensitive("It measures how long the service takes to stop.")
+    @RunsIn({Level.CI, Level.LATENCY})
     void stopsQuicklyWithRegisteredServices() {
         MembershipLink storage = link(storageAt("127.0.0.1", 7001));
         until(storage, v -> is(v, NodeState.UP));
@@ -228,7 +227,7 @@ class MembershipServiceIT {
         long begun = System.nanoTime();
         service.close();
 
-        TooSlow.assertAtMost("The shutdown", Duration.ofNanos(System.nanoTime() - begun), Duration.ofSeconds(4));
+        Latency.assertAtMost("The shutdown", Duration.ofNanos(System.nanoTime() - begun), Duration.ofSeconds(4));
         assertThat(storage.current().nodeOf(drive.id())).isPresent();
     }
 

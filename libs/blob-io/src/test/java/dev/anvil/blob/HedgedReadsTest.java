@@ -11,10 +11,9 @@ import dev.anvil.model.DriveId;
 import dev.anvil.model.RedundancyScheme;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.ShardPlacement;
+import dev.anvil.testkit.Latency;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
-import dev.anvil.testkit.TimingSensitive;
-import dev.anvil.testkit.TooSlow;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -51,7 +50,7 @@ final class HedgedReadsTest {
     private final byte[] body = new byte[1 << 18];
 
     @Test
-    @TimingSensitive("It compares the latencies of two series of reads.")
+    @RunsIn(Level.LATENCY)
     void slowDriveAtMostDoublesThe99thPercentile() throws IOException {
         new Random(1).nextBytes(body);
         List<DriveId> six = memory.add(6);
@@ -69,11 +68,11 @@ final class HedgedReadsTest {
         // Hedged requests are not sent before the minimum delay, even if the drives are fast.
         Duration hedgedAtOnce = percentile(well, 0.99).plus(BlobIoSettings.DEFAULT.minHedge());
         Duration doubled = percentile(well, 0.99).multipliedBy(2);
-        TooSlow.assertAtMost(
+        Latency.assertAtMost(
                 "The 99th percentile",
                 percentile(slow, 0.99),
                 doubled.compareTo(hedgedAtOnce) > 0 ? doubled : hedgedAtOnce);
-        TooSlow.assertAtMost("The slowest read", percentile(slow, 1), SLOW.dividedBy(2));
+        Latency.assertAtMost("The slowest read", percentile(slow, 1), SLOW.dividedBy(2));
     }
 
     /** The higher value exceeds the maximum delay before a hedged request. */

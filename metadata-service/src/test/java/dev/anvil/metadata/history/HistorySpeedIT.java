@@ -10,10 +10,9 @@ import dev.anvil.catalogue.listing.ObjectSummary;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
+import dev.anvil.testkit.Latency;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
-import dev.anvil.testkit.TimingSensitive;
-import dev.anvil.testkit.TooSlow;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -38,7 +37,6 @@ import org.junit.jupiter.api.Test;
  * objects that do not change share their blobs, so that the bucket is filled sooner.
  */
 @RunsIn(Level.MODELS)
-@TimingSensitive("the promise is a time: a writer waits less than a second")
 class HistorySpeedIT {
     private static final int OBJECTS = Integer.getInteger("anvil.history.objects", 1_000_000);
     private static final int CHANGED = Integer.getInteger("anvil.history.changed", 100_000);
@@ -221,7 +219,7 @@ class HistorySpeedIT {
                     puts,
                     longest / 1_000_000);
             assertThat(visible).isTrue();
-            TooSlow.assertAtMost("The slowest write", Duration.ofNanos(longest), Duration.ofSeconds(1));
+            Latency.assertAtMost("The slowest write", Duration.ofNanos(longest), Duration.ofSeconds(1));
             return done;
         }
     }

@@ -9,6 +9,7 @@ import dev.anvil.metadata.v1.LeaseTasksRequest;
 import dev.anvil.metadata.v1.RegionCatalogueGrpc;
 import dev.anvil.metadata.v1.TaskQueueGrpc;
 import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.testkit.Latency;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import java.io.IOException;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@RunsIn(Level.CI)
+@RunsIn({Level.CI, Level.LATENCY})
 class DatabaseOutageClassifierIT {
     private static final Duration FAST = Duration.ofSeconds(8);
 
@@ -61,7 +62,7 @@ class DatabaseOutageClassifierIT {
         assertThat(failure.kind()).isEqualTo(ServiceFailure.Kind.UNAVAILABLE);
         assertThat(failure.reason()).isEqualTo("CATALOGUE_AWAY");
         assertThat(failure.message()).contains("try again").doesNotContain("jdbc");
-        assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(FAST);
+        Latency.assertAtMost("The refusal", Duration.ofNanos(System.nanoTime() - begin), FAST);
     }
 
     @Test

@@ -40,7 +40,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Condition;
 
 /** Conventions for production code. */
-@RunsIn(Level.CI)
+@RunsIn(Level.RULES)
 class ConventionsTest {
     private static final int MAX_COLUMNS = 120;
 

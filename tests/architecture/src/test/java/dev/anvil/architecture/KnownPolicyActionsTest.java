@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The console completes the actions that the gateway knows. */
-@RunsIn(Level.CI)
+@RunsIn(Level.RULES)
 class KnownPolicyActionsTest {
     @Test
     void theConsoleKnowsAllActionsOfS3() throws IOException {

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Cores do not depend on frameworks, and generated types are used only where gRPC is. */
-@RunsIn(Level.CI)
+@RunsIn(Level.RULES)
 class LayersTest {
     private static final DescribedPredicate<JavaClass> PUBLIC_CONTRACTS =
             JavaClass.Predicates.resideInAnyPackage("dev.anvil.api.v1", "dev.anvil.admin.v1");

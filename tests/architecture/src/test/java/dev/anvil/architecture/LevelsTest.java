@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Every test belongs to a level that runs it. */
-@RunsIn(Level.CI)
+@RunsIn(Level.RULES)
 class LevelsTest {
     /** Besides the benchmarks: one creates the images for the documents, and two need a Kubernetes cluster. */
     private static final Set<String> TOOLS = Set.of("ScreenshotsIT", "PodsIT", "ThreePodsIT");
@@ -73,6 +73,15 @@ class LevelsTest {
         assertThat(testsOf(Level.BY_HAND))
                 .extracting(Source::name)
                 .allMatch(name -> name.matches("\\w+Speed(Test|IT)") || TOOLS.contains(name));
+    }
+
+    @Test
+    void everyLimitOfLatencyIsJudgedInALongCheck() {
+        assertThat(sourcesWith("\\bLatency\\.assertAtMost"))
+                .isNotEmpty()
+                .isSubsetOf(Level.longParts().stream()
+                        .flatMap(part -> testsOf(part).stream())
+                        .toList());
     }
 
     @Test

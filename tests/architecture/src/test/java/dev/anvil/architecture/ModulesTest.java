@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Services do not depend on each other, libraries do not depend on services, and there are no cycles. */
-@RunsIn(Level.CI)
+@RunsIn(Level.RULES)
 class ModulesTest {
     private static final DescribedPredicate<JavaClass> COMPOSITION_ROOTS = DescribedPredicate.describe(
             "composition roots",

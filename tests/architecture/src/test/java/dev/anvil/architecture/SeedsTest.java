@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A run can be repeated only if its tests take their random choices from its seed, or from a constant. */
-@RunsIn(Level.CI)
+@RunsIn(Level.RULES)
 class SeedsTest {
     /** {@code SecureRandom} and UUIDs remain for keys and for names that must differ between runs. */
     private static final Pattern UNSEEDED = Pattern.compile(String.join(

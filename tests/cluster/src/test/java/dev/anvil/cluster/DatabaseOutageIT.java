@@ -3,10 +3,9 @@ package dev.anvil.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.testkit.Instance;
+import dev.anvil.testkit.Latency;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
-import dev.anvil.testkit.TimingSensitive;
-import dev.anvil.testkit.TooSlow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,8 +29,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** While clients write, PostgreSQL stops answering, and then one of its processes is killed. */
-@TimingSensitive("requests must be refused within seconds instead of waiting for the database")
-@RunsIn(Level.CI)
+@RunsIn({Level.CI, Level.LATENCY})
 class DatabaseOutageIT {
     private static final int WRITERS = 4;
     private static final Duration OUTAGE = Duration.ofSeconds(9);
@@ -87,7 +85,7 @@ class DatabaseOutageIT {
                 assertThat(statusOf(() ->
                                 s3.putObject(b -> b.bucket("outage").key("refused"), RequestBody.fromString("no"))))
                         .isEqualTo(503);
-                TooSlow.assertAtMost("The refusals", Duration.ofNanos(System.nanoTime() - requested), FAST);
+                Latency.assertAtMost("The refusals", Duration.ofNanos(System.nanoTime() - requested), FAST);
             }
         } finally {
             signal("CONT", processes);

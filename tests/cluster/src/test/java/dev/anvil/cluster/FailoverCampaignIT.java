@@ -6,12 +6,11 @@ import static org.awaitility.Awaitility.await;
 
 import dev.anvil.admin.v1.GetSweepStateRequest;
 import dev.anvil.testkit.Checkout;
+import dev.anvil.testkit.Latency;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Seed;
 import dev.anvil.testkit.SeededTest;
-import dev.anvil.testkit.TimingSensitive;
-import dev.anvil.testkit.TooSlow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,7 +84,6 @@ class FailoverCampaignIT {
     }
 
     @SeededTest
-    @TimingSensitive("It limits the pauses of failovers")
     void anyMachineMayFailInAnyWay(long seed) {
         Random random = new Random(seed);
         long began = System.nanoTime();
@@ -108,12 +106,12 @@ class FailoverCampaignIT {
         for (Result result : results) {
             MachineFault fault = result.fault();
             if (fault != MachineFault.POWER_FAILURE_OF_ALL) {
-                TooSlow.assertAtMost(
+                Latency.assertAtMost(
                         "The pause of " + fault,
                         result.pause(),
                         fault == MachineFault.PLANNED_STOP ? MAX_PLANNED_PAUSE : MAX_PAUSE);
             }
-            TooSlow.assertAtMost("The pause after " + fault, result.pauseAtReturn(), MAX_PAUSE);
+            Latency.assertAtMost("The pause after " + fault, result.pauseAtReturn(), MAX_PAUSE);
         }
     }
 
@@ -162,7 +160,6 @@ class FailoverCampaignIT {
     /** {@code -Danvil.previous=FOLDER} names a checkout with a build of an earlier version. */
     @Test
     @RunsIn(Level.UPGRADES)
-    @TimingSensitive("It limits the pauses of an upgrade")
     void nodesThatAnEarlierVersionHasJoinedSurviveTheLossOfTheFirstAfterTheirUpgrade() {
         Random random = Seed.random();
         try (JoinedCluster cluster = new JoinedCluster(folder, "")) {
@@ -199,7 +196,7 @@ class FailoverCampaignIT {
             Duration pause = others.awaitRounds(ROUNDS_WITHOUT_FAULT);
             System.out.printf("The upgrade of %s ends after a pause of %s%n", machine.name(), seconds(pause));
             assertThat(others.errors()).isEmpty();
-            TooSlow.assertAtMost("The pause of an upgrade", pause, MAX_PLANNED_PAUSE);
+            Latency.assertAtMost("The pause of an upgrade", pause, MAX_PLANNED_PAUSE);
         }
     }
 

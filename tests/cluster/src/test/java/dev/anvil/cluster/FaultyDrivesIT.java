@@ -16,11 +16,10 @@ import dev.anvil.cluster.peer.DriveStates;
 import dev.anvil.status.NodeInfo;
 import dev.anvil.status.TaskMessages;
 import dev.anvil.testkit.Instance;
+import dev.anvil.testkit.Latency;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Seed;
-import dev.anvil.testkit.TimingSensitive;
-import dev.anvil.testkit.TooSlow;
 import dev.anvil.testkit.Tool;
 import java.io.IOException;
 import java.net.URI;
@@ -159,7 +158,6 @@ class FaultyDrivesIT {
 
     @Test
     @Order(1)
-    @TimingSensitive("It compares the latencies of two series of reads.")
     void slowDriveDoesNotDelayReads() {
         List<String> keys = keysOf(1 << 20);
         int calls = WHOLE ? 4_000 : 400;
@@ -168,7 +166,7 @@ class FaultyDrivesIT {
         files.delayReads(drives.folder(4), Duration.ofSeconds(2));
         Latencies slow = read(keys, calls);
         System.out.println("all drives well: " + well + "; one answers after 2 s: " + slow);
-        TooSlow.assertAtMost(
+        Latency.assertAtMost(
                 "The 99th percentile with a slow drive",
                 slow.percentile(0.99),
                 longer(well.percentile(0.99).multipliedBy(2), Duration.ofMillis(50)));
@@ -269,7 +267,7 @@ class FaultyDrivesIT {
                     unreadable++;
                     assertThat(answer.body())
                             .contains("<Code>ServiceUnavailable</Code>", "Too few drives of this object are readable");
-                    assertThat(took).as("%s fails fast", key).isLessThan(Duration.ofSeconds(2));
+                    Latency.assertAtMost("The failed read of " + key, took, Duration.ofSeconds(2));
                 }
             }
         }

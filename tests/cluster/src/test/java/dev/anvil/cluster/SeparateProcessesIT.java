@@ -15,7 +15,7 @@ import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /** Runs the common checks on five separate processes. */
-@RunsIn(Level.UPGRADES)
+@RunsIn(Level.CI)
 class SeparateProcessesIT extends EndToEndChecks {
     @TempDir
     static Path folder;

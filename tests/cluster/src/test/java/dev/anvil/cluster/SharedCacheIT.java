@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.testkit.FreePorts;
 import dev.anvil.testkit.Instance;
+import dev.anvil.testkit.Latency;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.TimingSensitive;
@@ -19,7 +20,7 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** A suite whose gateway uses a shared cache in Redis. Redis is killed during the test. */
 @TimingSensitive("a revoked user must be refused before its entry in the cache expires")
-@RunsIn(Level.CI)
+@RunsIn({Level.CI, Level.LATENCY})
 class SharedCacheIT {
     private static final String BUCKET = "shared";
 
@@ -49,7 +50,7 @@ class SharedCacheIT {
                 assertThat(admin.getObjectAsBytes(b -> b.bucket(BUCKET).key(key))
                                 .asUtf8String())
                         .isEqualTo(key);
-                TooSlow.assertAtMost(
+                Latency.assertAtMost(
                         "A put and a get", Duration.ofNanos(System.nanoTime() - began), Duration.ofSeconds(5));
             }
             revoked(suite, "without-redis");

@@ -2,11 +2,10 @@ package dev.anvil.hostile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Latency;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Seed;
-import dev.anvil.testkit.TimingSensitive;
-import dev.anvil.testkit.TooSlow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,12 +24,12 @@ import software.amazon.awssdk.services.s3.S3Client;
 
 /**
  * Runs all kinds of attacks one by one against a suite with default settings. Meanwhile a well-behaved client must get
- * its responses in time, and afterwards the process must not use more resources than before.
+ * its responses, and afterwards the process must not use more resources than before. The long check also judges how
+ * long the client waits.
  *
  * <p>{@code -Danvil.hostile.seconds=3600} sets the duration, {@code -Danvil.hostile.scenario=NAME,NAME} selects
  * attacks, and {@code -Danvil.seed=N} repeats a run.
  */
-@TimingSensitive("limits the response times of a client during attacks")
 @RunsIn({Level.CI, Level.ATTACKS})
 class HostileClientsIT {
     private static final Set<String> ONLY =
@@ -50,9 +49,6 @@ class HostileClientsIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private static final int BUSY_FACTOR = 10;
-
-    /** A user's burst of thousands of requests is executed, which takes seconds on two slow cores. */
-    private static final int BUSY_FACTOR_WITH_CREDENTIALS = 40;
 
     /**
      * {@code -Xmx} and {@code -XX:MaxDirectMemorySize} of 512 MiB each, and 300 MiB for code, classes, stacks and the
@@ -176,18 +172,17 @@ class HostileClientsIT {
         awaitRecovery(attacked, before);
         awaitConsole(attacked);
         // Last, because only this failure may be caused by other programs on the machine.
-        requireInTime(scenario, attackedClient, attacked);
+        requireInTime(attackedClient, attacked);
     }
 
-    private static void requireInTime(Scenario scenario, WellBehavedClient.Outcome during, AttackedSuite attacked)
+    private static void requireInTime(WellBehavedClient.Outcome during, AttackedSuite attacked)
             throws InterruptedException {
-        if (during.percentile(99).compareTo(TIMEOUT) < 0) {
+        if (!Latency.isJudged() || during.percentile(99).compareTo(TIMEOUT) < 0) {
             return;
         }
         WellBehavedClient.Outcome quiet = withoutAttack(attacked);
-        int factor = scenario.attacker() == Attacker.ANONYMOUS ? BUSY_FACTOR : BUSY_FACTOR_WITH_CREDENTIALS;
-        Duration busy = quiet.percentile(99).multipliedBy(factor);
-        TooSlow.assertAtMost(
+        Duration busy = quiet.percentile(99).multipliedBy(BUSY_FACTOR);
+        Latency.assertAtMost(
                 "The 99th percentile (without the attack: " + quiet + ")",
                 during.percentile(99),
                 busy.compareTo(TIMEOUT) > 0 ? busy : TIMEOUT);

@@ -298,10 +298,6 @@ enum Scenario {
         return attack.apply(target, violations);
     }
 
-    Attacker attacker() {
-        return attacker;
-    }
-
     List<String> entryPoints() {
         return entryPoints;
     }

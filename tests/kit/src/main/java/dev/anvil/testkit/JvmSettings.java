@@ -1,25 +1,17 @@
 package dev.anvil.testkit;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
 /** How the JVMs of Anvil are started, so that the tests of the running levels need the least processor time. */
 public final class JvmSettings {
-    private static final List<Level> LEVELS = levels();
+    private static final List<Level> LEVELS = Level.running();
 
     private JvmSettings() {}
 
-    private static List<Level> levels() {
-        String names = System.getProperty(Level.PROPERTY);
-        return names == null
-                ? List.of(Level.values())
-                : Arrays.stream(names.split(",")).map(Level::named).toList();
-    }
-
     /** The C2 compiler pays off only in processes that run under load for minutes, and not if ten run at once. */
     public static List<String> options() {
-        return List.of(Level.QUICK, Level.CI, Level.KILLS, Level.UPGRADES, Level.DATABASES)
+        return List.of(Level.RULES, Level.QUICK, Level.CI, Level.KILLS, Level.UPGRADES, Level.DATABASES)
                         .containsAll(LEVELS)
                 ? List.of("-XX:TieredStopAtLevel=1")
                 : List.of();

@@ -7,6 +7,10 @@ import java.util.stream.Stream;
 
 /** The command that runs a test. Each part of {@code anvil test --long} is a level of its own. */
 public enum Level {
+    RULES(
+            "formatting, conventions, and the dependencies between modules and packages",
+            "-Dmaven.test.skip=true",
+            "-Danvil.rules"),
     QUICK("unit tests, the catalogue against PostgreSQL, and an instance with an S3 client"),
     CI("the other integration tests, attacks, the console, real programs, models, and each kind of fault"),
 
@@ -41,6 +45,7 @@ public enum Level {
     BROKERS("notifications to Kafka, NATS and RabbitMQ"),
     UPGRADES("rolling restarts, and an upgrade from an earlier version"),
     ATTACKS("the fuzzer, and long attacks", "-Danvil.fuzz.seconds=480", "-Danvil.hostile.seconds=300"),
+    LATENCY("the response times of tests that check only their answers before a merge"),
     APPLICATIONS("all real programs", "-Danvil.applications=all"),
     PACKAGES("the packages of a release, and its chart at an API server of Kubernetes"),
     IMAGES("the images of a release"),
@@ -65,12 +70,20 @@ public enum Level {
         return Arrays.stream(values()).filter(Level::isLong).toList();
     }
 
+    /** The levels whose tests run in this JVM. */
+    static List<Level> running() {
+        String names = System.getProperty(PROPERTY);
+        return names == null
+                ? List.of(values())
+                : Arrays.stream(names.split(",")).map(Level::named).toList();
+    }
+
     public static Level named(String name) {
         return valueOf(name.toUpperCase(Locale.ROOT).replace('-', '_'));
     }
 
     public boolean isLong() {
-        return this != QUICK && this != CI && this != BY_HAND;
+        return this != RULES && this != QUICK && this != CI && this != BY_HAND;
     }
 
     public String content() {

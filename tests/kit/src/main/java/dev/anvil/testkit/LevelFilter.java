@@ -1,9 +1,7 @@
 package dev.anvil.testkit;
 
 import java.lang.reflect.Method;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.support.descriptor.MethodSource;
@@ -14,9 +12,7 @@ public final class LevelFilter implements PostDiscoveryFilter {
     private final List<Level> selected;
 
     public LevelFilter() {
-        this(Optional.ofNullable(System.getProperty(Level.PROPERTY))
-                .map(names -> Arrays.stream(names.split(",")).map(Level::named).toList())
-                .orElse(List.of(Level.values())));
+        this(Level.running());
     }
 
     public LevelFilter(List<Level> selected) {

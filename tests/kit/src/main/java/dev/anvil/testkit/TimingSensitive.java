@@ -7,9 +7,9 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Marks a test that can fail because the machine is slow or busy. Only such a test gets a second attempt, with the same
- * seed, after all others have ended, and only after {@link TooSlow} or a timeout, also one of Awaitility.
- * Prefer to wait for a condition, or to count work instead of milliseconds.
+ * Marks a test of one of Anvil's timers, such as the drain delay, which a stalled machine can miss. Only such a test
+ * gets a second attempt, with the same seed, after all others have ended, and only after {@link TooSlow} or a timeout,
+ * also one of Awaitility. Response times belong to {@link Latency} instead.
  */
 @Tag(TimingSensitive.TAG)
 @Retention(RetentionPolicy.RUNTIME)

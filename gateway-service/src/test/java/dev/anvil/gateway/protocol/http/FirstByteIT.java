@@ -1,14 +1,12 @@
 package dev.anvil.gateway.protocol.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.anvil.gateway.backend.catalogue.Credential;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
-import dev.anvil.testkit.TimingSensitive;
-import dev.anvil.testkit.TooSlow;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +19,6 @@ class FirstByteIT {
     private static final int LARGE = 16 << 20;
 
     @Test
-    @TimingSensitive("The gateway must begin its response within the pause of the client.")
     void timeToFirstByteExcludesTheClientsReadTime() throws Exception {
         try (TestGateway gateway = TestGateway.start();
                 RawClient client = new RawClient(gateway.s3Port())) {
@@ -33,6 +30,7 @@ class FirstByteIT {
             assertThat(client.receive(false).status()).isEqualTo(200);
 
             client.send(RawClient.signed("GET", "127.0.0.1", "/photos/large", KEY, SECRET, ""));
+            await().until(client::hasInput);
             // Simulates a slow client.
             TimeUnit.SECONDS.sleep(2);
             assertThat(client.receive(false).body()).hasSize(LARGE);
@@ -43,17 +41,16 @@ class FirstByteIT {
                     .isEqualTo(200);
 
             MeterRegistry meters = gateway.meters();
-            assertThat(meters.get("anvil.s3.requests")
+            double total = meters.get("anvil.s3.requests")
+                    .tag("operation", "GetObject")
+                    .timer()
+                    .max(TimeUnit.SECONDS);
+            assertThat(meters.get("anvil.s3.first.byte")
                             .tag("operation", "GetObject")
                             .timer()
                             .max(TimeUnit.SECONDS))
-                    .isGreaterThan(1.9);
-            Duration firstByte = Duration.ofNanos((long) meters.get("anvil.s3.first.byte")
-                    .tag("operation", "GetObject")
-                    .timer()
-                    .max(TimeUnit.NANOSECONDS));
-            assertThat(firstByte).isPositive();
-            TooSlow.assertAtMost("The first byte", firstByte, Duration.ofSeconds(1));
+                    .isPositive()
+                    .isLessThan(total - 1.9);
             assertThat(meters.find("anvil.s3.first.byte")
                             .tag("operation", "PutObject")
                             .timer())

@@ -109,6 +109,10 @@ final class RawClient implements AutoCloseable {
         }
     }
 
+    boolean hasInput() throws IOException {
+        return in.available() > 0;
+    }
+
     @Override
     public void close() throws IOException {
         socket.close();

@@ -1,12 +1,12 @@
 package dev.anvil.gateway.protocol.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.anvil.gateway.backend.catalogue.Credential;
+import dev.anvil.testkit.Latency;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
-import dev.anvil.testkit.TimingSensitive;
-import dev.anvil.testkit.TooSlow;
 import java.io.EOFException;
 import java.io.IOException;
 import java.time.Duration;
@@ -69,7 +69,7 @@ class SlowClientsIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    @TimingSensitive("Other clients must be served within ten seconds.")
+    @RunsIn({Level.CI, Level.LATENCY})
     void incompleteRequestHeadsDoNotBlockOthers(boolean commonPort) throws IOException {
         int port = commonPort ? gateway.apiPort() : gateway.s3Port();
         List<RawClient> slow = new ArrayList<>();
@@ -86,7 +86,7 @@ class SlowClientsIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    @TimingSensitive("Other clients must be served within ten seconds.")
+    @RunsIn({Level.CI, Level.LATENCY})
     void unreadResponsesDoNotBlockOthers(boolean commonPort) throws IOException {
         int port = commonPort ? gateway.apiPort() : gateway.s3Port();
         try (RawClient client = new RawClient(port)) {
@@ -126,7 +126,7 @@ class SlowClientsIT {
     }
 
     @Test
-    @TimingSensitive("Other clients must be served within ten seconds.")
+    @RunsIn({Level.CI, Level.LATENCY})
     void slowFormUploadsDoNotBlockOthers() throws IOException {
         List<RawClient> slow = new ArrayList<>();
         try {
@@ -144,17 +144,13 @@ class SlowClientsIT {
     }
 
     /** Signed transfers may pause for five seconds before they make room. */
-    private static void assertServes(int port) throws IOException {
+    private static void assertServes(int port) {
         long began = System.nanoTime();
-        assertThat(statusOf(port, "GET /ready HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n", began))
+        assertThat(statusOf(port, "GET /ready HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n"))
                 .isEqualTo(200);
-        assertThat(statusOf(port, signed("PUT", "Content-Length: 2\r\n") + "ok", began))
+        assertThat(statusOf(port, signed("PUT", "Content-Length: 2\r\n") + "ok"))
                 .isEqualTo(200);
-        assertInTime(began);
-    }
-
-    private static void assertInTime(long began) {
-        TooSlow.assertAtMost(
+        Latency.assertAtMost(
                 "Serving another client", Duration.ofNanos(System.nanoTime() - began), Duration.ofSeconds(10));
     }
 
@@ -162,14 +158,15 @@ class SlowClientsIT {
      * Like all clients, tries again if the gateway closes the connection before the request arrives. This happens if a
      * slow client that connected earlier is accepted at that moment and needs the place of an idle connection.
      */
-    private static int statusOf(int port, String request, long began) throws IOException {
-        while (true) {
-            try (RawClient client = new RawClient(port)) {
-                return client.exchange(request).status();
-            } catch (EOFException _) {
-                assertInTime(began);
-            }
-        }
+    private static int statusOf(int port, String request) {
+        return await().ignoreException(EOFException.class)
+                .until(
+                        () -> {
+                            try (RawClient client = new RawClient(port)) {
+                                return client.exchange(request).status();
+                            }
+                        },
+                        _ -> true);
     }
 
     private static void assertConnectionIsClosedWhileSending(RawClient client) throws IOException {

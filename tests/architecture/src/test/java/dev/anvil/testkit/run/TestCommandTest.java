@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Tool;
 import dev.anvil.testkit.run.Result.Outcome;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -165,6 +167,76 @@ class TestCommandTest {
     }
 
     @Test
+    void resumedLongChecksRunOnlyThePartsThatHaveNotPassedOnThisCode() throws Exception {
+        String first = commitLongChecks();
+        mavenReports(PASSED);
+        mavenReports(FAILED);
+        assertThat(run("--long", "models", "drives", "--seed", "7")).isFalse();
+        commit();
+        assertThat(status())
+                .containsPattern("models +" + first + " .* passed on this code")
+                .containsPattern("drives +- .* FAILED on " + first + " with --seed 7")
+                .containsPattern("kills +- .* no run is recorded");
+
+        mavenReports(PASSED);
+        assertThat(run("--long", "models", "drives", "--resume")).isTrue();
+        assertThat(calls()).hasSize(3).last().asString().contains("-Danvil.levels=drives");
+        assertThat(status()).doesNotContain("FAILED");
+
+        write("store/Store.java", "");
+        assertThat(status()).doesNotContain("passed on this code");
+        commit();
+        assertThat(status()).containsPattern("models +" + first + " .* the code has changed since");
+    }
+
+    @Test
+    void aPartThatFailsWithAnotherSeedIsResumed() throws Exception {
+        commitLongChecks();
+        mavenReports(PASSED);
+        mavenReports(FAILED);
+        mavenReports(FAILED);
+
+        assertThat(run("--long", "models")).isTrue();
+        assertThat(run("--long", "models")).isFalse();
+        assertThat(run("--long", "models", "--resume")).isFalse();
+    }
+
+    @Test
+    void onlyAWholePartOnCommittedCodeIsRecorded() throws Exception {
+        commitLongChecks();
+        mavenReports(PASSED);
+        mavenReports(PASSED);
+        maven("touch store/EditedMeanwhile.java", PASSED);
+
+        assertThat(run("--long", "models", "StoreIT#reads")).isTrue();
+        assertThat(run("--long", "models", "-Danvil.simulations=1")).isTrue();
+        assertThat(run("--long", "models")).isTrue();
+
+        assertThat(status()).containsPattern("models +- .* no run is recorded");
+    }
+
+    @Test
+    void theRulesIncludeTheFormattingOfEveryModuleAndBuildNoJars() throws Exception {
+        write("pom.xml", "<module>store</module><module>cache</module>");
+        write("cache/pom.xml", "</parent><artifactId>cache</artifactId>");
+        writeTestOf("Level.RULES");
+        mavenReports(PASSED);
+
+        assertThat(run("--rules")).isTrue();
+        assertThat(calls().getFirst())
+                .startsWith("test ")
+                .contains("--projects=store,cache", "spotless.check.skip=false");
+    }
+
+    @Test
+    void printsTheSlowestClassesFirst() throws Exception {
+        maven("printf 'Time elapsed: %s s -- in a.%s\\n' 12.5 StoreIT 0.3 FastTest 61.0 CacheIT", PASSED);
+
+        assertThat(run()).isTrue();
+        assertThat(output()).contains("The slowest classes:\n  1:01  CacheIT\n  0:12  StoreIT\n\n");
+    }
+
+    @Test
     void aFailedPreparationFailsTheRun() throws Exception {
         write("tests/kit/prepare", "#!/bin/sh\necho no podman; exit 1\n");
 
@@ -182,6 +254,34 @@ class TestCommandTest {
     void aMisspeltNameIsRefused() {
         assertThatIllegalArgumentException().isThrownBy(() -> run("StorIT")).withMessageContaining("StorIT");
         assertThatIllegalArgumentException().isThrownBy(() -> run("--long", "drive"));
+    }
+
+    private void writeTestOf(String levels) throws IOException {
+        write("store/src/test/java/StoreIT.java", "@%s({%s}) class StoreIT {}".formatted("RunsIn", levels));
+    }
+
+    private String commitLongChecks() throws IOException {
+        writeTestOf("Level.MODELS, Level.DRIVES");
+        write(".gitignore", "target\ncall*\nresults-*\n");
+        return commit();
+    }
+
+    private String commit() {
+        String script = """
+                git -c init.defaultBranch=main init -q && git add -A &&
+                git -c user.name=Test -c user.email=test@example.com -c commit.gpgsign=false commit -qm change &&
+                git rev-parse --short=12 HEAD""";
+        return new Tool(root, Map.of())
+                .run("sh", "-c", script)
+                .succeeded()
+                .output()
+                .strip();
+    }
+
+    private String status() throws IOException, InterruptedException {
+        output.reset();
+        assertThat(run("--long", "--status")).isTrue();
+        return output();
     }
 
     private static long seedOf(String argument) {

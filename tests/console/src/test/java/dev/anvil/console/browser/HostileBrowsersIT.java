@@ -5,10 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.testkit.Instance;
+import dev.anvil.testkit.Latency;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
-import dev.anvil.testkit.TimingSensitive;
-import dev.anvil.testkit.TooSlow;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -38,8 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Attacks a console with the smallest heap that it accepts, while another browser uses it. */
-@TimingSensitive("limits the response times of the console during attacks")
-@RunsIn(Level.CI)
+@RunsIn({Level.CI, Level.LATENCY})
 class HostileBrowsersIT {
     private static final String FORM = "application/x-www-form-urlencoded";
 
@@ -143,7 +141,7 @@ class HostileBrowsersIT {
             assertThat(status).isEqualTo(200);
         }
         durations.sort(null);
-        TooSlow.assertAtMost("The second slowest page", durations.get(REQUESTS_DURING_ATTACK - 2), MAX_RESPONSE_TIME);
+        Latency.assertAtMost("The second slowest page", durations.get(REQUESTS_DURING_ATTACK - 2), MAX_RESPONSE_TIME);
     }
 
     @ParameterizedTest

@@ -21,7 +21,8 @@ record Selection(List<Level> levels, List<MavenModule> modules, List<String> tes
                 .toList();
         return new Selection(
                 levels,
-                modules,
+                // The formatting is checked in every module.
+                levels.contains(Level.RULES) ? all : modules,
                 modules.stream()
                         .flatMap(module -> module.testClasses().stream())
                         .toList(),
@@ -50,7 +51,7 @@ record Selection(List<Level> levels, List<MavenModule> modules, List<String> tes
             modules.addAll(found);
             tests.addAll(isModule ? found.getFirst().testClasses() : List.of(name));
         }
-        List<Level> byDefault = hasModule ? List.of(Level.QUICK, Level.CI) : List.of(Level.values());
+        List<Level> byDefault = hasModule ? List.of(Level.RULES, Level.QUICK, Level.CI) : List.of(Level.values());
         return new Selection(
                 levels.isEmpty() ? byDefault : levels,
                 modules.stream().distinct().toList(),

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.anvil.testkit.Checkout;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.Seed;
+import dev.anvil.testkit.run.Result.Outcome;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -13,8 +14,11 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -33,6 +37,8 @@ final class TestCommand {
     private final PrintStream out;
     private final List<MavenModule> modules;
     private final Verdict verdict = new Verdict();
+    private final SlowestClasses slowest = new SlowestClasses();
+    private final LongCheckLog longChecks;
     private final long began = System.nanoTime();
 
     TestCommand(Path root, String maven, Options options, PrintStream out) throws IOException {
@@ -41,6 +47,7 @@ final class TestCommand {
         this.options = options;
         this.out = out;
         this.modules = MavenModule.readAll(root);
+        this.longChecks = new LongCheckLog(root);
     }
 
     public static void main(String[] args) throws IOException, InterruptedException {
@@ -64,10 +71,18 @@ final class TestCommand {
     }
 
     boolean run() throws IOException, InterruptedException {
+        if (options.status()) {
+            out.print(longChecks.table(options.levels()));
+            return true;
+        }
         out.println("Seed " + options.seed());
         if (options.strict()) {
             // Maven would otherwise keep classes that were not analysed, and resources that no longer exist.
             for (MavenModule module : modules) {
+                if (module.folder().equals("shared-proto")) {
+                    // Its code is generated, and is not analysed.
+                    continue;
+                }
                 for (String output : List.of("maven-status", "classes", "test-classes")) {
                     delete(root.resolve(module.folder()).resolve("target").resolve(output));
                 }
@@ -83,10 +98,39 @@ final class TestCommand {
             run("named", Selection.named(options.names(), List.of(), modules), List.of(), "");
         }
         for (Level level : options.levels()) {
-            run(level);
+            if (level.isLong()) {
+                runAndRecord(level);
+            } else {
+                run(level);
+            }
         }
-        out.println("\n" + verdict.report());
+        out.println(slowest.report() + "\n" + verdict.report());
         return verdict.passed();
+    }
+
+    /** Each part is recorded when it ends, so that an interrupted run loses only the part that was running. */
+    private void runAndRecord(Level part) throws IOException, InterruptedException {
+        if (options.resume() && longChecks.hasPassedOnThisCode(part)) {
+            out.println("The part " + part + " has already passed on this code.");
+            return;
+        }
+        Optional<String> commit = longChecks.cleanCommit();
+        int earlierFailures = verdict.failures();
+        long partBegan = System.nanoTime();
+        run(part);
+        Outcome outcome = verdict.failures() == earlierFailures ? Outcome.PASSED : Outcome.FAILED;
+        long minutes = Math.ceilDiv(
+                System.nanoTime() - partBegan, Duration.ofMinutes(1).toNanos());
+        out.print("The part " + part + " has " + outcome + ". ");
+        if (!options.runsWholeParts()) {
+            out.println("A run with names or properties is not recorded.");
+        } else if (commit.isEmpty() || !commit.equals(longChecks.cleanCommit())) {
+            out.println("It is not recorded, because the files were not those of one commit.");
+        } else {
+            longChecks.add(new LongCheckLog.Run(
+                    part.toString(), outcome, commit.get(), LocalDate.now(ZoneOffset.UTC), options.seed(), minutes));
+            out.println("This is recorded in " + LongCheckLog.FILE + ".");
+        }
     }
 
     private void run(Level level) throws IOException, InterruptedException {
@@ -112,7 +156,8 @@ final class TestCommand {
                 return;
             }
         }
-        String levelArguments = level.isLong() ? "--long " + level + " " : level == Level.CI ? "--ci " : "";
+        String levelArguments =
+                level.isLong() ? "--long " + level + " " : level == Level.QUICK ? "" : "--" + level + " ";
         run(level.toString(), selection, properties, levelArguments);
     }
 
@@ -139,9 +184,10 @@ final class TestCommand {
         Path log = log(name);
         Path folder = log.resolveSibling(name + "-results");
         delete(folder);
+        boolean onlyRules = selection.levels().equals(List.of(Level.RULES));
         List<String> command = new ArrayList<>(List.of(
                 maven,
-                "verify",
+                onlyRules ? "test" : "verify",
                 "--batch-mode",
                 "--no-transfer-progress",
                 "-Dorg.slf4j.simpleLogger.showDateTime=true",
@@ -152,7 +198,7 @@ final class TestCommand {
                 "-D" + Result.FOLDER + "=" + folder,
                 "-D" + Seed.PROPERTY + "=" + options.seed()));
         if (!options.analyses()) {
-            command.addAll(List.of("-Danvil.quick-build", "-Dspotless.check.skip=true"));
+            command.addAll(List.of("-Danvil.quick-build", "-Dspotless.check.skip=" + !onlyRules));
         }
         command.addAll(selection.mavenOptions());
         command.addAll(properties);
@@ -161,6 +207,7 @@ final class TestCommand {
         MavenErrors errors = new MavenErrors();
         int status = execute(command, log, line -> {
             errors.accept(line);
+            slowest.accept(line);
             Matcher step = LAST_STEP.matcher(line);
             if (step.find()) {
                 printModule(step.group(1), folder);

@@ -58,6 +58,10 @@ final class Verdict {
         failures.add("ERROR " + description + "\n");
     }
 
+    int failures() {
+        return failures.size();
+    }
+
     boolean passed() {
         return failures.isEmpty();
     }
