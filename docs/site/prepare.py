@@ -103,10 +103,6 @@ class Site:
         return place
 
     def page(self, path, place):
-        if path == DOCS / "adr":
-            titles = {file.name: file.read_text().splitlines()[0].split(". ", 1)[1] for file in sorted(path.glob("*.md"))}
-            rows = "".join(f"| {int(name[:4])} | [{title}]({name}) |\n" for name, title in titles.items())
-            return f"# All decisions\n\n| number | decision |\n| --- | --- |\n{rows}"
         if path.is_dir():
             names = "".join(f"- `{child.name}`\n" for child in sorted(path.iterdir()) if child.name != "target")
             return f"# {path.name}\n\nThe folder `{path.relative_to(ROOT)}` of the repository contains:\n\n{names}"
@@ -163,7 +159,7 @@ def flat_map(entries, expand):
 
 def main(project):
     site = Site(project / "docs")
-    for path in [*sorted(DOCS.rglob("*.md")), DOCS / "adr", *sorted(ROOT.glob("*.md")), *sorted(ROOT.glob(".github/*.md"))]:
+    for path in [*sorted(DOCS.rglob("*.md")), *sorted(ROOT.glob("*.md")), *sorted(ROOT.glob(".github/*.md"))]:
         site.add(path)
     if site.broken_links:
         sys.exit("\n".join(site.broken_links))
