@@ -55,6 +55,7 @@
     <module>libs/service-runtime</module>
     <module>libs/blob-io</module>
     <module>libs/catalogue</module>
+    <module>libs/managed-postgres</module>
     <module>tests/memory-catalogue</module>
     <module>metadata-service</module>
     <module>storage-node-service</module>
@@ -194,6 +195,11 @@
       <dependency>
         <groupId>dev.anvil</groupId>
         <artifactId>failover</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.anvil</groupId>
+        <artifactId>managed-postgres</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

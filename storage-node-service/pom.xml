@@ -18,6 +18,10 @@
     </dependency>
     <dependency>
       <groupId>dev.anvil</groupId>
+      <artifactId>native-code</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.anvil</groupId>
       <artifactId>service-runtime</artifactId>
     </dependency>
     <dependency>

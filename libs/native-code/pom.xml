@@ -9,5 +9,5 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>native-code</artifactId>
-  <description>Loads native libraries from jars</description>
+  <description>Loads native libraries from jars, and calls the C library</description>
 </project>

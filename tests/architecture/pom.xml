@@ -58,6 +58,10 @@
     </dependency>
     <dependency>
       <groupId>dev.anvil</groupId>
+      <artifactId>managed-postgres</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.anvil</groupId>
       <artifactId>catalogue</artifactId>
     </dependency>
     <dependency>

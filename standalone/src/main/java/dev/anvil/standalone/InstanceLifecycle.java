@@ -8,6 +8,8 @@ import dev.anvil.datafolder.InstanceVariables;
 import dev.anvil.datafolder.ServiceAddresses;
 import dev.anvil.model.EphemeralMode;
 import dev.anvil.model.FailureMessage;
+import dev.anvil.postgres.database.InstanceDatabases;
+import dev.anvil.postgres.database.LocalCatalogue;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.log.StartupWaitLog;
 import dev.anvil.runtime.memory.ElasticHeap;
@@ -17,7 +19,7 @@ import dev.anvil.runtime.setting.UnknownSetting;
 import dev.anvil.runtime.tls.CertificateRenewal;
 import dev.anvil.runtime.watchdog.GarbageCollectionWatchdog;
 import dev.anvil.standalone.backup.BackupSchedule;
-import dev.anvil.standalone.database.InstanceDatabases;
+import dev.anvil.standalone.database.DatabaseWiring;
 import dev.anvil.standalone.https.CertificateRenewer;
 import dev.anvil.standalone.https.ServedCertificate;
 import dev.anvil.standalone.meter.ConsoleMetrics;
@@ -29,7 +31,6 @@ import dev.anvil.standalone.output.ReadyMessage;
 import dev.anvil.standalone.output.StartupProgress;
 import dev.anvil.standalone.peer.InitialBucketCreator;
 import dev.anvil.standalone.peer.InitialTenantCreator;
-import dev.anvil.standalone.postgres.EmbeddedPostgres;
 import dev.anvil.standalone.process.ConsoleProcessSupervisor;
 import dev.anvil.standalone.process.HangWatchdogScript;
 import dev.anvil.standalone.process.SelfLauncher;
@@ -128,10 +129,10 @@ final class InstanceLifecycle {
         UnknownSetting.among(requestedSettings.sources().variables())
                 .forEach(unknown -> warnings.add(unknown.message()));
         warnings.forEach(warning -> out.println("  WARNING: " + warning));
-        if (InstanceDatabases.wouldBeCreated(requestedSettings)) {
+        if (InstanceDatabases.wouldBeCreated(DatabaseWiring.options(requestedSettings))) {
             requireUnusedDrives();
         }
-        EmbeddedPostgres.makeRoomForStart(folder.postgres());
+        new LocalCatalogue(folder).makeRoomForStart();
         removeReadyFiles();
         UpSettings settings = requestedSettings.withFreePorts(progress::print);
         // A restart after a crash repeats old options, which must not replace later changes of the file.
@@ -171,7 +172,7 @@ final class InstanceLifecycle {
         if (settings.roles().runs(ServiceRole.STORAGE)) {
             new DriveFolders(folder, settings.drives().folders()).markAsUsed();
         }
-        boolean hasCopies = databases.join().completeStart(progress);
+        boolean hasCopies = databases.join().completeStart();
         Optional<InitialTenantCreator.InitialAccessKey> accessKey = runFirstStart(settings, services);
         if (settings.roles().runs(ServiceRole.GATEWAY)) {
             HostPort gateway = new HostPort(
@@ -231,7 +232,7 @@ final class InstanceLifecycle {
     /** A member of a replicated catalogue could lose its lease during a full collection. */
     private static boolean mayPause(UpSettings settings) {
         try {
-            return !InstanceDatabases.hasOtherMembers(settings);
+            return !InstanceDatabases.hasOtherMembers(DatabaseWiring.options(settings));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -328,7 +329,7 @@ final class InstanceLifecycle {
             try {
                 started.complete(components.add(
                         "PostgreSQL",
-                        InstanceDatabases.start(
+                        DatabaseWiring.start(
                                 settings,
                                 secrets,
                                 network,

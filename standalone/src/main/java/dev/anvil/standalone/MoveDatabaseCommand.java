@@ -7,11 +7,12 @@ import dev.anvil.datafolder.DataFolderOwner;
 import dev.anvil.datafolder.EnvFile;
 import dev.anvil.datafolder.InstanceLock;
 import dev.anvil.datafolder.InvokedCommandName;
-import dev.anvil.standalone.database.DatabaseMove;
-import dev.anvil.standalone.database.PostgresServerUrl;
+import dev.anvil.postgres.DatabaseUrls;
+import dev.anvil.postgres.database.DatabaseMove;
+import dev.anvil.postgres.database.LocalCatalogue;
+import dev.anvil.postgres.database.PostgresServerUrl;
+import dev.anvil.standalone.database.DatabaseWiring;
 import dev.anvil.standalone.output.StartupProgress;
-import dev.anvil.standalone.postgres.EmbeddedPostgres;
-import dev.anvil.standalone.setting.DatabaseUrls;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -89,7 +90,13 @@ final class MoveDatabaseCommand implements Callable<Integer> {
         Runtime.getRuntime().addShutdownHook(interrupted);
         Duration pause;
         try {
-            pause = new DatabaseMove(sources, server, namePrefix, new StartupProgress(System.out)).run();
+            pause = new DatabaseMove(
+                            DatabaseWiring.schemas(),
+                            sources,
+                            server,
+                            namePrefix,
+                            new StartupProgress(System.out)::print)
+                    .run();
         } finally {
             boolean _ = Runtime.getRuntime().removeShutdownHook(interrupted);
         }
@@ -124,7 +131,7 @@ final class MoveDatabaseCommand implements Callable<Integer> {
         DatabaseUrls urls = DatabaseUrls.of(EnvFile.read(folder.env()).values())
                 .orElseThrow(() -> new ClientFailure(
                         "this node has no database: run the command on a node with the role metadata"));
-        if (!EmbeddedPostgres.hasAddress(folder.postgres(), urls)) {
+        if (!new LocalCatalogue(folder).hasAddress(urls)) {
             throw new ClientFailure("the instance does not use the included PostgreSQL, but the server at "
                     + PostgresServerUrl.parse(urls.regional()) + ": move its databases with the tools of PostgreSQL");
         }

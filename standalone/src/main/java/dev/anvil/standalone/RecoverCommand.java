@@ -6,17 +6,15 @@ import dev.anvil.datafolder.DataFolderOwner;
 import dev.anvil.datafolder.EnvFile;
 import dev.anvil.datafolder.InstanceLock;
 import dev.anvil.datafolder.InvokedCommandName;
+import dev.anvil.postgres.database.LocalCatalogue;
+import dev.anvil.postgres.drive.CatalogueRecovery;
+import dev.anvil.postgres.member.CatalogueTakeover;
 import dev.anvil.runtime.setting.InvalidSettingException;
-import dev.anvil.standalone.member.CatalogueTakeover;
-import dev.anvil.standalone.member.MemberFolder;
+import dev.anvil.standalone.database.DatabaseWiring;
 import dev.anvil.standalone.output.StartupProgress;
-import dev.anvil.standalone.postgres.EmbeddedPostgres;
-import dev.anvil.standalone.postgres.PostgresFolder;
 import dev.anvil.standalone.setting.DriveSelection;
 import dev.anvil.standalone.setting.EncryptionKeyPrompt;
 import dev.anvil.standalone.setting.Secrets;
-import dev.anvil.standalone.standby.CatalogueRecovery;
-import dev.anvil.standalone.standby.RestoreMarker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -111,20 +109,20 @@ final class RecoverCommand implements Callable<Integer> {
     }
 
     private static int continueAlone(DataFolder folder) throws IOException, InterruptedException {
-        if (!EmbeddedPostgres.hasDatabases(folder.postgres())) {
+        if (!new LocalCatalogue(folder).exists()) {
             throw new ClientFailure(
                     folder.postgres() + " has no catalogue: run this command on a member. If none is left,"
                             + " a folder data.before-* may be newer than your last backup: see \"In a cluster\" in"
                             + " docs/operations/recovery.md");
         }
-        CatalogueTakeover takeover = CatalogueTakeover.check(folder, System.getenv(), System.out::println);
-        if (!takeover.concernsOtherNodes() && Files.notExists(new PostgresFolder(folder.postgres()).memberMark())) {
+        CatalogueTakeover takeover = DatabaseWiring.checkTakeover(folder, System.getenv(), System.out::println);
+        if (!takeover.concernsOtherNodes() && !new LocalCatalogue(folder).isCopyOfMember()) {
             throw new ClientFailure("this node has the only catalogue already: start it with " + command("up", folder));
         }
         String password = EnvFile.read(folder.secrets())
                 .get(Secrets.POSTGRES_PASSWORD)
                 .orElseThrow(() -> new ClientFailure(folder.secrets() + " lacks " + Secrets.POSTGRES_PASSWORD));
-        takeover.promote(password, System.getenv(), System.out::println);
+        takeover.promote(password, DatabaseWiring.DRIVES, System.getenv(), System.out::println);
         System.out.printf(
                 """
 
@@ -138,20 +136,20 @@ final class RecoverCommand implements Callable<Integer> {
     }
 
     private static int discardCopies(DataFolder folder) throws IOException {
-        if (!EmbeddedPostgres.hasDatabases(folder.postgres())) {
+        if (!new LocalCatalogue(folder).exists()) {
             throw new ClientFailure(
                     "there is no catalogue in " + folder.postgres() + ", so the copies are all that is left of it");
         }
-        RestoreMarker.writeWithoutWitnesses(folder, System.out::println);
+        Path marker = new LocalCatalogue(folder).discardCopies(DatabaseWiring.DRIVES, System.out::println);
         System.out.println("The next start keeps the catalogue in " + folder.postgres()
-                + " and replaces its copies. Until then, deleting " + RestoreMarker.file(folder) + " takes this back.");
+                + " and replaces its copies. Until then, deleting " + marker + " takes this back.");
         System.out.println("Drives that are missing at that start do not learn of it. Never recover from those alone:"
                 + " their outdated copies would be called complete.");
         return 0;
     }
 
     private int recover(DataFolder folder) throws IOException, InterruptedException {
-        if (!dryRun && new MemberFolder(folder).sharesCatalogue()) {
+        if (!dryRun && new LocalCatalogue(folder).isShared()) {
             throw new ClientFailure(
                     """
                     this node shares the catalogue with other nodes.
@@ -159,14 +157,14 @@ final class RecoverCommand implements Callable<Integer> {
                       - If the other members are lost for good, run %s\
                     """.formatted(folder.postgres(), command("up", folder), command("recover --sole-member", folder)));
         }
-        if (EmbeddedPostgres.hasDatabases(folder.postgres()) && !replace && !dryRun) {
+        if (new LocalCatalogue(folder).exists() && !replace && !dryRun) {
             throw new ClientFailure(
                     folder.postgres() + " has a catalogue: if it is damaged or outdated, add --replace");
         }
         List<Path> named = drives.isEmpty() ? List.of() : DriveSelection.parse("DRIVE", String.join(",", drives));
         CatalogueRecovery.Result result;
-        try (CatalogueRecovery recovery =
-                new CatalogueRecovery(folder, named, System.getenv(), new StartupProgress(System.out))) {
+        try (CatalogueRecovery recovery = new CatalogueRecovery(
+                folder, named, DatabaseWiring.DRIVES, System.getenv(), new StartupProgress(System.out)::print)) {
             String key = EncryptionKeyPrompt.read(folder, System.getenv(), recovery::isKeyOfDrives);
             if (!recovery.hasCatalogue()) {
                 recovery.recoverNode(key, dryRun);
@@ -180,7 +178,7 @@ final class RecoverCommand implements Callable<Integer> {
             result = recovery.run(key, dryRun);
         }
         if (!dryRun) {
-            CatalogueTakeover.check(folder, System.getenv(), System.out::println)
+            DatabaseWiring.checkTakeover(folder, System.getenv(), System.out::println)
                     .record();
         }
         System.out.printf(

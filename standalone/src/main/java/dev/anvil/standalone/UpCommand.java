@@ -6,7 +6,8 @@ import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.DataFolderOwner;
 import dev.anvil.datafolder.InstanceLock;
 import dev.anvil.datafolder.InvokedCommandName;
-import dev.anvil.standalone.member.JoinedNodeRoles;
+import dev.anvil.postgres.member.MetadataAdmission;
+import dev.anvil.standalone.join.JoinedNodeRoles;
 import dev.anvil.standalone.node.NodeNetwork;
 import dev.anvil.standalone.service.AotContexts;
 import dev.anvil.standalone.setting.EphemeralSettings;
@@ -113,12 +114,11 @@ final class UpCommand implements Callable<Integer> {
         ((ch.qos.logback.classic.Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME))
                 .setLevel(ch.qos.logback.classic.Level.WARN);
         Secrets secrets = Secrets.loadOrCreate(settings.folder(), settings.secrets(), new SecureRandom());
-        new JoinedNodeRoles(
-                        settings.folder(),
-                        settings.nodeAddress().orElseThrow().toString(),
-                        () -> NodeNetwork.of(settings, secrets).channels(),
-                        System.out::println)
-                .update();
+        MetadataAdmission admission = new MetadataAdmission(
+                settings.nodeAddress().orElseThrow().toString(),
+                () -> NodeNetwork.of(settings, secrets).channels(),
+                System.out::println);
+        new JoinedNodeRoles(settings.folder(), admission::ask, System.out::println).update();
     }
 
     /** Also refuses data folders that cannot be used. */

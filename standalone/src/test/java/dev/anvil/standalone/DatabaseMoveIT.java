@@ -2,9 +2,8 @@ package dev.anvil.standalone;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.postgres.server.EmbeddedPostgres;
 import dev.anvil.runtime.setting.PostgresUrl;
-import dev.anvil.standalone.output.StartupProgress;
-import dev.anvil.standalone.postgres.EmbeddedPostgres;
 import dev.anvil.testkit.Checkout;
 import dev.anvil.testkit.ChildProcess;
 import dev.anvil.testkit.Instance;
@@ -53,8 +52,8 @@ class DatabaseMoveIT {
     @Test
     void acknowledgedChangesSurviveFailedMovesAndTheSuccessfulOne() throws Exception {
         Path data = folder.resolve("data");
-        try (EmbeddedPostgres other = EmbeddedPostgres.start(
-                folder.resolve("other"), "superuser", System.getenv(), new StartupProgress(System.out))) {
+        try (EmbeddedPostgres other =
+                EmbeddedPostgres.start(folder.resolve("other"), "superuser", System.getenv(), System.out::println)) {
             String superuser = other.urls().global();
             query(superuser, "create role owner login createdb password 'p@ss'");
             String server = superuser.replace("anvil:superuser", "owner:p%40ss").replace("/anvil_global", "");

@@ -75,4 +75,9 @@ public record EnvFile(Map<String, String> values) {
     public String toString() {
         return "EnvFile" + values.keySet();
     }
+
+    /** Returns no values if the file does not exist. */
+    public static Map<String, String> valuesIn(Path file) throws IOException {
+        return Files.notExists(file) ? Map.of() : read(file).values();
+    }
 }

@@ -1,4 +1,4 @@
-/** Loads native libraries from jars, or reports why that failed. Depends on the JDK only. */
+/** Loads native libraries from jars, and calls the C library. Depends on the JDK only. */
 @NullMarked
 package dev.anvil.nativecode;
 

@@ -1,5 +1,6 @@
 package dev.anvil.metadata.database;
 
+import dev.anvil.runtime.database.PrimaryWait;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.nio.file.Path;

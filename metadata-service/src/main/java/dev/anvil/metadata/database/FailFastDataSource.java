@@ -2,6 +2,7 @@ package dev.anvil.metadata.database;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.anvil.runtime.background.BackgroundTask;
+import dev.anvil.runtime.database.PrimaryWait;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;

@@ -2,6 +2,9 @@ package dev.anvil.metadata.database;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.anvil.runtime.database.DatabaseSessionNames;
+import dev.anvil.runtime.database.PrimaryWait;
+import dev.anvil.runtime.database.SchemaMigrations;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.runtime.setting.PostgresUrl;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -146,7 +149,7 @@ final class PostgresPoolFactory implements SmartInitializingSingleton {
     /** Such a database lacks rows, and its deletions of shards are not halted yet. */
     private static void requireNoUnfinishedRestore(Schema schema, DataSource dataSource) throws SQLException {
         try (Connection connection = dataSource.getConnection();
-                ResultSet found = connection.getMetaData().getSchemas(null, Schema.UNFINISHED_RESTORE)) {
+                ResultSet found = connection.getMetaData().getSchemas(null, SchemaMigrations.UNFINISHED_RESTORE)) {
             InvalidSettingException.throwIf(
                     found.next(),
                     schema + "_DATABASE_URL",

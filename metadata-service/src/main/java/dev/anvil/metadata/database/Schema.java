@@ -1,5 +1,6 @@
 package dev.anvil.metadata.database;
 
+import dev.anvil.runtime.database.SchemaMigrations;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -20,15 +21,9 @@ import org.slf4j.LoggerFactory;
  * The global and the regional database schema. Versioned migrations create tables and indexes, repeatable ones define
  * the functions, one file per group (ADR 21).
  */
-public enum Schema {
+public enum Schema implements SchemaMigrations {
     GLOBAL("classpath:db/global"),
     REGIONAL("classpath:db/regional");
-
-    /** A schema with this name marks a database into which a backup has been loaded only in part. */
-    public static final String UNFINISHED_RESTORE = "anvil_restore";
-
-    /** The key of an advisory lock that a backup shares while it reads the tables, and that a migration needs. */
-    public static final String MIGRATION_LOCK = "hashtext('anvil_migration')";
 
     private static final Logger LOG = LoggerFactory.getLogger(Schema.class);
 
@@ -42,6 +37,7 @@ public enum Schema {
      * Migrates the schema to this release. Replicas that start together are serialized by Flyway's lock. A replica of
      * an older release does not touch the schema, because it would replace the newer functions with its own.
      */
+    @Override
     public void migrate(DataSource dataSource) {
         MigrationHistory history = MigrationHistory.read(dataSource);
         if (history.isEmpty()) {
@@ -99,6 +95,7 @@ public enum Schema {
      * Creates the tables as they were in this version, for the rows of a backup. Functions follow with
      * {@link #migrate}, because they need the newest tables. Returns false if this release does not know the version.
      */
+    @Override
     public boolean createTables(DataSource dataSource, String version) {
         FluentConfiguration tables = flyway(dataSource).repeatableSqlMigrationPrefix("none");
         MigrationVersion target = MigrationVersion.fromVersion(version);

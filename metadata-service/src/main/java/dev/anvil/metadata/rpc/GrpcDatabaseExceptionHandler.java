@@ -2,8 +2,8 @@ package dev.anvil.metadata.rpc;
 
 import dev.anvil.metadata.database.DatabaseOutageClassifier;
 import dev.anvil.metadata.database.DatabaseSpaceGuard;
-import dev.anvil.metadata.database.NoPrimaryException;
 import dev.anvil.metadata.database.SqlState;
+import dev.anvil.runtime.database.NoPrimaryException;
 import dev.anvil.runtime.failure.GrpcStatusConverter;
 import dev.anvil.runtime.failure.RefusalReason;
 import io.grpc.StatusException;

@@ -1,10 +1,8 @@
 package dev.anvil.metadata.secret;
 
 import dev.anvil.model.crypto.AesGcm;
-import dev.anvil.model.crypto.Hashes;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
@@ -15,7 +13,6 @@ import java.util.stream.Stream;
  * rows cannot be swapped.
  */
 public final class SecretEncryptor {
-    private static final int KEY_ID_BYTES = 8;
 
     private final SecureRandom random = new SecureRandom();
     private volatile SequencedMap<String, byte[]> keys = new LinkedHashMap<>();
@@ -27,7 +24,7 @@ public final class SecretEncryptor {
 
     void set(List<byte[]> newKeys) {
         SequencedMap<String, byte[]> byId = new LinkedHashMap<>();
-        newKeys.forEach(key -> byId.putIfAbsent(idOf(key), key.clone()));
+        newKeys.forEach(key -> byId.putIfAbsent(AesGcm.idOf(key), key.clone()));
         keys = byId;
     }
 
@@ -65,10 +62,5 @@ public final class SecretEncryptor {
                     + ") that this process does not have (" + String.join(", ", keys.keySet()) + ")");
         }
         return key;
-    }
-
-    /** Returns an id that distinguishes keys without revealing anything about them. */
-    public static String idOf(byte[] key) {
-        return HexFormat.of().formatHex(Hashes.hmacSha256(key, "anvil-secret-key-id"), 0, KEY_ID_BYTES);
     }
 }

@@ -2,6 +2,7 @@ package dev.anvil.metadata.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.runtime.database.PrimaryWait;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.anvil.runtime.database.NoPrimaryException;
+import dev.anvil.runtime.database.PrimaryWait;
 import dev.anvil.runtime.setting.PostgresUrl;
 import java.sql.Connection;
 import java.sql.SQLException;

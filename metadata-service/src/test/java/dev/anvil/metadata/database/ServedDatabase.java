@@ -1,5 +1,6 @@
 package dev.anvil.metadata.database;
 
+import dev.anvil.runtime.database.PrimaryWait;
 import java.time.Duration;
 import java.time.InstantSource;
 import javax.sql.DataSource;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.metadata.database.DatabaseSpaceGuard;
-import dev.anvil.metadata.database.NoPrimaryException;
+import dev.anvil.runtime.database.NoPrimaryException;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import java.sql.SQLException;

@@ -6,9 +6,12 @@ import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.DataFolderOwner;
 import dev.anvil.datafolder.InstanceLock;
+import dev.anvil.datafolder.InstanceVariables;
 import dev.anvil.datafolder.InvokedCommandName;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.model.HumanReadableBytes;
+import dev.anvil.postgres.backup.BackupInfo;
+import dev.anvil.postgres.backup.Backups;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.standalone.setting.BackupSettings;
 import dev.anvil.standalone.setting.DriveSelection;
@@ -81,7 +84,7 @@ public final class BackupCommands {
             // Flyway would report each of its steps.
             ((ch.qos.logback.classic.Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME))
                     .setLevel(ch.qos.logback.classic.Level.OFF);
-            BackupEnvironment environment = BackupEnvironment.read(folder, System.getenv());
+            BackupVariables environment = BackupVariables.read(folder, System.getenv());
             try {
                 return run(InstanceLock.holder(folder).isPresent() ? environment.ofRunningInstance() : environment);
             } catch (SQLException | FlywayException | SdkException e) {
@@ -90,28 +93,24 @@ public final class BackupCommands {
         }
 
         /** Returns the exit code. */
-        abstract int run(BackupEnvironment environment) throws IOException, SQLException, InterruptedException;
+        abstract int run(BackupVariables environment) throws IOException, SQLException, InterruptedException;
 
-        static Optional<String> place(BackupEnvironment environment, String option, @Nullable String value) {
+        static Optional<String> place(BackupVariables environment, String option, @Nullable String value) {
             return value == null
                     ? BackupSettings.read(null, environment.variables()).place()
                     : Optional.of(BackupSettings.parsePlace(option, value));
         }
 
-        static String requiredPlace(BackupEnvironment environment, String option, @Nullable String value) {
+        static String requiredPlace(BackupVariables environment, String option, @Nullable String value) {
             return place(environment, option, value)
                     .orElseThrow(() -> new InvalidSettingException(
                             option, "(not set)", "give a folder, or the URL of a bucket: https://HOST/BUCKET/PREFIX"));
         }
 
         /** Backups are needed most when the catalogue is lost. */
-        Optional<BackupInfo.Recorded> readCatalogue(BackupEnvironment environment) throws InterruptedException {
+        Optional<BackupInfo.Recorded> readCatalogue(BackupVariables environment) throws InterruptedException {
             try {
-                return environment.withDatabases(databases -> {
-                    try (BackupRows rows = BackupRows.open(databases)) {
-                        return Optional.of(new BackupInfo.Recorded(rows.catalogue(), rows.newestFirst()));
-                    }
-                });
+                return Optional.of(new Backups(environment).readCatalogue());
             } catch (IOException | SQLException | ClientFailure | InvalidSettingException e) {
                 output.remark("The states of backups are unknown, because the catalogue cannot be read: "
                         + FailureMessage.of(e));
@@ -121,12 +120,6 @@ public final class BackupCommands {
 
         void warn(String warning) {
             output.line("WARNING  " + warning);
-        }
-
-        static void requireFile(BackupPlace place, BackupName name) throws IOException {
-            if (!place.list().containsKey(name)) {
-                throw new ClientFailure(place.address() + " has no backup " + name);
-            }
         }
     }
 
@@ -142,20 +135,15 @@ public final class BackupCommands {
         private int keep = Integer.MAX_VALUE;
 
         @Override
-        int run(BackupEnvironment environment) throws IOException, SQLException, InterruptedException {
+        int run(BackupVariables environment) throws IOException, SQLException, InterruptedException {
             InvalidSettingException.throwIf(keep < 1, "--keep", keep, "give at least 1");
             String address = requiredPlace(environment, "--to", to);
-            BackupRows.Row created = environment.withDatabases(databases -> {
-                try (BackupRows rows = BackupRows.open(databases)) {
-                    rows.lock();
-                    return BackupCreator.create(environment, databases, rows, address, keep, output::line);
-                }
-            });
-            BackupInfo.warning(created).ifPresent(this::warn);
+            Backups.Created created = new Backups(environment).create(address, keep, output::line);
+            created.warning().ifPresent(this::warn);
             output.show(
-                    Map.of("name", created.name().value(), "place", address, "tested", created.tested()),
+                    Map.of("name", created.name(), "place", address, "tested", created.tested()),
                     () -> "The backup " + created.name() + " was created. " + testResult(created.tested())
-                            + "\nA restore needs the drives and " + BackupEncryption.KEY
+                            + "\nA restore needs the drives and " + InstanceVariables.SECRET_ENCRYPTION_KEY
                             + ". Keep that key elsewhere.");
             return 0;
         }
@@ -173,26 +161,25 @@ public final class BackupCommands {
         private @Nullable String from;
 
         @Override
-        int run(BackupEnvironment environment) throws InterruptedException {
+        int run(BackupVariables environment) throws InterruptedException {
             Set<String> addresses = new TreeSet<>();
             place(environment, "--from", from).ifPresent(addresses::add);
             Optional<BackupInfo.Recorded> recorded = readCatalogue(environment);
             if (recorded.isEmpty()) {
                 addresses.add(requiredPlace(environment, "--from", from));
             } else if (from == null) {
-                recorded.get().rows().forEach(row -> addresses.add(row.place()));
+                addresses.addAll(recorded.get().places());
             }
             List<BackupInfo> backups = new ArrayList<>();
             int exitCode = 0;
             for (String address : addresses) {
-                Map<BackupName, Long> files = Map.of();
-                try (BackupPlace place = environment.place(address)) {
-                    files = place.list();
-                } catch (IOException | SdkException | ClientFailure | InvalidSettingException e) {
-                    output.failure("cannot list " + address + ": " + FailureMessage.of(e));
+                Backups.Listing listing = new Backups(environment).list(address, recorded);
+                if (listing.failure().isPresent()) {
+                    output.failure(
+                            "cannot list " + address + ": " + listing.failure().get());
                     exitCode = 1;
                 }
-                backups.addAll(BackupInfo.of(address, files, recorded));
+                backups.addAll(listing.backups());
             }
             output.show(backups, () -> backups.isEmpty() ? "No backups were found." : table(backups));
             return exitCode;
@@ -234,25 +221,24 @@ public final class BackupCommands {
         private @Nullable String drives;
 
         @Override
-        int run(BackupEnvironment given) throws IOException, SQLException, InterruptedException {
-            BackupEnvironment environment = given.withKey();
-            try (BackupPlace place = environment.place(requiredPlace(environment, "--from", from))) {
-                BackupFile file = new BackupFile(place, BackupName.parse(name), environment.encryption());
-                requireFile(place, file.name());
-                BackupInfo.warning(file.name(), readCatalogue(environment)).ifPresent(this::warn);
-                if (dryRun) {
-                    boolean tested = file.test(environment.folder());
-                    output.show(
-                            Map.of("name", name, "tested", tested),
-                            () -> "The backup " + name + " was read. " + testResult(tested) + " Nothing was changed.");
-                    return tested ? 0 : 1;
-                }
-                restore(environment, file);
-                return 0;
+        int run(BackupVariables given) throws IOException, SQLException, InterruptedException {
+            BackupVariables environment = given.withKey();
+            String address = requiredPlace(environment, "--from", from);
+            Backups backups = new Backups(environment);
+            backups.requireFile(address, name);
+            BackupInfo.warning(name, readCatalogue(environment)).ifPresent(this::warn);
+            if (dryRun) {
+                boolean tested = backups.test(address, name);
+                output.show(
+                        Map.of("name", name, "tested", tested),
+                        () -> "The backup " + name + " was read. " + testResult(tested) + " Nothing was changed.");
+                return tested ? 0 : 1;
             }
+            restore(backups, environment.folder(), address);
+            return 0;
         }
 
-        private void restore(BackupEnvironment environment, BackupFile file)
+        private void restore(Backups backups, DataFolder folder, String address)
                 throws IOException, SQLException, InterruptedException {
             if (!confirmed) {
                 throw new ClientFailure("""
@@ -262,17 +248,15 @@ public final class BackupCommands {
                           - For a mistake in one bucket, try `anvil restore` first.
                           - To restore the backup, repeat the command with --yes""");
             }
-            DataFolder folder = environment.folder();
             Files.createDirectories(folder.root());
             try (InstanceLock _ = InstanceLock.acquire(folder)
                     .orElseThrow(() -> new ClientFailure("anvil is running in " + folder + ": stop it with `"
                             + InvokedCommandName.withFolder("down", folder) + "`, and all other nodes too"))) {
-                new BackupRestorer(
-                                environment,
-                                file,
-                                drives == null ? List.of() : DriveSelection.parse("--drives", drives),
-                                output::line)
-                        .restore();
+                backups.restore(
+                        address,
+                        name,
+                        drives == null ? List.of() : DriveSelection.parse("--drives", drives),
+                        output::line);
             }
             if (RememberedOptions.read(folder).values().containsKey(RememberedOptions.CATALOGUE)) {
                 warn("Start this node before all others, which serve the former catalogue until they hear of it.");
@@ -298,26 +282,10 @@ public final class BackupCommands {
         private boolean keepFile;
 
         @Override
-        int run(BackupEnvironment environment) throws IOException, SQLException, InterruptedException {
-            BackupName backup = BackupName.parse(name);
-            return environment.withDatabases(databases -> {
-                try (BackupRows rows = BackupRows.open(databases)) {
-                    rows.lock();
-                    BackupRows.Row row = rows.newestFirst().stream()
-                            .filter(known -> known.name().equals(backup))
-                            .findAny()
-                            .orElseThrow(() -> new ClientFailure("this catalogue does not know the backup " + name
-                                    + " and keeps no shards for it: delete its file yourself"));
-                    if (!keepFile) {
-                        try (BackupPlace place = environment.place(row.place())) {
-                            place.delete(backup);
-                        }
-                    }
-                    rows.forget(backup);
-                }
-                output.show(Map.of("name", name), () -> "The backup " + name + " is no longer kept.");
-                return 0;
-            });
+        int run(BackupVariables environment) throws IOException, SQLException, InterruptedException {
+            new Backups(environment).delete(name, keepFile);
+            output.show(Map.of("name", name), () -> "The backup " + name + " is no longer kept.");
+            return 0;
         }
     }
 }

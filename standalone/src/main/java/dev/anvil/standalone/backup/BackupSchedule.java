@@ -1,10 +1,9 @@
 package dev.anvil.standalone.backup;
 
-import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.DataFolder;
+import dev.anvil.postgres.backup.Backups;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.standalone.setting.BackupSettings;
-import dev.anvil.standalone.setting.DatabaseUrls;
 import dev.anvil.standalone.setting.ServiceRole;
 import dev.anvil.standalone.setting.UpSettings;
 import java.io.IOException;
@@ -54,29 +53,12 @@ public final class BackupSchedule implements BackgroundTask.Work {
     }
 
     private Duration createIfDue() throws IOException, SQLException, InterruptedException {
-        BackupEnvironment environment =
-                BackupEnvironment.read(folder, System.getenv()).ofRunningInstance();
-        DatabaseUrls databases = DatabaseUrls.of(environment.variables())
-                .orElseThrow(() -> new ClientFailure(folder.env() + " is missing"));
-        try (BackupRows rows = BackupRows.open(databases)) {
-            if (settings.turnedOff()) {
-                rows.noteSchedule(Duration.ZERO);
-                return Duration.ZERO;
-            }
-            rows.noteSchedule(settings.every());
-            if (!rows.tryLock()) {
-                return settings.every();
-            }
-            String address = settings.place().orElseThrow();
-            Duration untilDue =
-                    rows.ageOfNewest(address).map(settings.every()::minus).orElse(Duration.ZERO);
-            if (untilDue.isPositive()) {
-                return untilDue;
-            }
-            BackupRows.Row created = BackupCreator.create(
-                    environment, databases, rows, address, settings.keep(), step -> LOG.info("Backup: {}", step));
-            LOG.info("A backup was created: {} {}", created.name(), String.join("; ", created.remarks()));
-            return settings.every();
+        Backups backups =
+                new Backups(BackupVariables.read(folder, System.getenv()).ofRunningInstance());
+        if (settings.turnedOff()) {
+            backups.endSchedule();
+            return Duration.ZERO;
         }
+        return backups.createIfDue(settings.place().orElseThrow(), settings.every(), settings.keep());
     }
 }

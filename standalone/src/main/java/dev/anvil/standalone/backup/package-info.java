@@ -1,4 +1,4 @@
-/** Backups of the catalogue: their files and places, their creation on a schedule, and the restore. */
+/** The commands and the schedule for backups of the catalogue. */
 @NullMarked
 package dev.anvil.standalone.backup;
 

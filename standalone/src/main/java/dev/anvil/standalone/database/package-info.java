@@ -1,4 +1,4 @@
-/** Which PostgreSQL server an instance uses, and the move from the included one to another (ADR 33). */
+/** Connects the library {@code managed-postgres} with the settings, the network and the services of this node. */
 @NullMarked
 package dev.anvil.standalone.database;
 

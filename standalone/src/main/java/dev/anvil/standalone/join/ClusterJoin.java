@@ -2,13 +2,13 @@ package dev.anvil.standalone.join;
 
 import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.EnvFile;
+import dev.anvil.postgres.DatabaseUrls;
+import dev.anvil.postgres.database.MetadataRoleCheck;
 import dev.anvil.runtime.setting.HostPort;
-import dev.anvil.standalone.database.MetadataRoleCheck;
 import dev.anvil.standalone.https.ServedCertificate;
 import dev.anvil.standalone.join.InvitationKey.Sender;
 import dev.anvil.standalone.join.PortProbe.UdpResult;
 import dev.anvil.standalone.join.rpc.JoinClient;
-import dev.anvil.standalone.setting.DatabaseUrls;
 import dev.anvil.standalone.setting.HttpsSettings;
 import dev.anvil.standalone.setting.RememberedOptions;
 import dev.anvil.standalone.setting.ServiceRole;

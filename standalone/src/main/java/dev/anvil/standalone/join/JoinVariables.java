@@ -1,10 +1,10 @@
 package dev.anvil.standalone.join;
 
 import dev.anvil.datafolder.InstanceVariables;
+import dev.anvil.postgres.DatabaseUrls;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.KnownSetting;
 import dev.anvil.standalone.https.ServedCertificate;
-import dev.anvil.standalone.setting.DatabaseUrls;
 import dev.anvil.standalone.setting.HttpsSettings;
 import dev.anvil.standalone.setting.QuicMultiaddr;
 import dev.anvil.standalone.setting.RememberedOptions;

@@ -4,7 +4,6 @@ import dev.anvil.datafolder.EnvFile;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.standalone.join.PortProbe.UdpResult;
 import dev.anvil.standalone.setting.UpSettings;
-import dev.anvil.standalone.standby.StandbyOptions;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -26,7 +25,7 @@ record JoiningNodeAddresses(String name, String host, int apiPort, int s3Port, i
 
     static JoiningNodeAddresses of(UpSettings settings, byte[] greeting) {
         return new JoiningNodeAddresses(
-                StandbyOptions.nodeName(settings.environment()),
+                settings.nodeName(),
                 settings.network().orElseThrow().host(),
                 settings.api().port(),
                 settings.s3().port(),

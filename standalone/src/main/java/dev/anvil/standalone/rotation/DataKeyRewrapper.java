@@ -4,7 +4,7 @@ package dev.anvil.standalone.rotation;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.gateway.operation.encryption.DataKeyFactory;
 import dev.anvil.metadata.object.ProtectionJsonCodec;
-import dev.anvil.standalone.database.PostgresSession;
+import dev.anvil.postgres.database.PostgresSession;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;

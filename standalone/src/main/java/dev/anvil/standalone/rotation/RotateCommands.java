@@ -5,14 +5,14 @@ import dev.anvil.cli.argument.DurationConverter;
 import dev.anvil.cli.output.Terminal;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.DataFolder;
-import dev.anvil.metadata.secret.SecretEncryptor;
+import dev.anvil.model.crypto.AesGcm;
+import dev.anvil.postgres.DatabaseUrls;
+import dev.anvil.postgres.database.PostgresSession;
 import dev.anvil.runtime.credential.AuditActorContext;
 import dev.anvil.runtime.vault.WrappedKeys;
-import dev.anvil.standalone.database.PostgresSession;
 import dev.anvil.standalone.output.StartupProgress;
 import dev.anvil.standalone.peer.InitialTenantCreator;
 import dev.anvil.standalone.peer.RotationCatalogue;
-import dev.anvil.standalone.setting.DatabaseUrls;
 import dev.anvil.standalone.setting.EnvironmentSecrets;
 import dev.anvil.standalone.setting.SecretKind;
 import dev.anvil.standalone.setting.SecretState;
@@ -270,7 +270,7 @@ public final class RotateCommands {
             }
             try (PostgresSession global = PostgresSession.open(databases.get().global())) {
                 // With a key that the services lack, the objects would become unreadable.
-                String id = SecretEncryptor.idOf(HexFormat.of().parseHex(keys.current()));
+                String id = AesGcm.idOf(HexFormat.of().parseHex(keys.current()));
                 if (!global.text("select key_id from key_check").equals(id)) {
                     throw new ClientFailure(kind.variable() + " is not the current key of the catalogue: correct it,"
                             + " or run `anvil admin keys rotate` first");

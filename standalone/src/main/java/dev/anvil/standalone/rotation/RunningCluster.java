@@ -12,6 +12,8 @@ import dev.anvil.datafolder.InstanceLock;
 import dev.anvil.datafolder.ServiceAddresses;
 import dev.anvil.libp2p.address.Multiaddr;
 import dev.anvil.membership.peer.OwnNodeId;
+import dev.anvil.postgres.DatabaseUrls;
+import dev.anvil.postgres.database.LocalCatalogue;
 import dev.anvil.runtime.channel.InProcessServers;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClusterSecret;
@@ -21,12 +23,10 @@ import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.runtime.tls.ClusterTls;
 import dev.anvil.runtime.vault.WrappedKeys;
-import dev.anvil.standalone.member.MemberFolder;
 import dev.anvil.standalone.node.NodeNetwork;
 import dev.anvil.standalone.peer.MembershipClient;
 import dev.anvil.standalone.rotation.rpc.RotationClient;
 import dev.anvil.standalone.rotation.rpc.SecretHolder;
-import dev.anvil.standalone.setting.DatabaseUrls;
 import dev.anvil.standalone.setting.RememberedOptions;
 import dev.anvil.standalone.setting.SecretKind;
 import dev.anvil.standalone.setting.SecretState;
@@ -133,9 +133,9 @@ final class RunningCluster implements AutoCloseable {
                 .filter(node -> STOPPED.contains(node.state()))
                 .forEach(node -> stopped.add(List.of(node.label(), node.nodeId(), addressOf(node, view))));
         if (Files.notExists(folder.databases())) {
-            new MemberFolder(folder)
-                    .read().stream()
-                            .flatMap(saved -> saved.roster().listed().stream())
+            new LocalCatalogue(folder)
+                    .roster().stream()
+                            .flatMap(roster -> roster.listed().stream())
                             .filter(member -> isInNetwork()
                                     && view.getNodesList().stream()
                                             .noneMatch(service ->

@@ -1,11 +1,11 @@
 package dev.anvil.standalone.service;
 
 import dev.anvil.console.ConsoleApplication;
+import dev.anvil.postgres.DatabaseUrls;
 import dev.anvil.runtime.http.SharedListener;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.standalone.node.NodeNetwork;
 import dev.anvil.standalone.output.StartupProgress;
-import dev.anvil.standalone.setting.DatabaseUrls;
 import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.setting.UpOptions;
 import dev.anvil.standalone.setting.UpSettings;

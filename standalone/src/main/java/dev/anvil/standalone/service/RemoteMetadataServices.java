@@ -2,9 +2,9 @@
 package dev.anvil.standalone.service;
 
 import dev.anvil.datafolder.DataFolder;
+import dev.anvil.postgres.member.MetadataNodes;
 import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.setting.HostPort;
-import dev.anvil.standalone.member.MetadataNodes;
 import dev.anvil.standalone.setting.RememberedOptions;
 import dev.anvil.standalone.setting.SettingsFile;
 import dev.anvil.standalone.setting.UpSettings;

@@ -12,13 +12,14 @@ import dev.anvil.membership.MembershipApplication;
 import dev.anvil.membership.peer.OwnNodeId;
 import dev.anvil.metadata.MetadataApplication;
 import dev.anvil.metadata.database.MovedDatabaseUrls;
-import dev.anvil.metadata.database.PrimaryWait;
 import dev.anvil.metadata.peer.MembershipRegistration;
 import dev.anvil.model.redundancy.RedundancyReport;
+import dev.anvil.postgres.database.InstanceDatabases;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.channel.InProcessServers;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.LiveSecrets;
+import dev.anvil.runtime.database.PrimaryWait;
 import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.membership.MembershipLink;
 import dev.anvil.runtime.memory.MemoryBudget;
@@ -26,7 +27,7 @@ import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.runtime.tls.CertificateRenewal;
 import dev.anvil.runtime.tls.ClusterTls;
-import dev.anvil.standalone.database.InstanceDatabases;
+import dev.anvil.standalone.database.DatabaseWiring;
 import dev.anvil.standalone.join.ConsoleInvitations;
 import dev.anvil.standalone.join.Invitations;
 import dev.anvil.standalone.join.JoinRequestHandler;
@@ -247,7 +248,11 @@ public final class ServiceLauncher implements AutoCloseable {
                     context, "catalogueMembers", CatalogueMemberCount.class, () -> databases.join()::memberCount);
         }
         if (name.equals(METADATA)) {
-            RunningService.register(context, "movedDatabases", MovedDatabaseUrls.class, () -> databases.join()::of);
+            RunningService.register(
+                    context,
+                    "movedDatabases",
+                    MovedDatabaseUrls.class,
+                    () -> DatabaseWiring.movedUrls(databases.join()));
             RunningService.register(context, "primaryWait", PrimaryWait.class, () -> databases.join()::awaitPrimary);
         }
         settings.nodeAddress().ifPresent(address -> registerNetwork(name, context, address));

@@ -1,7 +1,7 @@
 package dev.anvil.standalone.service;
 
+import dev.anvil.postgres.DatabaseUrls;
 import dev.anvil.runtime.setting.HostPort;
-import dev.anvil.standalone.setting.DatabaseUrls;
 import dev.anvil.standalone.setting.HttpsSettings;
 import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.setting.ServiceRole;

@@ -1,5 +1,6 @@
 package dev.anvil.standalone.setting;
 
+import dev.anvil.runtime.port.PortBinding;
 import dev.anvil.runtime.setting.HostPort;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +61,7 @@ public record ClusterDiscoverySettings(
         }
         return listen.isLoopback()
                 ? new HostPort(listen.host(), 0)
-                : PortCheck.freeOrAny(new HostPort(listen.host(), STORAGE_PORT));
+                : PortBinding.freeOrAny(new HostPort(listen.host(), STORAGE_PORT));
     }
 
     /** Returns the host at which others reach this node, if it differs from the one that it listens on. */

@@ -1,5 +1,6 @@
 package dev.anvil.standalone.setting;
 
+import dev.anvil.runtime.port.PortBinding;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import java.io.IOException;
@@ -7,7 +8,6 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.UnknownHostException;
 import java.util.concurrent.TimeUnit;
@@ -36,7 +36,7 @@ public final class PortCheck {
         long end = System.nanoTime() + CLOSED_CONNECTION_NANOS;
         for (boolean first = true; ; first = false) {
             try {
-                return bind(requested);
+                return PortBinding.bind(requested);
             } catch (UnknownHostException _) {
                 throw new InvalidSettingException(
                         option, requested.toString(), "unknown host: give an address of this machine");
@@ -51,34 +51,6 @@ public final class PortCheck {
                 }
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS));
             }
-        }
-    }
-
-    /** Returns the address with the port that was bound, which is a free one instead of 0. */
-    public static HostPort bind(HostPort requested) throws IOException {
-        try (ServerSocket socket = new ServerSocket()) {
-            socket.setReuseAddress(true);
-            socket.bind(new InetSocketAddress(InetAddress.getByName(requested.host()), requested.port()));
-            if (requested.port() == 0) {
-                reserve(socket);
-            }
-            return new HostPort(requested.host(), socket.getLocalPort());
-        }
-    }
-
-    /**
-     * Leaves a closed connection on the port. For a minute, Linux then gives it only to a server that asks for its
-     * number, and not to the next one that asks for any free port.
-     */
-    private static void reserve(ServerSocket server) {
-        InetAddress bound = server.getInetAddress();
-        InetAddress host = bound.isAnyLocalAddress() ? InetAddress.getLoopbackAddress() : bound;
-        try (Socket client = new Socket()) {
-            client.connect(new InetSocketAddress(host, server.getLocalPort()), RETRY_MILLIS);
-            server.setSoTimeout(RETRY_MILLIS);
-            server.accept().close();
-        } catch (IOException _) {
-            // A firewall may prevent the connection. The port is free all the same.
         }
     }
 
@@ -129,15 +101,6 @@ public final class PortCheck {
                                 + " MULTIADDR, or stop the process that uses it");
             }
             throw cannotListen(option, address, e);
-        }
-    }
-
-    /** Returns the address, with another free port if the given one is taken. */
-    public static HostPort freeOrAny(HostPort requested) {
-        try {
-            return bind(requested);
-        } catch (IOException _) {
-            return new HostPort(requested.host(), 0);
         }
     }
 

@@ -3,6 +3,7 @@ package dev.anvil.standalone.setting;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.EnvFile;
 import dev.anvil.datafolder.InstanceVariables;
+import dev.anvil.postgres.DatabaseSecrets;
 import dev.anvil.runtime.credential.LiveSecret;
 import dev.anvil.runtime.credential.LiveSecrets;
 import dev.anvil.runtime.setting.InvalidSettingException;
@@ -25,8 +26,8 @@ import java.util.stream.Stream;
  * before they are used. Secrets from the environment are not stored in the data folder. Rotations change this object,
  * so its users must not keep the values. Thread-safe.
  */
-public final class Secrets {
-    public static final String POSTGRES_PASSWORD = "POSTGRES_PASSWORD";
+public final class Secrets implements DatabaseSecrets {
+    public static final String POSTGRES_PASSWORD = DatabaseSecrets.PASSWORD;
     private static final int SECRET_BYTES = 32;
 
     private final LiveSecrets live;
@@ -125,13 +126,6 @@ public final class Secrets {
                 .toList();
     }
 
-    /** All servers of a cluster are copies of the first one, and have its password. */
-    public static void storePostgresPassword(DataFolder folder, String password) throws IOException {
-        Map<String, String> stored = readFile(folder);
-        stored.put(POSTGRES_PASSWORD, password);
-        writeFile(folder, stored);
-    }
-
     /** The encryption keys in the result may be wrapped by a vault. */
     public static Map<String, String> readFile(DataFolder folder) throws IOException {
         return new LinkedHashMap<>(
@@ -168,7 +162,11 @@ public final class Secrets {
         secret.set(state.values());
     }
 
-    public synchronized void usePostgresPassword(String password) {
+    @Override
+    public synchronized void adoptPostgresPassword(DataFolder folder, String password) throws IOException {
+        Map<String, String> stored = readFile(folder);
+        stored.put(POSTGRES_PASSWORD, password);
+        writeFile(folder, stored);
         Map<String, String> changed = new HashMap<>(variables);
         changed.put(POSTGRES_PASSWORD, password);
         variables = Map.copyOf(changed);
@@ -190,6 +188,7 @@ public final class Secrets {
         return state(SecretKind.TOKEN_SECRET).current();
     }
 
+    @Override
     public String encryptionKey() {
         return state(SecretKind.ENCRYPTION_KEY).current();
     }
@@ -203,11 +202,12 @@ public final class Secrets {
         return state(SecretKind.CLUSTER_SECRET).current();
     }
 
+    @Override
     public String postgresPassword() {
         return Objects.requireNonNull(variables.get(POSTGRES_PASSWORD));
     }
 
-    /** Returns a {@code secrets.env} with all of these secrets. */
+    @Override
     public EnvFile toFile() {
         return new EnvFile(new TreeMap<>(variables));
     }

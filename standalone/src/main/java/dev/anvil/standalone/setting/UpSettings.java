@@ -3,8 +3,11 @@ package dev.anvil.standalone.setting;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.model.DriveList;
 import dev.anvil.model.RegionName;
+import dev.anvil.postgres.DatabaseUrls;
 import dev.anvil.runtime.log.LogLevel;
 import dev.anvil.runtime.membership.AdvertisedAddressResolver;
+import dev.anvil.runtime.membership.NodeName;
+import dev.anvil.runtime.port.PortBinding;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import java.net.URI;
@@ -160,7 +163,7 @@ public record UpSettings(
                 // explicitly.
                 PortCheck.free(
                         "--management",
-                        hasGateway || managementExplicit ? management : PortCheck.freeOrAny(management),
+                        hasGateway || managementExplicit ? management : PortBinding.freeOrAny(management),
                         progress),
                 managementExplicit,
                 hasGateway ? console.map(address -> freeConsole(address, progress)) : Optional.empty(),
@@ -186,7 +189,7 @@ public record UpSettings(
         }
         boolean taken = Stream.of(api, s3, management).anyMatch(other -> other.port() == address.port());
         return PortCheck.free(
-                "--console", taken ? new HostPort(address.host(), 0) : PortCheck.freeOrAny(address), progress);
+                "--console", taken ? new HostPort(address.host(), 0) : PortBinding.freeOrAny(address), progress);
     }
 
     /**
@@ -318,5 +321,10 @@ public record UpSettings(
                     "'" + name + "'",
                     "use 1 to 63 characters of a-z, 0-9 and '-', beginning and ending with a letter or digit");
         }
+    }
+
+    public String nodeName() {
+        Map<String, String> variables = environment();
+        return NodeName.of(variables.getOrDefault("ANVIL_NODE_NAME", variables.getOrDefault("CLUSTER_NODE_NAME", "")));
     }
 }

@@ -3,6 +3,7 @@ package dev.anvil.standalone.setting;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anvil.runtime.port.PortBinding;
 import dev.anvil.runtime.setting.HostPort;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -30,11 +31,11 @@ class PortCheckTest {
     void chosenPortIsNotChosenAgainButCanBeUsed() throws IOException {
         List<HostPort> chosen = new ArrayList<>();
         for (int i = 0; i < 300; i++) {
-            chosen.add(PortCheck.bind(new HostPort("127.0.0.1", 0)));
+            chosen.add(PortBinding.bind(new HostPort("127.0.0.1", 0)));
         }
 
         assertThat(chosen).doesNotHaveDuplicates();
-        assertThat(PortCheck.bind(chosen.getLast())).isEqualTo(chosen.getLast());
+        assertThat(PortBinding.bind(chosen.getLast())).isEqualTo(chosen.getLast());
     }
 
     @Test

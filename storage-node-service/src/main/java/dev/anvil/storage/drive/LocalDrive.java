@@ -1,5 +1,6 @@
 package dev.anvil.storage.drive;
 
+import dev.anvil.model.Disk;
 import dev.anvil.model.DriveId;
 import dev.anvil.storage.engine.Drive;
 import java.nio.file.Path;

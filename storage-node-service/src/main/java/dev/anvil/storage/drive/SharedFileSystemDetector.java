@@ -1,5 +1,6 @@
 package dev.anvil.storage.drive;
 
+import dev.anvil.model.Disk;
 import dev.anvil.model.NodeId;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -194,6 +194,7 @@ class ConventionsTest {
                         "dev.anvil.libp2p.gossip",
                         "dev.anvil.cli..",
                         "dev.anvil.client..",
+                        "dev.anvil.postgres..",
                         "dev.anvil.standalone..")))
                 .should()
                 .callMethod(Instant.class, "now")

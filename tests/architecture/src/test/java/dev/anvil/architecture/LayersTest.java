@@ -201,7 +201,13 @@ class LayersTest {
     void onlyTheMetadataServiceUsesSql() {
         noClasses()
                 .that(AnvilClasses.HAND_WRITTEN)
-                .and(not(in("dev.anvil.metadata..", "dev.anvil.standalone..", "dev.anvil.runtime.setting..")))
+                .and(not(in(
+                        "dev.anvil.metadata..",
+                        "dev.anvil.postgres..",
+                        "dev.anvil.standalone.backup",
+                        "dev.anvil.standalone.rotation",
+                        "dev.anvil.runtime.database",
+                        "dev.anvil.runtime.setting..")))
                 .should()
                 .dependOnClassesThat(JavaClass.Predicates.resideInAnyPackage(
                                 "java.sql..",

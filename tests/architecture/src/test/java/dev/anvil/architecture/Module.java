@@ -27,6 +27,7 @@ enum Module {
     POLICY,
     CLIENT,
     DATAFOLDER,
+    POSTGRES,
     METADATA,
     STORAGE,
     MEMBERSHIP,
@@ -37,7 +38,19 @@ enum Module {
     STANDALONE;
 
     private static final Set<Module> LIBRARIES = EnumSet.of(
-            MODEL, ERASURE, CHECKSUM, PLACEMENT, RUNTIME, BLOB, CATALOGUE, POLICY, S3, SIGNATURE, SELECT, STATUS);
+            MODEL,
+            NATIVECODE,
+            ERASURE,
+            CHECKSUM,
+            PLACEMENT,
+            RUNTIME,
+            BLOB,
+            CATALOGUE,
+            POLICY,
+            S3,
+            SIGNATURE,
+            SELECT,
+            STATUS);
 
     Set<Module> permittedModules() {
         return switch (this) {
@@ -50,6 +63,7 @@ enum Module {
             case DATAFOLDER -> EnumSet.of(MODEL, CLIENT);
             case BLOB -> EnumSet.of(MODEL, ERASURE, PLACEMENT, RUNTIME);
             case CATALOGUE -> EnumSet.of(MODEL, RUNTIME, S3, STATUS);
+            case POSTGRES -> EnumSet.of(MODEL, NATIVECODE, FAILOVER, RUNTIME, CLIENT, DATAFOLDER);
             // Services do not depend on each other.
             case METADATA, STORAGE, GC, GATEWAY -> LIBRARIES;
             case MEMBERSHIP -> EnumSet.of(MODEL, RUNTIME, LIBP2P);
@@ -79,6 +93,7 @@ enum Module {
                     BLOB,
                     CATALOGUE,
                     CLIENT,
+                    POSTGRES,
                     METADATA,
                     STORAGE,
                     MEMBERSHIP,

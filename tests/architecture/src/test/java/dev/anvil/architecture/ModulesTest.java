@@ -1,6 +1,9 @@
 package dev.anvil.architecture;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -34,6 +37,33 @@ class ModulesTest {
                 .should()
                 .onlyDependOnClassesThat(module.permittedDependencies())
                 .because("dependencies lead from services to libraries to the model")
+                .check(AnvilClasses.ALL);
+    }
+
+    /** Other classes of the library are public only because several of its packages use them. */
+    @Test
+    void managedPostgresIsUsedThroughItsEntryPoints() {
+        String entryPoints = String.join(
+                "|",
+                "InstanceDatabases",
+                "LocalCatalogue",
+                "CatalogueRecovery",
+                "CatalogueTakeover",
+                "Backups",
+                "BackupEnvironment",
+                "BackupInfo",
+                "DatabaseMove",
+                "PostgresServerUrl",
+                "PostgresSession",
+                "MetadataAdmission",
+                "MetadataNodes",
+                "MetadataRoleCheck");
+        noClasses()
+                .that(not(Module.POSTGRES.classes()))
+                .should()
+                .dependOnClassesThat(AnvilClasses.in("dev.anvil.postgres.*..")
+                        .and(not(nameMatching(".*[.](" + entryPoints + ")([$].*)?"))))
+                .because("only the library knows the order of the steps that keeps the catalogue safe (ADR 63)")
                 .check(AnvilClasses.ALL);
     }
 
@@ -80,7 +110,7 @@ class ModulesTest {
         classes()
                 .that(AnvilClasses.GENERATED_TYPES)
                 .should()
-                .onlyDependOnClassesThat(DescribedPredicate.not(AnvilClasses.HAND_WRITTEN))
+                .onlyDependOnClassesThat(not(AnvilClasses.HAND_WRITTEN))
                 .check(AnvilClasses.ALL);
     }
 

@@ -4,9 +4,8 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.anvil.postgres.server.EmbeddedPostgres;
 import dev.anvil.runtime.setting.PostgresUrl;
-import dev.anvil.standalone.output.StartupProgress;
-import dev.anvil.standalone.postgres.EmbeddedPostgres;
 import dev.anvil.testkit.Checkout;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
@@ -20,6 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAccumulator;
+import java.util.function.Consumer;
 import java.util.function.ToDoubleFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -66,7 +66,7 @@ class StandbyCostSpeedIT {
         try (Machine without = new Machine(folder, "without", 6, environment);
                 Machine with = new Machine(folder, "with", 6, environment)) {
             without.mount();
-            StartupProgress progress = new StartupProgress(System.out);
+            Consumer<String> progress = System.out::println;
             try (EmbeddedPostgres postgres = EmbeddedPostgres.start(
                     without.systemDisk().folder().resolve("postgres"), "password", System.getenv(), progress)) {
                 postgres.urls().variables().forEach(without.node()::set);

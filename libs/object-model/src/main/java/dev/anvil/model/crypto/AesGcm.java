@@ -2,6 +2,7 @@ package dev.anvil.model.crypto;
 
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import javax.crypto.AEADBadTagException;
@@ -11,6 +12,7 @@ import javax.crypto.spec.SecretKeySpec;
 
 /** Authenticated encryption of short values. The result is a random nonce, followed by the ciphertext and its tag. */
 public final class AesGcm {
+    private static final int KEY_ID_BYTES = 8;
     private static final int NONCE_BYTES = 12;
     private static final int TAG_BYTES = 16;
 
@@ -57,5 +59,10 @@ public final class AesGcm {
                 new GCMParameterSpec(TAG_BYTES * Byte.SIZE, nonce, 0, NONCE_BYTES));
         cipher.updateAAD(context);
         return cipher;
+    }
+
+    /** Names a key without revealing it. */
+    public static String idOf(byte[] key) {
+        return HexFormat.of().formatHex(Hashes.hmacSha256(key, "anvil-secret-key-id"), 0, KEY_ID_BYTES);
     }
 }

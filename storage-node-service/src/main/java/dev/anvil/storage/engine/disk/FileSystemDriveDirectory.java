@@ -1,6 +1,7 @@
 package dev.anvil.storage.engine.disk;
 
 import dev.anvil.model.EphemeralMode;
+import dev.anvil.nativecode.FileAllocator;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;

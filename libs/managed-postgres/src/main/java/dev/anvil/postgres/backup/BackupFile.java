@@ -1,0 +1,112 @@
+package dev.anvil.postgres.backup;
+
+import dev.anvil.client.ClientFailure;
+import dev.anvil.datafolder.DataFolder;
+import dev.anvil.datafolder.InstanceLock;
+import dev.anvil.postgres.CatalogueSchemas;
+import dev.anvil.postgres.DatabaseUrls;
+import dev.anvil.postgres.database.DatabaseDump;
+import dev.anvil.postgres.database.PostgresSession;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.sql.SQLException;
+import java.util.UUID;
+import java.util.zip.Deflater;
+import java.util.zip.DeflaterOutputStream;
+import java.util.zip.InflaterInputStream;
+
+/**
+ * The file of a backup. Within the encryption it has the manifest, and then the compressed dumps of the global and the
+ * regional database. The manifest is not compressed, so that the size of the file reveals nothing about its secrets.
+ */
+record BackupFile(BackupPlace place, BackupName name, BackupEncryption encryption, CatalogueSchemas schemas) {
+    private static final int BUFFER_BYTES = 1 << 16;
+
+    /** @param databaseBytes the size of both databases on disk */
+    record Manifest(UUID catalogue, long databaseBytes, SavedNodeFiles node) {}
+
+    static BackupFile of(BackupEnvironment environment, BackupPlace place, BackupName name) {
+        return new BackupFile(place, name, new BackupEncryption(environment.variables()), environment.schemas());
+    }
+
+    /** Both sessions have {@linkplain DatabaseDump#takeSnapshot taken a snapshot}. */
+    void write(Manifest manifest, PostgresSession global, PostgresSession regional)
+            throws IOException, SQLException, InterruptedException {
+        place.write(
+                name,
+                manifest.databaseBytes(),
+                file -> encryption.encrypt(name, file, plain -> {
+                    DataOutputStream head = new DataOutputStream(plain);
+                    head.writeUTF(manifest.catalogue().toString());
+                    head.writeLong(manifest.databaseBytes());
+                    manifest.node().writeTo(head);
+                    try (Deflater deflater = new Deflater(Deflater.BEST_SPEED);
+                            DataOutputStream dumps = new DataOutputStream(new BufferedOutputStream(
+                                    new DeflaterOutputStream(plain, deflater, BUFFER_BYTES), BUFFER_BYTES))) {
+                        DatabaseDump.write(global, dumps);
+                        DatabaseDump.write(regional, dumps);
+                    }
+                }));
+    }
+
+    Manifest manifest() throws IOException {
+        try (InputStream file = place.read(name)) {
+            return readManifest(encryption.decrypt(name, file));
+        }
+    }
+
+    private static Manifest readManifest(InputStream plain) throws IOException {
+        DataInputStream head = new DataInputStream(plain);
+        return new Manifest(UUID.fromString(head.readUTF()), head.readLong(), SavedNodeFiles.readFrom(head));
+    }
+
+    /** Fills two empty databases. The catalogue then deletes no shards until an operator allows it. */
+    void restoreInto(DatabaseUrls target) throws IOException, SQLException, InterruptedException {
+        try (InputStream file = place.read(name);
+                InputStream plain = encryption.decrypt(name, file)) {
+            Manifest _ = readManifest(plain);
+            try (DataInputStream dumps =
+                    new DataInputStream(new BufferedInputStream(new InflaterInputStream(plain), BUFFER_BYTES))) {
+                DatabaseDump.load(dumps, schemas.global(), target.global());
+                DatabaseDump.load(dumps, schemas.regional(), target.regional());
+                plain.transferTo(OutputStream.nullOutputStream());
+            }
+        }
+        try (BackupRows rows = BackupRows.open(target)) {
+            rows.markRestored(name);
+        }
+    }
+
+    /**
+     * Restores the backup into a temporary server in the folder. If that could fill the disk, it only checks that the
+     * file is intact, and returns false.
+     */
+    boolean test(DataFolder folder) throws IOException, SQLException, InterruptedException {
+        // The lock of a data folder suits this one too, and keeps a second test away from its server.
+        DataFolder test = new DataFolder(Files.createDirectories(folder.backupTest()));
+        try (InstanceLock _ = InstanceLock.acquire(test)
+                .orElseThrow(() -> new ClientFailure("another backup is being tested in " + test))) {
+            TemporaryPostgres.delete(test.postgres());
+            long needed =
+                    TemporaryPostgres.neededBytes(test.root(), manifest().databaseBytes(), folder.existingDrives());
+            if (Files.getFileStore(test.root()).getUsableSpace() < needed) {
+                try (InputStream file = place.read(name)) {
+                    encryption.decrypt(name, file).transferTo(OutputStream.nullOutputStream());
+                }
+                return false;
+            }
+            try (TemporaryPostgres server = new TemporaryPostgres(test.postgres())) {
+                restoreInto(server.start(UUID.randomUUID().toString()));
+            } finally {
+                TemporaryPostgres.delete(test.postgres());
+            }
+            return true;
+        }
+    }
+}

@@ -1,0 +1,227 @@
+package dev.anvil.postgres.backup;
+
+import dev.anvil.client.ClientFailure;
+import dev.anvil.model.HumanReadableBytes;
+import dev.anvil.model.HumanReadableText;
+import dev.anvil.postgres.DatabaseUrls;
+import dev.anvil.postgres.database.PostgresSession;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+
+/** What the regional catalogue records about its backups. {@code R__backups.sql} keeps their shards. */
+final class BackupRows implements AutoCloseable {
+    private static final Duration WRITERS_TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+
+    private static final String WRITERS_OF_BLOBS = """
+            select virtualtransaction from pg_locks
+            where relation = 'blob'::regclass and mode = 'RowExclusiveLock'
+                and database = (select oid from pg_database where datname = current_database())""";
+
+    /** Why shards may have been deleted although a backup refers to them. */
+    enum Loss {
+        PURGE("objects were purged"),
+        SPACE("the drives needed the space of deleted or moved shards"),
+        RESTORE("the catalogue was restored, and does not know what was deleted before");
+
+        private final String text;
+
+        Loss(String text) {
+            this.text = text;
+        }
+    }
+
+    /**
+     * @param purgedBlobs how many of its blobs were purged at most
+     * @param lostDrives the drives of the backup that are missing, or of which shards were damaged or repaired
+     */
+    record Row(
+            BackupName name,
+            String place,
+            boolean finished,
+            boolean tested,
+            boolean hasObjects,
+            List<Loss> losses,
+            long purgedBlobs,
+            long purgedBytes,
+            int lostDrives,
+            int spareShards) {
+        boolean isComplete() {
+            return finished && losses.isEmpty() && lostDrives <= spareShards;
+        }
+
+        List<String> remarks() {
+            List<String> remarks =
+                    new ArrayList<>(losses.stream().map(this::describe).toList());
+            if (lostDrives > 0) {
+                remarks.add("shards on " + HumanReadableText.count(lostDrives, "drive") + " were lost or replaced");
+            }
+            if (finished && !tested) {
+                remarks.add("there was no space to test it by a restore");
+            }
+            return remarks;
+        }
+
+        private String describe(Loss loss) {
+            return loss == Loss.PURGE && purgedBlobs > 0
+                    ? "purges have erased up to " + HumanReadableText.count(purgedBlobs, "object") + " with "
+                            + new HumanReadableBytes(purgedBytes)
+                    : loss.text;
+        }
+    }
+
+    private final PostgresSession session;
+
+    private BackupRows(PostgresSession session) {
+        this.session = session;
+    }
+
+    static BackupRows open(DatabaseUrls databases) throws SQLException {
+        return new BackupRows(PostgresSession.open(databases.regional()));
+    }
+
+    /** One process at a time creates or deletes backups. The lock ends with the session. */
+    boolean tryLock() throws SQLException {
+        if (session.isTrue("to_regproc('reclaim_or_keep') is null")) {
+            throw new ClientFailure("the database has no catalogue of this version of Anvil: start this version first");
+        }
+        return session.isTrue("pg_try_advisory_lock(hashtext('anvil_backup'))");
+    }
+
+    void lock() throws SQLException {
+        if (!tryLock()) {
+            throw new ClientFailure("another backup of this catalogue is running: try again when it has ended");
+        }
+    }
+
+    UUID catalogue() throws SQLException {
+        return UUID.fromString(session.text("select catalogue_id from catalogue"));
+    }
+
+    boolean areDeletionsHalted() throws SQLException {
+        return session.isTrue("halted_at is not null from catalogue");
+    }
+
+    List<Row> newestFirst() throws SQLException {
+        return session.rows(
+                """
+                select name, place, finished is not null as finished, tested, has_objects, losses, spare_shards,
+                    purged_blobs, purged_bytes,
+                    (select count(*) from unnest(drives) as id where id = any (missing_drives || repaired_drives)) as lost
+                from backup order by number desc""",
+                (row, _) -> new Row(
+                        new BackupName(row.getString("name")),
+                        row.getString("place"),
+                        row.getBoolean("finished"),
+                        row.getBoolean("tested"),
+                        row.getBoolean("has_objects"),
+                        Arrays.stream((String[]) row.getArray("losses").getArray())
+                                .map(Loss::valueOf)
+                                .toList(),
+                        row.getLong("purged_blobs"),
+                        row.getLong("purged_bytes"),
+                        row.getInt("lost"),
+                        row.getInt("spare_shards")));
+    }
+
+    /**
+     * Every blob that is live in a later snapshot is kept. Transactions that are running may have decided against that
+     * already, so this waits for their end, as {@code CREATE INDEX CONCURRENTLY} does, without blocking any.
+     */
+    void begin(BackupName name, String place) throws SQLException, InterruptedException {
+        session.update("insert into backup (name, place) values (?, ?)", name.value(), place);
+        long started = System.nanoTime();
+        Set<String> writers = new HashSet<>(session.column(WRITERS_OF_BLOBS));
+        while (!writers.isEmpty()) {
+            if (System.nanoTime() - started > WRITERS_TIMEOUT.toNanos()) {
+                throw new ClientFailure("a transaction that has changed the table blob does not end: see pg_locks");
+            }
+            Thread.sleep(POLL_INTERVAL);
+            writers.retainAll(session.column(WRITERS_OF_BLOBS));
+        }
+    }
+
+    /**
+     * Records which blobs and drives the snapshot of the other session refers to. Live blobs are recognized by their
+     * references, because a catalogue that is not migrated yet has no names for the states.
+     */
+    void describe(BackupName name, PostgresSession snapshot) throws SQLException {
+        session.update(
+                "update backup set newest_blob = ?::uuid, has_objects = ? where name = ?",
+                snapshot.text("""
+                        select coalesce((select blob_id from blob where refs > 0 order by blob_id desc limit 1),
+                            '00000000-0000-0000-0000-000000000000')"""),
+                snapshot.isTrue("exists (select from object_version where not delete_marker)"),
+                name.value());
+        Object[] values = snapshot.rows("""
+                select coalesce(array_agg(drive), '{}')::text, coalesce(min(spare), 0)
+                from (
+                    select drive, min(cardinality(drives) - data) as spare
+                    from blob, drives_in(placement) as drives, unnest(drives) as drive where refs > 0 group by drive
+                ) as used""", (row, _) -> new Object[] {row.getString(1), row.getInt(2), name.value()})
+                .getFirst();
+        session.update("update backup set drives = ?::uuid[], spare_shards = ? where name = ?", values);
+        String damagedDrives = snapshot.text("""
+                select coalesce(array_agg(distinct encode(substr(placement, at + 1, 16), 'hex')::uuid), '{}')
+                from blob, generate_series(0, length(placement) - 32, 32) as at
+                where refs > 0 and damaged_shards is not null
+                    and encode(substr(placement, at + 17, 16), 'hex')::uuid = any (damaged_shards)""");
+        session.update(
+                "update backup set repaired_drives = repaired_drives || ?::uuid[] where name = ?",
+                damagedDrives,
+                name.value());
+    }
+
+    /** Returns whether this very catalogue has received the file, whatever address has led to it. */
+    boolean storesFileOf(BackupName name) throws SQLException {
+        return session.isTrue("exists (select from upload where key like '%" + name.file() + "')");
+    }
+
+    void finish(BackupName name, boolean tested) throws SQLException {
+        session.update(
+                "update backup set finished = clock_timestamp(), tested = ? where name = ?", tested, name.value());
+        session.execute("update backup_status set failed = null, failure = null");
+    }
+
+    void noteFailure(String message) throws SQLException {
+        session.update("update backup_status set failed = clock_timestamp(), failure = left(?, 500)", message);
+    }
+
+    /** The shards that only this backup has kept are then reclaimed. */
+    void forget(BackupName name) throws SQLException {
+        session.update("delete from backup where name = ?", name.value());
+    }
+
+    /** @param every zero if there is no schedule */
+    void noteSchedule(Duration every) throws SQLException {
+        session.update("update backup_status set every = nullif(?::interval, '0')", every.toString());
+    }
+
+    /** A backup from the future, after the clock was corrected, does not count. */
+    Optional<Duration> ageOfNewest(String place) throws SQLException {
+        return session.rows("""
+                select extract(epoch from now() - started)::bigint from backup
+                where place = ? and finished is not null and started <= now() order by number desc limit 1""", (row, _) -> Duration.ofSeconds(row.getLong(1)), place).stream()
+                .findFirst();
+    }
+
+    /** The halt does not depend on the epochs of the drives, which reveal only a backup that is old enough. */
+    void markRestored(BackupName name) throws SQLException {
+        session.execute("update catalogue set halted_at = clock_timestamp(), seen_epoch = greatest(seen_epoch, epoch)");
+        session.update("update backup set finished = started, tested = true where name = ?", name.value());
+        describe(name, session);
+        session.execute("update backup set losses = losses || 'RESTORE'::text where 'RESTORE' <> all (losses)");
+    }
+
+    @Override
+    public void close() throws SQLException {
+        session.close();
+    }
+}

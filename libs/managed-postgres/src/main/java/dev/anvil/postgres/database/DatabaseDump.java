@@ -1,0 +1,112 @@
+package dev.anvil.postgres.database;
+
+import dev.anvil.client.ClientFailure;
+import dev.anvil.runtime.database.SchemaMigrations;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.List;
+import org.postgresql.copy.CopyIn;
+import org.postgresql.copy.CopyOut;
+
+/**
+ * The rows of a database in the text format of {@code COPY}, which all major versions of PostgreSQL read. A dump names
+ * the version of the schema instead of containing it.
+ *
+ * <pre>
+ *   version, number of tables, (name, columns, (length, row)…, 0)…, number of sequences, statement…
+ * </pre>
+ */
+public final class DatabaseDump {
+    private DatabaseDump() {}
+
+    /** Starts the transaction whose snapshot {@link #write} reads. */
+    public static void takeSnapshot(PostgresSession source) throws SQLException {
+        source.execute("select pg_advisory_lock_shared(" + SchemaMigrations.MIGRATION_LOCK + ")");
+        String tables = CopiedTable.namesOf(CopiedTable.allOf(source));
+        source.execute("begin isolation level repeatable read read only");
+        // A table that a migration rewrites later would look empty in the snapshot.
+        source.execute("lock table " + tables + " in access share mode");
+        source.execute("select pg_current_snapshot()");
+    }
+
+    /** Writes the snapshot, and ends its transaction. */
+    public static void write(PostgresSession source, DataOutputStream out)
+            throws SQLException, IOException, InterruptedException {
+        out.writeUTF(source.text(
+                "select version from flyway_schema_history where version is not null order by installed_rank desc"));
+        List<CopiedTable> tables = CopiedTable.allOf(source);
+        out.writeInt(tables.size());
+        for (CopiedTable table : tables) {
+            out.writeUTF(table.name());
+            out.writeUTF(table.columns());
+            CopyOut rows = source.copyOut("select " + table.columns() + " from " + table.name());
+            for (byte[] row = rows.readFromCopy(); row != null; row = rows.readFromCopy()) {
+                throwIfInterrupted();
+                out.writeInt(row.length);
+                out.write(row);
+            }
+            out.writeInt(0);
+        }
+        List<String> sequences = source.sequenceStatements();
+        out.writeInt(sequences.size());
+        for (String statement : sequences) {
+            out.writeUTF(statement);
+        }
+        source.execute("commit");
+        source.execute("select pg_advisory_unlock_shared(" + SchemaMigrations.MIGRATION_LOCK + ")");
+    }
+
+    /** Loads a dump into an empty database, and migrates it to this release. The input must be authenticated. */
+    public static void load(DataInputStream in, SchemaMigrations schema, String url)
+            throws SQLException, IOException, InterruptedException {
+        String version = in.readUTF();
+        if (!schema.createTables(PostgresSession.dataSource(url), version)) {
+            throw new ClientFailure("the backup has version " + version + " of the tables, which this version of Anvil"
+                    + " does not know: use the version that has created them, or a newer one");
+        }
+        try (PostgresSession target = PostgresSession.open(url)) {
+            List<CopiedTable> tables = CopiedTable.allOf(target);
+            target.execute("begin");
+            List<String> foreignKeys = target.dropForeignKeys();
+            // Migrations insert some rows.
+            target.execute("truncate " + CopiedTable.namesOf(tables));
+            for (int left = in.readInt(); left > 0; left--) {
+                CopiedTable table = new CopiedTable(in.readUTF(), in.readUTF());
+                if (!tables.contains(table)) {
+                    throw new ClientFailure("Anvil did not create the table " + table.name()
+                            + ", or not with these columns: move it out of the schema public");
+                }
+                loadRows(in, table, target);
+            }
+            for (int left = in.readInt(); left > 0; left--) {
+                target.execute(in.readUTF());
+            }
+            target.executeAll(foreignKeys);
+            target.execute("commit");
+        }
+        schema.migrate(PostgresSession.dataSource(url));
+    }
+
+    private static void loadRows(DataInputStream in, CopiedTable table, PostgresSession target)
+            throws SQLException, IOException, InterruptedException {
+        CopyIn rows = target.copyIn(table.name() + " (" + table.columns() + ")");
+        for (int length = in.readInt(); length > 0; length = in.readInt()) {
+            throwIfInterrupted();
+            byte[] row = new byte[length];
+            in.readFully(row);
+            rows.writeToCopy(row, 0, length);
+        }
+        if (rows.endCopy() > 0) {
+            target.execute("analyze " + table.name());
+        }
+    }
+
+    /** The driver ignores interrupts, and a large table takes hours. */
+    private static void throwIfInterrupted() throws InterruptedException {
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** Forwards connections to PostgreSQL for as long as they are permitted. */
+@NullMarked
+package dev.anvil.postgres.member.tunnel;
+
+import org.jspecify.annotations.NullMarked;

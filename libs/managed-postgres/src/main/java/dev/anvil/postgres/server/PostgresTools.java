@@ -1,0 +1,215 @@
+package dev.anvil.postgres.server;
+
+import dev.anvil.model.DurableFile;
+import dev.anvil.model.EphemeralMode;
+import dev.anvil.runtime.setting.InvalidSettingException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.springframework.util.FileSystemUtils;
+
+/**
+ * Runs the programs of PostgreSQL. They refuse to run as root, so root runs them in a user namespace with an
+ * unprivileged user; the files still belong to root.
+ */
+public final class PostgresTools {
+    private static final List<String> USER_NAMESPACE = List.of("unshare", "--user");
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+    private static final Duration SYNC_TIMEOUT = Duration.ofHours(1);
+
+    private final PostgresFolder folder;
+    private final Path home;
+    private final List<String> prefix;
+    private final Map<String, String> variables;
+
+    private PostgresTools(PostgresFolder folder, Path home, List<String> prefix, Map<String, String> variables) {
+        this.folder = folder;
+        this.home = home;
+        this.prefix = prefix;
+        this.variables = variables;
+    }
+
+    public static PostgresTools of(PostgresFolder folder, Map<String, String> environment)
+            throws IOException, InterruptedException {
+        Path home = PostgresBinaries.of(environment).unpacked();
+        boolean root = "root".equals(System.getProperty("user.name"));
+        PostgresTools tools = new PostgresTools(folder, home, root ? USER_NAMESPACE : List.of(), Map.of());
+        if (root && !canUseUserNamespaces()) {
+            throw new InvalidSettingException(
+                    "the user",
+                    "root",
+                    "PostgreSQL does not run as root, and this machine does not allow user namespaces: start anvil as another"
+                            + " user, or set GLOBAL_DATABASE_URL and REGIONAL_DATABASE_URL to your own server");
+        }
+        return tools;
+    }
+
+    private static boolean canUseUserNamespaces() throws InterruptedException {
+        List<String> command = new ArrayList<>(USER_NAMESPACE);
+        command.add("true");
+        try {
+            return new ProcessBuilder(command).start().waitFor() == 0;
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    /** Returns the tools for a standby, which finds the password of its primary in the environment. */
+    public PostgresTools forStandby(PostgresFolder standby, String password) {
+        return new PostgresTools(standby, home, prefix, Map.of("PGPASSWORD", password));
+    }
+
+    public PostgresFolder folder() {
+        return folder;
+    }
+
+    /** @param settings as {@code NAME=VALUE} without spaces; they override those in the files */
+    public void start(Duration limit, String... settings) throws IOException, InterruptedException {
+        List<String> command =
+                new ArrayList<>(List.of("start", "-l", folder.log().toString()));
+        Stream.of(settings).forEach(setting -> command.addAll(List.of("-o", "-c " + setting)));
+        control(limit, command.toArray(String[]::new));
+    }
+
+    public void reload() throws IOException, InterruptedException {
+        control(TIMEOUT, "reload");
+    }
+
+    /**
+     * Stops the server, if there is one, and removes the file that would prevent a new one from starting. The server
+     * may be that of an instance that was killed, so the caller must hold the lock of the data folder.
+     *
+     * @return the id of the process that was stopped
+     */
+    public Optional<Long> stop() throws IOException, InterruptedException {
+        Optional<ProcessHandle> server = folder.process();
+        if (server.isPresent()) {
+            try {
+                control(TIMEOUT, "stop", "-m", "fast");
+            } catch (IOException _) {
+                // The server did not stop in time. The next start recovers from the write-ahead log.
+                kill(server.get());
+            }
+            if (!awaitEnd(server.get(), TIMEOUT)) {
+                throw new IOException(
+                        "PostgreSQL does not stop: process " + server.get().pid());
+            }
+        }
+        if (Files.exists(folder.processFile())) {
+            Files.deleteIfExists(folder.processFile());
+        }
+        return server.map(ProcessHandle::pid);
+    }
+
+    public static void kill(ProcessHandle server) {
+        List<ProcessHandle> children = server.descendants().toList();
+        server.destroyForcibly();
+        children.forEach(ProcessHandle::destroyForcibly);
+    }
+
+    /** Returns whether the process has ended within the limit. */
+    public static boolean awaitEnd(ProcessHandle process, Duration limit) throws InterruptedException {
+        long deadline = System.nanoTime() + limit.toNanos();
+        // An ended process has no command. It counts as alive until its parent collects it, which is not this process.
+        while (process.info().commandLine().isPresent()) {
+            if (System.nanoTime() - deadline > 0) {
+                return false;
+            }
+            Thread.sleep(POLL_INTERVAL);
+        }
+        return true;
+    }
+
+    /** Makes the unfinished data durable, and replaces the data of the server by it. */
+    public void finishData() throws IOException, InterruptedException {
+        if (!EphemeralMode.isEnabled()) {
+            run(
+                    SYNC_TIMEOUT,
+                    "",
+                    "initdb",
+                    "--sync-only",
+                    "-D",
+                    folder.unfinished().toString());
+        }
+        deleteData();
+        DurableFile.move(folder.unfinished(), folder.data());
+        DurableFile.syncName(folder.root());
+    }
+
+    /** Renames the data first, so that a crash cannot leave a part that looks complete. */
+    public void deleteData() throws IOException {
+        Path deleted = folder.root().resolve("data.deleted");
+        FileSystemUtils.deleteRecursively(deleted);
+        if (Files.exists(folder.data())) {
+            DurableFile.move(folder.data(), deleted);
+            FileSystemUtils.deleteRecursively(deleted);
+        }
+    }
+
+    /** Executes a command of {@code pg_ctl}, and waits until it has taken effect. */
+    void control(Duration limit, String... command) throws IOException, InterruptedException {
+        List<String> arguments = new ArrayList<>(List.of(command));
+        arguments.addAll(List.of("-D", folder.data().toString(), "-w", "-t", String.valueOf(limit.toSeconds())));
+        run(limit, "", "pg_ctl", arguments.toArray(String[]::new));
+    }
+
+    /** Runs a program to its end. Its output is written to the log, and the end of it is included in the exception. */
+    void run(Duration limit, String input, String program, String... arguments)
+            throws IOException, InterruptedException {
+        Path log = folder.log();
+        List<String> command = new ArrayList<>(prefix);
+        command.add(home.resolve("bin").resolve(program).toString());
+        command.addAll(List.of(arguments));
+        long before = Files.exists(log) ? Files.size(log) : 0;
+        ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment().putAll(variables);
+        Process process = builder.redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
+                .start();
+        try (var stdin = process.getOutputStream()) {
+            stdin.write(input.getBytes(StandardCharsets.UTF_8));
+        }
+        boolean finished = false;
+        try {
+            finished = process.waitFor(limit.toSeconds(), TimeUnit.SECONDS);
+        } finally {
+            if (!finished) {
+                // Otherwise a server whose start was interrupted could appear later, without supervision.
+                kill(process.toHandle());
+            }
+        }
+        if (!finished) {
+            throw new IOException(
+                    "PostgreSQL's " + program + " did not finish within " + limit.toSeconds() + " s, see " + log);
+        }
+        if (process.exitValue() != 0) {
+            throw new IOException("PostgreSQL's " + program + " failed (" + lastLine(log, before) + "), see " + log);
+        }
+    }
+
+    /** Prefers the last fatal error of the server, after which {@code pg_ctl} only refers to the log. */
+    private static String lastLine(Path log, long from) throws IOException {
+        byte[] all = Files.readAllBytes(log);
+        // The log may have been rotated.
+        int start = from <= all.length ? (int) from : 0;
+        return new String(all, start, all.length - start, StandardCharsets.UTF_8)
+                .lines()
+                .filter(line -> !line.isBlank())
+                .reduce((earlier, later) -> isFatal(earlier) && !isFatal(later) ? earlier : later)
+                .orElse("no output")
+                .strip();
+    }
+
+    private static boolean isFatal(String line) {
+        return line.contains("FATAL:") || line.contains("PANIC:");
+    }
+}

@@ -1,0 +1,38 @@
+package dev.anvil.postgres.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class BackupCreatorTest {
+    /** The newest backup is on the left. It has objects (o), is empty (e) or incomplete (i), or has no file (m). */
+    @ParameterizedTest
+    @CsvSource({"oo, oo", "oooo, oo--", "eeeeooo, ee--oo-", "ommoo, ommo-", "ooem, oo--", "iiimoo, ii--o-", "oioo, oi--"
+    })
+    void onlyBackupsThatAreAsGoodSupersedeAnother(String kinds, String expected) {
+        List<BackupRows.Row> rows = new ArrayList<>();
+        Set<BackupName> files = new HashSet<>();
+        for (int age = 0; age < kinds.length(); age++) {
+            BackupName name = BackupName.create(Instant.EPOCH.minusSeconds(age), new UUID(1, 1));
+            List<BackupRows.Loss> losses = kinds.charAt(age) == 'i' ? List.of(BackupRows.Loss.PURGE) : List.of();
+            rows.add(new BackupRows.Row(name, "/backups", true, true, kinds.charAt(age) != 'e', losses, 0, 0, 0, 2));
+            if (kinds.charAt(age) != 'm') {
+                files.add(name);
+            }
+        }
+
+        assertThat(BackupCreator.superseded(rows, files, 2))
+                .isEqualTo(IntStream.range(0, rows.size())
+                        .filter(age -> expected.charAt(age) == '-')
+                        .mapToObj(age -> rows.get(age).name())
+                        .toList());
+    }
+}

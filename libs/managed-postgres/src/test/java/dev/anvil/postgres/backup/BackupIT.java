@@ -1,0 +1,292 @@
+package dev.anvil.postgres.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.anvil.datafolder.DataFolder;
+import dev.anvil.metadata.database.Schema;
+import dev.anvil.model.crypto.AesGcm;
+import dev.anvil.postgres.CatalogueSchemas;
+import dev.anvil.postgres.DatabaseUrls;
+import dev.anvil.postgres.DriveAccess;
+import dev.anvil.postgres.MemoryNodeSettings;
+import dev.anvil.postgres.NodeSettings;
+import dev.anvil.postgres.TestDrives;
+import dev.anvil.postgres.database.DatabaseDump;
+import dev.anvil.postgres.database.PostgresSession;
+import dev.anvil.postgres.member.CatalogueTakeover;
+import dev.anvil.runtime.database.SchemaMigrations;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Backups of a catalogue without services. {@code BackupCommandsIT} runs the commands with whole instances. */
+@RunsIn(Level.CI)
+class BackupIT {
+    private static final String KEY = "ab".repeat(32);
+    private static final Map<String, String> VARIABLES = Map.of(BackupEncryption.KEY, KEY);
+
+    /** Three copies, on drives whose ids consist of the digit 1, 2 and 3. */
+    private static final String ADD_BLOB = """
+            insert into blob (blob_id, length, born, refs, unit_bytes, data, parity, state, placement)
+            values (gen_random_uuid(), 1, now(), 1, 1, 1, 2, 1,
+                decode(repeat('1', 64) || repeat('2', 64) || repeat('3', 64), 'hex'))
+            returning blob_id""";
+
+    @TempDir
+    private static Path folder;
+
+    private static TemporaryPostgres server;
+    private static DatabaseUrls source;
+
+    @BeforeAll
+    static void start() throws Exception {
+        server = new TemporaryPostgres(folder.resolve("server"));
+        source = server.start("password");
+        Schema.GLOBAL.migrate(PostgresSession.dataSource(source.global()));
+        Schema.REGIONAL.migrate(PostgresSession.dataSource(source.regional()));
+        execute(
+                source.global(),
+                "insert into key_check (key_id, ciphertext) values ('"
+                        + AesGcm.idOf(HexFormat.of().parseHex(KEY)) + "', '')");
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        server.close();
+    }
+
+    @Test
+    void backupIsTestedListedAndRestoredWithHaltedDeletions(@TempDir Path backups) throws Exception {
+        execute(source.regional(), ADD_BLOB);
+        execute(source.regional(), "insert into outbox (type, subject, due) values (2, E'\\\\.\\n\\tü', 'infinity')");
+        BackupPlace place = new BackupFolder(backups);
+        BackupName foreign = BackupName.create(Instant.EPOCH, new UUID(0, 0));
+        Files.createFile(backups.resolve(foreign.file()));
+        BackupName name;
+        try (BackupRows rows = BackupRows.open(source)) {
+            BackupName killed = BackupName.create(Instant.EPOCH, rows.catalogue());
+            rows.begin(killed, place.address());
+            Files.createFile(backups.resolve(killed.file() + ".partial"));
+
+            BackupRows.Row row =
+                    BackupCreator.create(environment(VARIABLES), source, rows, place.address(), 1, _ -> {});
+            name = row.name();
+
+            assertThat(row.tested()).isTrue();
+            assertThat(backups.toFile().list()).containsExactlyInAnyOrder(foreign.file(), name.file());
+            execute(source.regional(), "select note_drives_of_backups(array[repeat('1', 32)::uuid])");
+            assertThat(states(place, rows)).containsExactly(BackupInfo.State.UNKNOWN, BackupInfo.State.COMPLETE);
+            execute(source.regional(), "select note_drives_of_backups('{}')");
+            assertThat(states(place, rows)).containsExactly(BackupInfo.State.UNKNOWN, BackupInfo.State.INCOMPLETE);
+        }
+
+        assertThatThrownBy(() -> restore(place, name, source)).hasMessageContaining("is not empty");
+        DatabaseUrls target = new DatabaseUrls(newDatabase("new_global"), newDatabase("new_regional"));
+        execute(target.global(), "create schema " + SchemaMigrations.UNFINISHED_RESTORE + "; create table tenant ()");
+        restore(place, name, target);
+
+        for (String query : List.of(
+                "select array_agg(blob order by blob_id) from blob",
+                "select array_agg(outbox order by id) from outbox",
+                "select nextval('outbox_id_seq')",
+                "select catalogue_id from catalogue",
+                "select count(*) from pg_constraint",
+                "select count(*) from pg_proc")) {
+            assertThat(text(target.regional(), query)).isEqualTo(text(source.regional(), query));
+        }
+        try (BackupRows rows = BackupRows.open(target)) {
+            assertThat(rows.areDeletionsHalted()).isTrue();
+        }
+    }
+
+    @Test
+    void shardsThatAreDamagedAlreadyCountAsLost() throws Exception {
+        BackupName name = BackupName.create(Instant.EPOCH, new UUID(2, 2));
+        try (BackupRows rows = BackupRows.open(source);
+                PostgresSession snapshot = PostgresSession.open(source.regional())) {
+            rows.begin(name, "/backups");
+            snapshot.execute("begin");
+            snapshot.update(
+                    "update blob set damaged_shards = drives_in(placement) where blob_id = ?::uuid",
+                    snapshot.text(ADD_BLOB));
+            rows.describe(name, snapshot);
+            snapshot.execute("rollback");
+            BackupRows.Row row = rows.newestFirst().getFirst();
+            rows.forget(name);
+
+            assertThat(row.lostDrives()).isGreaterThan(row.spareShards());
+        }
+    }
+
+    @Test
+    void migrationWaitsForABackupWithoutBlockingRequests() throws Exception {
+        String url = newDatabase("migrating");
+        assertThat(Schema.REGIONAL.createTables(PostgresSession.dataSource(url), "20"))
+                .isTrue();
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+                PostgresSession backup = PostgresSession.open(url)) {
+            DatabaseDump.takeSnapshot(backup);
+            Future<?> migration = threads.submit(() -> Schema.REGIONAL.migrate(PostgresSession.dataSource(url)));
+            await().atMost(Duration.ofMinutes(2))
+                    .until(() -> backup.isTrue("exists (select from pg_locks where not granted)"));
+
+            execute(url, "begin; lock table blob in row exclusive mode nowait; commit");
+
+            DatabaseDump.write(backup, new DataOutputStream(OutputStream.nullOutputStream()));
+            migration.get();
+        }
+    }
+
+    @Test
+    void failureIsRecordedAndKeepsNoShards() throws Exception {
+        String missing = folder.resolve("not-mounted").toString();
+        try (BackupRows rows = BackupRows.open(source)) {
+            BackupEnvironment otherKey = environment(Map.of(BackupEncryption.KEY, "cd".repeat(32)));
+            assertThatThrownBy(() -> BackupCreator.create(otherKey, source, rows, missing, 1, _ -> {}))
+                    .hasMessageContaining("is not the key of this catalogue");
+            assertThatThrownBy(() -> BackupCreator.create(environment(VARIABLES), source, rows, missing, 1, _ -> {}))
+                    .hasMessageContaining("does not exist");
+            assertThat(rows.newestFirst()).allMatch(BackupRows.Row::finished);
+        }
+        assertThat(text(source.regional(), "select failure from backup_status")).contains(missing);
+    }
+
+    @Test
+    void snapshotWaitsForADeletionThatHasNotSeenTheBackup() throws Exception {
+        String blob = text(source.regional(), ADD_BLOB);
+        BackupName name = BackupName.create(Instant.EPOCH, new UUID(1, 1));
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+                BackupRows rows = BackupRows.open(source);
+                PostgresSession deletion = PostgresSession.open(source.regional())) {
+            deletion.execute("begin; select change_references('{}', '{" + blob + "}', '0')");
+            Future<String> referencesInSnapshot = threads.submit(() -> {
+                rows.begin(name, "/backups");
+                return text(source.regional(), "select refs from blob where blob_id = '" + blob + "'");
+            });
+            Set<String> polls = new HashSet<>();
+            await().until(() -> {
+                polls.add(text(source.regional(), """
+                        select array_agg(query_start) from pg_stat_activity where query like 'select virtual%'"""));
+                return polls.size() > 3 || referencesInSnapshot.isDone();
+            });
+            deletion.execute("commit");
+
+            assertThat(referencesInSnapshot.get()).isEqualTo("0");
+            rows.forget(name);
+        }
+    }
+
+    @Test
+    void dumpOfAnEarlierReleaseIsMigratedAndThatOfALaterOneRefused() throws Exception {
+        String earlier = newDatabase("earlier");
+        assertThat(Schema.REGIONAL.createTables(PostgresSession.dataSource(earlier), "14"))
+                .isTrue();
+        String blob = text(earlier, ADD_BLOB);
+        String upgraded = newDatabase("upgraded");
+        DataInputStream known = dump(earlier);
+        execute(earlier, "update flyway_schema_history set version = '9999' where version = '14'");
+
+        assertThatThrownBy(() -> DatabaseDump.load(dump(earlier), Schema.REGIONAL, upgraded))
+                .hasMessageContaining("version 9999");
+        DatabaseDump.load(known, Schema.REGIONAL, upgraded);
+
+        assertThat(text(upgraded, "select blob_id from blob where retired_from is null"))
+                .isEqualTo(blob);
+    }
+
+    private static DataInputStream dump(String url) throws Exception {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (PostgresSession session = PostgresSession.open(url)) {
+            DatabaseDump.takeSnapshot(session);
+            DatabaseDump.write(session, new DataOutputStream(bytes));
+        }
+        return new DataInputStream(new ByteArrayInputStream(bytes.toByteArray()));
+    }
+
+    private static List<BackupInfo.State> states(BackupPlace place, BackupRows rows) throws Exception {
+        BackupInfo.Recorded recorded = new BackupInfo.Recorded(rows.catalogue(), rows.newestFirst());
+        return BackupInfo.of(place.address(), place.list(), Optional.of(recorded)).stream()
+                .map(BackupInfo::state)
+                .toList();
+    }
+
+    private static void restore(BackupPlace place, BackupName name, DatabaseUrls target) throws Exception {
+        Map<String, String> variables = new HashMap<>(VARIABLES);
+        variables.putAll(target.variables());
+        new Backups(environment(variables)).restore(place.address(), name.value(), List.of(), _ -> {});
+    }
+
+    private static BackupEnvironment environment(Map<String, String> variables) {
+        return new Installation(
+                new DataFolder(folder),
+                variables,
+                Set.of(BackupEncryption.KEY),
+                Optional.empty(),
+                new MemoryNodeSettings(),
+                TestDrives.ON_OWN_DISKS,
+                new CatalogueSchemas(Schema.GLOBAL, Schema.REGIONAL));
+    }
+
+    /** It has external databases, and never rotates its key. */
+    private record Installation(
+            DataFolder folder,
+            Map<String, String> variables,
+            Set<String> sharedSecretNames,
+            Optional<String> storedRegion,
+            NodeSettings settings,
+            DriveAccess drives,
+            CatalogueSchemas schemas)
+            implements BackupEnvironment {
+        @Override
+        public void requireNoLaterKey() {}
+
+        @Override
+        public CatalogueTakeover checkTakeover(Consumer<String> progress) {
+            throw new AssertionError("external databases have no members");
+        }
+    }
+
+    private static String newDatabase(String name) throws SQLException {
+        execute(source.global(), "create database " + name);
+        return source.global().replace("anvil_global", name);
+    }
+
+    private static void execute(String url, String sql) throws SQLException {
+        try (PostgresSession session = PostgresSession.open(url)) {
+            session.execute(sql);
+        }
+    }
+
+    private static String text(String url, String query) throws SQLException {
+        try (PostgresSession session = PostgresSession.open(url)) {
+            return session.text(query);
+        }
+    }
+}

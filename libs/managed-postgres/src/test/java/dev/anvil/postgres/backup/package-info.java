@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.postgres.backup;
+
+import org.jspecify.annotations.NullMarked;

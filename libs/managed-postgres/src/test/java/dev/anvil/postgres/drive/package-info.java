@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.postgres.drive;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,242 @@
+package dev.anvil.postgres.member;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import dev.anvil.datafolder.DataFolder;
+import dev.anvil.failover.CatalogueMember;
+import dev.anvil.failover.Roster;
+import dev.anvil.model.redundancy.CatalogueServer;
+import dev.anvil.postgres.server.PostgresTools;
+import dev.anvil.runtime.background.BackgroundTask;
+import dev.anvil.runtime.membership.NodeState;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
+import org.springframework.util.FileSystemUtils;
+
+/** Real servers and real Raft in one process, while a client on each node writes. */
+@RunsIn(Level.DATABASES)
+@Timeout(600)
+class CatalogueNodeIT {
+    private static final Duration LIMIT = Duration.ofSeconds(90);
+
+    @TempDir
+    private Path root;
+
+    private final List<TestNode> nodes = new CopyOnWriteArrayList<>();
+    private final List<BackgroundTask> writers = new ArrayList<>();
+    private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
+
+    @BeforeEach
+    void startThreeNodes() throws Exception {
+        join().sql("create table written (id uuid)");
+        join();
+        join();
+        awaitHealth();
+    }
+
+    @AfterEach
+    void everyAcknowledgedWriteIsThere() throws Exception {
+        try {
+            awaitHealth();
+            writers.forEach(BackgroundTask::stop);
+            await().ignoreExceptions()
+                    .untilAsserted(
+                            () -> assertThat(acknowledged).isSubsetOf(primary().sql("select id from written")));
+        } finally {
+            writers.forEach(BackgroundTask::stop);
+            for (TestNode node : nodes) {
+                node.close();
+            }
+        }
+    }
+
+    @Test
+    void aPrimaryThatEndsIsReplacedAndRejoins() throws Exception {
+        TestNode stopped = primary();
+        stopped.node().handOver();
+        stopped.close();
+        awaitWrites();
+        stopped.start();
+        awaitHealth();
+
+        TestNode crashed = primary();
+        crashed.close();
+        awaitWrites();
+        crashed.start();
+        awaitHealth();
+
+        PostgresTools.kill(primary().postgres().process().orElseThrow());
+        awaitWrites();
+    }
+
+    @Test
+    void aStopWarnsOnlyIfTheCatalogueNeedsTheNode() throws Exception {
+        TestNode primary = primary();
+        List<TestNode> standbys =
+                nodes.stream().filter(node -> !node.equals(primary)).toList();
+        ListAppender<ILoggingEvent> log = new ListAppender<>();
+        Logger logger = (Logger) LoggerFactory.getLogger(CatalogueNode.class);
+        log.start();
+        logger.addAppender(log);
+        try {
+            standbys.getFirst().node().handOver();
+            standbys.getFirst().close();
+            await().atMost(LIMIT)
+                    .ignoreExceptions()
+                    .until(() -> !primary.copies().survivesLossOfANode());
+            assertThat(List.copyOf(log.list)).noneMatch(CatalogueNodeIT::warnsOfOutage);
+
+            primary.node().handOver();
+            assertThat(List.copyOf(log.list)).anyMatch(CatalogueNodeIT::warnsOfOutage);
+        } finally {
+            logger.detachAppender(log);
+        }
+        primary.close();
+        primary.start();
+        standbys.getFirst().start();
+    }
+
+    private static boolean warnsOfOutage(ILoggingEvent event) {
+        return event.getFormattedMessage().startsWith(DataFolder.OUTAGE_WARNING);
+    }
+
+    @Test
+    void aMinorityRefusesAndAnyTwoMembersStart() throws Exception {
+        TestNode primary = primary();
+        List<TestNode> standbys =
+                nodes.stream().filter(node -> !node.equals(primary)).toList();
+        CatalogueServer healthy = await().atMost(LIMIT)
+                .ignoreExceptions()
+                .until(standbys.getLast()::copies, CatalogueServer::survivesLossOfANode);
+        assertThat(healthy.address()).isEqualTo(primary.address.toString());
+        assertThat(healthy.members()).hasSize(2).allMatch(member -> member.lagBytes() != null);
+        standbys.getFirst().close();
+        awaitWrites();
+        await().atMost(LIMIT)
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(primary.copies().unreadyMembers())
+                        .singleElement()
+                        .matches(member -> member.state() == CatalogueServer.Standby.State.FAILED)
+                        .matches(member -> member.place()
+                                .contains(standbys.getFirst().address.toString())));
+        standbys.getLast().close();
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThatThrownBy(primary.node()::awaitPrimary)
+                        .hasMessage("this node reaches 1 of the 3 nodes with the catalogue, and needs 2"));
+        primary.close();
+
+        for (TestNode standby : standbys) {
+            standby.start();
+        }
+        awaitWrites();
+        primary.start();
+    }
+
+    @Test
+    void aDrainedMemberAndOneWithoutItsFolderAreReplaced() throws Exception {
+        TestNode drained = primary();
+        join();
+        drained.state = NodeState.DRAINING;
+        await().atMost(LIMIT).until(() -> !addresses(drained.node().roster()).contains(drained.address.toString()));
+        await().atMost(LIMIT).until(() -> Files.notExists(drained.postgres().data()));
+        awaitHealth();
+
+        TestNode emptied = primary();
+        emptied.close();
+        FileSystemUtils.deleteRecursively(emptied.folder.postgres());
+        emptied.start();
+        awaitHealth();
+
+        // This needs the vote of a new member.
+        TestNode last = primary();
+        last.close();
+        awaitWrites();
+        last.start();
+    }
+
+    private TestNode join() throws IOException, InterruptedException {
+        TestNode node = new TestNode(root.resolve("node" + nodes.size()), nodes).start();
+        writers.add(new BackgroundTask("writer", () -> write(node)));
+        writers.getLast().start();
+        return node;
+    }
+
+    private Duration write(TestNode node) throws InterruptedException {
+        try (Connection connection = node.connect();
+                Statement statement = connection.createStatement()) {
+            while (true) {
+                String id = UUID.randomUUID().toString();
+                statement.execute("insert into written values ('" + id + "')");
+                acknowledged.add(id);
+                Thread.sleep(20);
+            }
+        } catch (SQLException _) {
+            // The write may or may not have happened.
+            return Duration.ofMillis(100);
+        }
+    }
+
+    private Roster roster() {
+        return nodes.stream()
+                .map(node -> node.node().roster())
+                .max(Comparator.comparingLong(Roster::version))
+                .orElseThrow();
+    }
+
+    private static List<String> addresses(Roster roster) {
+        return roster.members().stream().map(CatalogueMember::address).toList();
+    }
+
+    private TestNode primary() {
+        String address = await().atMost(LIMIT)
+                .until(() -> roster().primary(), Optional::isPresent)
+                .orElseThrow()
+                .address();
+        return nodes.stream()
+                .filter(node -> node.address.toString().equals(address))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private void awaitWrites() {
+        int before = acknowledged.size();
+        await().atMost(LIMIT).until(() -> acknowledged.size() > before + 20);
+    }
+
+    private void awaitHealth() {
+        awaitWrites();
+        await().atMost(LIMIT)
+                .ignoreExceptions()
+                .until(() -> primary()
+                                .sql("show synchronous_standby_names")
+                                .getFirst()
+                                .startsWith("ANY 2")
+                        && roster().listed().size() == Roster.SIZE);
+    }
+}

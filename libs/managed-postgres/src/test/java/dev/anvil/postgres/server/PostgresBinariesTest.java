@@ -1,0 +1,44 @@
+package dev.anvil.postgres.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PostgresBinariesTest {
+    @TempDir
+    private Path cache;
+
+    @RunsIn(Level.CI)
+    @Test
+    void concurrentFirstStartsShareTheUnpackedFolder() throws Exception {
+        CyclicBarrier start = new CyclicBarrier(2);
+        Callable<Path> unpack = () -> {
+            start.await();
+            return PostgresBinaries.of(Map.of("XDG_CACHE_HOME", cache.toString()))
+                    .unpacked();
+        };
+        try (ExecutorService instances = Executors.newFixedThreadPool(2)) {
+            Path home = null;
+            for (Future<Path> unpacked : instances.invokeAll(List.of(unpack, unpack))) {
+                home = unpacked.get();
+                assertThat(home.resolve("bin/postgres")).isExecutable();
+            }
+            try (Stream<Path> left = Files.list(cache.resolve("anvil"))) {
+                assertThat(left).containsExactly(home);
+            }
+        }
+    }
+}

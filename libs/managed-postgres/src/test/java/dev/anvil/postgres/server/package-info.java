@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.postgres.server;
+
+import org.jspecify.annotations.NullMarked;

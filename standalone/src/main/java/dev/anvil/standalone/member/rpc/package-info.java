@@ -1,5 +1,0 @@
-/** The calls between the nodes that share the included PostgreSQL. */
-@NullMarked
-package dev.anvil.standalone.member.rpc;
-
-import org.jspecify.annotations.NullMarked;

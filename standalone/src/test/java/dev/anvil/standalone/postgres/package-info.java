@@ -1,4 +1,0 @@
-@NullMarked
-package dev.anvil.standalone.postgres;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.anvil.standalone.standby;
-
-import org.jspecify.annotations.NullMarked;
