@@ -1,18 +1,21 @@
 package dev.anvil.metadata.audit;
 
+import dev.anvil.admin.v1.AuditEntry;
 import dev.anvil.metadata.Page;
 import dev.anvil.metadata.database.Global;
 import dev.anvil.metadata.database.GlobalComponent;
+import dev.anvil.metadata.database.MessageColumns;
 import dev.anvil.metadata.database.PageReader;
 import dev.anvil.runtime.credential.AuditActorContext;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.runtime.failure.ServiceFailure.Kind;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -96,12 +99,20 @@ public final class AuditLog {
     /** Returns entries, newest first: those before an id, or the newest if the id is 0. */
     public Page<AuditEntry> list(long before, int limit) {
         return new PageReader(transactions)
-                .read(
-                        jdbc.sql("""
-                        select audit_id as id, at, actor, action, subject, detail from audit
-                        where audit_id < ? order by audit_id desc limit ?""").params(before <= 0 ? Long.MAX_VALUE : before, limit + 1),
-                        limit,
-                        new SimplePropertyRowMapper<>(AuditEntry.class));
+                .read(jdbc.sql("""
+                        select audit_id, at, actor, action, subject, detail from audit
+                        where audit_id < ? order by audit_id desc limit ?""").params(before <= 0 ? Long.MAX_VALUE : before, limit + 1), limit, AuditLog::entry);
+    }
+
+    private static AuditEntry entry(ResultSet row, int index) throws SQLException {
+        return AuditEntry.newBuilder()
+                .setAuditId(row.getLong("audit_id"))
+                .setAtMillis(MessageColumns.millis(row, "at"))
+                .setActor(row.getString("actor"))
+                .setAction(row.getString("action"))
+                .setSubject(row.getString("subject"))
+                .setDetail(row.getString("detail"))
+                .build();
     }
 
     private static String truncate(String detail) {

@@ -6,6 +6,7 @@ import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.RequestBatcher;
 import dev.anvil.metadata.database.SqlValues;
+import dev.anvil.metadata.v1.MeasureBlobsResponse.Group;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.CatalogueStamp;
@@ -317,34 +318,28 @@ public final class BlobPlacementStore {
 
     private record ShardCount(long blobs, @Nullable UUID last) {}
 
-    /** Blobs with one scheme, their lengths, and the size of their shards on certain drives. */
-    public record SchemeUsage(RedundancyScheme scheme, boolean small, long blobs, long bytes, long bytesOnDrives) {
-        SchemeUsage plus(SchemeUsage other) {
-            return new SchemeUsage(
-                    scheme, small, blobs + other.blobs, bytes + other.bytes, bytesOnDrives + other.bytesOnDrives);
-        }
-    }
-
     /** Adds up the live blobs that have a shard on any of the drives. */
-    public List<SchemeUsage> measure(List<DriveId> drives, long smallBytes) {
+    public List<Group> measure(List<DriveId> drives, long smallBytes) {
         return measure(drives, smallBytes, COUNTED_BLOBS_PER_STATEMENT);
     }
 
-    List<SchemeUsage> measure(List<DriveId> drives, long smallBytes, int blobsPerStatement) {
-        record Row(SchemeUsage usage, @Nullable UUID last) {}
+    List<Group> measure(List<DriveId> drives, long smallBytes, int blobsPerStatement) {
+        record Row(Group usage, @Nullable UUID last) {}
         requireAtMost(MAX_DRIVES, drives.size(), "drives");
         UUID[] ids = drives.stream().map(DriveId::value).toArray(UUID[]::new);
-        Map<List<Object>, SchemeUsage> sums = new HashMap<>();
+        Map<List<Object>, Group> sums = new HashMap<>();
         UUID after = new UUID(0, 0);
         while (after != null) {
             List<Row> page = database.list(
                     (row, _) -> new Row(
-                            new SchemeUsage(
-                                    new RedundancyScheme(row.getInt("data"), row.getInt("parity")),
-                                    row.getBoolean("small"),
-                                    row.getLong("blobs"),
-                                    row.getLong("bytes"),
-                                    row.getLong("on_drives")),
+                            Group.newBuilder()
+                                    .setData(row.getInt("data"))
+                                    .setParity(row.getInt("parity"))
+                                    .setSmall(row.getBoolean("small"))
+                                    .setBlobs(row.getLong("blobs"))
+                                    .setBytes(row.getLong("bytes"))
+                                    .setBytesOnDrives(row.getLong("on_drives"))
+                                    .build(),
                             row.getObject("last", UUID.class)),
                     """
                     with page as materialized (
@@ -364,11 +359,22 @@ public final class BlobPlacementStore {
                     blobsPerStatement);
             page.stream()
                     .map(Row::usage)
-                    .filter(usage -> usage.blobs() > 0)
-                    .forEach(usage -> sums.merge(List.of(usage.scheme(), usage.small()), usage, SchemeUsage::plus));
+                    .filter(usage -> usage.getBlobs() > 0)
+                    .forEach(usage -> sums.merge(
+                            List.of(usage.getData(), usage.getParity(), usage.getSmall()),
+                            usage,
+                            BlobPlacementStore::sum));
             after = page.isEmpty() ? null : page.getFirst().last();
         }
         return List.copyOf(sums.values());
+    }
+
+    private static Group sum(Group a, Group b) {
+        return a.toBuilder()
+                .setBlobs(a.getBlobs() + b.getBlobs())
+                .setBytes(a.getBytes() + b.getBytes())
+                .setBytesOnDrives(a.getBytesOnDrives() + b.getBytesOnDrives())
+                .build();
     }
 
     /** Identifies this catalogue and its epoch. */
@@ -383,7 +389,7 @@ public final class BlobPlacementStore {
      * (docs/PROTOCOL.md, rule S).
      */
     public List<ShardId> garbage(DriveId drive, List<ShardId> shards) {
-        if (deletionHalt.state().isHalted()) {
+        if (deletionHalt.state().getHalted()) {
             throw RefusalReason.SWEEP_HALTED.failure();
         }
         return unreferenced(drive, shards, settings.sweepAge());

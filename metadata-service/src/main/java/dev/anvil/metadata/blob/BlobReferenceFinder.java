@@ -1,20 +1,18 @@
 package dev.anvil.metadata.blob;
 
+import dev.anvil.admin.v1.FindObjectsOfBlobsResponse;
+import dev.anvil.admin.v1.ObjectOfBlobs;
+import dev.anvil.metadata.database.MessageColumns;
 import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
-import dev.anvil.metadata.database.VersionUuidConverter;
 import dev.anvil.model.BlobId;
-import dev.anvil.model.BucketId;
-import dev.anvil.model.ObjectKey;
-import dev.anvil.model.VersionId;
 import dev.anvil.runtime.failure.RequestArguments;
 import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.runtime.message.UuidBytes;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the objects that reference given blobs. Only operators need this, and rarely. So no index supports it, which
@@ -59,33 +57,6 @@ public final class BlobReferenceFinder {
         this.database = database;
     }
 
-    /**
-     * A current or earlier version, or an unfinished upload, that references blobs.
-     *
-     * @param version null for an upload
-     * @param upload null for an object version
-     * @param inHistory whether the version remains only for the history, a snapshot or a branch
-     * @param blobs the requested blobs that it references
-     */
-    public record Reference(
-            BucketId bucket,
-            ObjectKey key,
-            @Nullable VersionId version,
-            @Nullable String upload,
-            boolean inHistory,
-            List<BlobId> blobs) {
-        public Reference {
-            blobs = List.copyOf(blobs);
-        }
-    }
-
-    /** @param next token of the next page; empty at the end */
-    public record ReferencePage(List<Reference> references, String next) {
-        public ReferencePage {
-            references = List.copyOf(references);
-        }
-    }
-
     /** A scan position: the row of a block of a table, which is an index into {@link #TABLES}. */
     private record Position(int table, long block, int row) {
         static final Position START = new Position(0, 0, 0);
@@ -122,10 +93,10 @@ public final class BlobReferenceFinder {
         }
     }
 
-    private record FoundRow(String tid, Reference reference) {}
+    private record FoundRow(String tid, ObjectOfBlobs reference) {}
 
     /** @param after the {@code next} token of the previous page; empty for the first page */
-    public ReferencePage find(List<BlobId> blobs, String after) {
+    public FindObjectsOfBlobsResponse find(List<BlobId> blobs, String after) {
         if (blobs.size() > MAX_BLOBS) {
             throw ServiceFailure.invalid(
                     "at most " + MAX_BLOBS + " blobs are allowed per request, not " + blobs.size());
@@ -147,12 +118,15 @@ public final class BlobReferenceFinder {
                 position = new Position(position.table(), end, 0);
             }
             if (!found.isEmpty() || remainingBlocks <= 0) {
-                return new ReferencePage(
-                        found.stream().map(FoundRow::reference).toList(),
-                        position.table() < tables.size() ? position.toString() : "");
+                boolean more = position.table() < tables.size();
+                return FindObjectsOfBlobsResponse.newBuilder()
+                        .addAllObjects(found.stream().map(FoundRow::reference).toList())
+                        .setNext(more ? position.toString() : "")
+                        .setMore(more)
+                        .build();
             }
         }
-        return new ReferencePage(List.of(), "");
+        return FindObjectsOfBlobsResponse.getDefaultInstance();
     }
 
     private long blocks(String table) {
@@ -172,16 +146,18 @@ public final class BlobReferenceFinder {
                 .list());
     }
 
-    private static Reference reference(ResultSet row, boolean inHistory) throws SQLException {
-        UUID version = row.getObject("version_id", UUID.class);
-        return new Reference(
-                new BucketId(row.getObject("bucket_id", UUID.class)),
-                new ObjectKey(row.getString("key")),
-                version == null ? null : VersionUuidConverter.ofUuid(version),
-                row.getString("upload_id"),
-                inHistory,
-                Arrays.stream((UUID[]) row.getArray("blobs").getArray())
-                        .map(BlobId::new)
-                        .toList());
+    private static ObjectOfBlobs reference(ResultSet row, boolean inHistory) throws SQLException {
+        ObjectOfBlobs.Builder object = ObjectOfBlobs.newBuilder()
+                .setBucketId(MessageColumns.id(row, "bucket_id"))
+                .setKey(row.getString("key"))
+                .setUploadId(MessageColumns.text(row, "upload_id"));
+        if (row.getObject("version_id") != null) {
+            // Without the note, an operator would delete the intact object that has this key and id now.
+            object.setVersionId(MessageColumns.versionId(row, "version_id") + (inHistory ? " (history)" : ""));
+        }
+        for (UUID blob : (UUID[]) row.getArray("blobs").getArray()) {
+            object.addBlobIds(UuidBytes.of(blob));
+        }
+        return object.build();
     }
 }

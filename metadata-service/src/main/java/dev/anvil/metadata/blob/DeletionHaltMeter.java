@@ -26,6 +26,6 @@ final class DeletionHaltMeter {
     }
 
     private void update() {
-        halted = halt.state().isHalted() ? 1 : 0;
+        halted = halt.state().getHalted() ? 1 : 0;
     }
 }

@@ -1,8 +1,10 @@
 package dev.anvil.metadata.bucket;
 
+import dev.anvil.api.v1.DeletedBucket;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.metadata.database.Global;
 import dev.anvil.metadata.database.GlobalComponent;
+import dev.anvil.metadata.database.MessageColumns;
 import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
@@ -188,10 +190,11 @@ final class BucketRows {
                         select name, deleted, expires from deleted_bucket
                         where tenant_id = ? and region = ? and expires > now() order by deleted desc limit ?""")
                 .params(tenant.value(), region.value(), limit)
-                .query((row, _) -> new DeletedBucket(
-                        new BucketName(row.getString("name")),
-                        SqlValues.instant(row, "deleted"),
-                        SqlValues.instant(row, "expires")))
+                .query((row, _) -> DeletedBucket.newBuilder()
+                        .setName(row.getString("name"))
+                        .setDeleted(MessageColumns.timestamp(row, "deleted"))
+                        .setExpires(MessageColumns.timestamp(row, "expires"))
+                        .build())
                 .list();
     }
 

@@ -1,5 +1,6 @@
 package dev.anvil.metadata.bucket;
 
+import dev.anvil.api.v1.DeletedBucket;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.bucket.BucketSetting;
 import dev.anvil.catalogue.bucket.NewBucket;

@@ -1,7 +1,7 @@
 package dev.anvil.metadata.database;
 
+import dev.anvil.metadata.v1.DatabaseState;
 import java.util.LinkedHashSet;
-import java.util.Locale;
 import java.util.Set;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -26,15 +26,15 @@ final class CatalogueHealthIndicator implements HealthIndicator {
         Health.Builder health = new Health.Builder().up();
         Set<String> warnings = new LinkedHashSet<>();
         for (DatabaseState state : databases.check()) {
-            String name = state.schema().name().toLowerCase(Locale.ROOT);
-            health.withDetail(name, state.reachable() ? "answers" : "not reachable");
-            if (!state.reachable()) {
+            String name = state.getName();
+            health.withDetail(name, state.getAnswers() ? "answers" : "not reachable");
+            if (!state.getAnswers()) {
                 warnings.add(
-                        state.whyNoPrimary().isEmpty()
+                        state.getWhyNoPrimary().isEmpty()
                                 ? "the " + name + " database is not reachable: " + consequence(state)
-                                : "requests are rejected, because " + state.whyNoPrimary());
+                                : "requests are rejected, because " + state.getWhyNoPrimary());
             }
-            if (!state.reachable() && state.required()) {
+            if (!state.getAnswers() && state.getNeeded()) {
                 health.outOfService();
             }
         }
@@ -50,7 +50,7 @@ final class CatalogueHealthIndicator implements HealthIndicator {
     }
 
     private static String consequence(DatabaseState state) {
-        return state.required()
+        return state.getNeeded()
                 ? "requests are rejected until it is available again"
                 : "objects can be read and written, but buckets, tenants and users cannot be changed, and background tasks wait";
     }

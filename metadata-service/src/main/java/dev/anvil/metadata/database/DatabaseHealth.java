@@ -1,6 +1,8 @@
 package dev.anvil.metadata.database;
 
+import dev.anvil.metadata.v1.DatabaseState;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -17,11 +19,12 @@ public final class DatabaseHealth {
     public List<DatabaseState> check() {
         Schema required = databases.containsKey(Schema.REGIONAL) ? Schema.REGIONAL : Schema.GLOBAL;
         return databases.entrySet().stream()
-                .map(database -> new DatabaseState(
-                        database.getKey(),
-                        database.getValue().isReachable(),
-                        database.getKey() == required,
-                        database.getValue().whyNoPrimary()))
+                .map(database -> DatabaseState.newBuilder()
+                        .setName(database.getKey().name().toLowerCase(Locale.ROOT))
+                        .setAnswers(database.getValue().isReachable())
+                        .setNeeded(database.getKey() == required)
+                        .setWhyNoPrimary(database.getValue().whyNoPrimary())
+                        .build())
                 .toList();
     }
 }

@@ -1,5 +1,6 @@
 package dev.anvil.metadata.history;
 
+import dev.anvil.api.v1.Branch;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.bucket.NewBucket;
 import dev.anvil.metadata.bucket.BranchSettings;
@@ -9,6 +10,7 @@ import dev.anvil.metadata.bucket.RegionalBucketStore;
 import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.Global;
+import dev.anvil.metadata.database.MessageColumns;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.model.BucketId;
@@ -17,8 +19,9 @@ import dev.anvil.model.PointInTime;
 import dev.anvil.model.Quota;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -46,20 +49,8 @@ public final class BranchStore {
     private static final int MAX_EXPIRED = 100;
     private static final Duration STAGING_LEASE = Duration.ofMinutes(5);
 
-    /** A branch begins with the state that its base had at {@code baseTime}. */
-    public record Branch(
-            BucketName name,
-            BucketName base,
-            Instant baseTime,
-            @Nullable Instant expires,
-            @Nullable Instant lastMerged) {}
-
-    private record BranchRow(
-            BucketId id,
-            BucketId base,
-            Instant baseTime,
-            @Nullable Instant expires,
-            @Nullable Instant lastMerged) {}
+    /** The names of the branch and of its base are in the global database. */
+    private record BranchRow(BucketId id, BucketId base, Branch.Builder withoutNames) {}
 
     private final RegionalDatabase database;
     private final RegionalBucketStore regionalBuckets;
@@ -139,16 +130,11 @@ public final class BranchStore {
     }
 
     private List<Branch> find(String column, BucketId id) {
-        List<BranchRow> rows = database.statement(jdbc -> jdbc.sql(
-                        "select * from bucket where base_id is not null and " + column + " = ?")
-                .param(id.value())
-                .query((row, _) -> new BranchRow(
-                        new BucketId(row.getObject("bucket_id", UUID.class)),
-                        new BucketId(row.getObject("base_id", UUID.class)),
-                        SqlValues.instant(row, "base_at"),
-                        SqlValues.instantOrNull(row, "expires"),
-                        SqlValues.instantOrNull(row, "merged_at")))
-                .list());
+        List<BranchRow> rows = database.statement(
+                jdbc -> jdbc.sql("select * from bucket where base_id is not null and " + column + " = ?")
+                        .param(id.value())
+                        .query(BranchStore::branchRow)
+                        .list());
         List<BucketId> ids =
                 rows.stream().flatMap(row -> Stream.of(row.id(), row.base())).toList();
         Map<BucketId, BucketName> names =
@@ -158,11 +144,24 @@ public final class BranchStore {
             BucketName name = names.get(row.id());
             BucketName base = names.get(row.base());
             if (name != null && base != null) {
-                branches.add(new Branch(name, base, row.baseTime(), row.expires(), row.lastMerged()));
+                branches.add(row.withoutNames()
+                        .setName(name.value())
+                        .setBaseBucket(base.value())
+                        .build());
             }
         }
-        branches.sort(Comparator.comparing(Branch::name));
+        branches.sort(Comparator.comparing(Branch::getName));
         return branches;
+    }
+
+    private static BranchRow branchRow(ResultSet row, int index) throws SQLException {
+        Branch.Builder branch = Branch.newBuilder().setBaseTime(MessageColumns.timestamp(row, "base_at"));
+        MessageColumns.optionalTimestamp(row, "expires").ifPresent(branch::setExpires);
+        MessageColumns.optionalTimestamp(row, "merged_at").ifPresent(branch::setLastMerged);
+        return new BranchRow(
+                new BucketId(row.getObject("bucket_id", UUID.class)),
+                new BucketId(row.getObject("base_id", UUID.class)),
+                branch);
     }
 
     public BucketId createStagingBucket(BucketId target) {

@@ -1,26 +1,33 @@
 package dev.anvil.metadata.history;
 
+import dev.anvil.api.v1.Burst;
+import dev.anvil.api.v1.Edit;
+import dev.anvil.api.v1.History;
+import dev.anvil.api.v1.MassDeletion;
+import dev.anvil.api.v1.UnreliablePeriod;
 import dev.anvil.metadata.blob.ShardAgeSettings;
 import dev.anvil.metadata.bucket.HistorySettings;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
+import dev.anvil.metadata.database.MessageColumns;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.SqlValues;
-import dev.anvil.metadata.database.VersionUuidConverter;
 import dev.anvil.model.Author;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.PointInTime;
-import dev.anvil.model.VersionId;
 import dev.anvil.model.WipeSchedule;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.runtime.message.ProtoTimestamps;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -39,49 +46,6 @@ public final class BucketHistoryStore {
             where r.bucket_id = b.bucket_id and r.minute >= date_trunc('minute', b.mass_deletion)) as removed,
             mass_deletion_author(b) as author, mass_deletion_end(b) as ended""";
 
-    /**
-     * The extent of the history of a bucket.
-     *
-     * @param earliest the earliest time whose state is known
-     * @param now the clock of the catalogue
-     */
-    public record History(
-            Duration retention,
-            boolean defaultRetention,
-            Instant earliest,
-            Instant now,
-            @Nullable MassDeletion massDeletion) {}
-
-    /** Clients have deleted or overwritten unusually many objects since this time, which is still in the history. */
-    public record MassDeletion(
-            BucketId bucket,
-            Instant started,
-            @Nullable Instant ended,
-            long objects,
-            @Nullable Author author) {
-        /** Returns the end of an undo for all authors. It is empty for one author, whose later edits are undone too. */
-        public String undoUntil() {
-            return author != null || ended == null ? "" : new PointInTime.Time(ended).toString();
-        }
-    }
-
-    /** The edits of one author without a pause of more than a minute. */
-    public record Burst(@Nullable Author author, Instant started, Instant ended, long written, long deleted) {}
-
-    /** What one request did to one key. */
-    public record Edit(Kind kind, Instant time, @Nullable Author author, VersionId version, long size) {
-        /** Named as in the SQL and in the contract. */
-        public enum Kind {
-            WRITTEN,
-            UPDATED,
-            DELETED,
-            UNDELETED
-        }
-    }
-
-    /** The times in this period are refused, because the clock of the catalogue was wrong. */
-    public record UnreliablePeriod(Instant start, Instant end) {}
-
     private final RegionalDatabase database;
     private final Duration defaultRetention;
     private final Duration reclaimDelay;
@@ -92,6 +56,7 @@ public final class BucketHistoryStore {
         this.reclaimDelay = shardAges.reclaimDelay();
     }
 
+    /** Returns the retention and the extent of the history, and its last mass deletion. */
     public History describe(BucketId bucket) {
         return database.statement(jdbc -> jdbc.sql("""
                                 select b.*, extract(epoch from history_retention)::bigint as seconds, now(), %s,
@@ -107,20 +72,26 @@ public final class BucketHistoryStore {
         Long seconds = row.getObject("seconds", Long.class);
         Instant earliest = SqlValues.instant(row, "history_from");
         Instant deletion = SqlValues.instantOrNull(row, "mass_deletion");
-        Duration retention = seconds == null ? defaultRetention : Duration.ofSeconds(seconds);
+        long retention = seconds == null ? defaultRetention.toSeconds() : seconds;
         Long limit = row.getObject("max_seconds", Long.class);
-        return new History(
-                limit != null && limit < retention.toSeconds() ? Duration.ofSeconds(limit) : retention,
-                seconds == null,
-                earliest,
-                SqlValues.instant(row, "now"),
-                deletion != null && deletion.isAfter(earliest) ? massDeletion(row, index) : null);
+        History.Builder history = History.newBuilder()
+                .setRetention(ProtoTimestamps.seconds(limit == null ? retention : Math.min(limit, retention)))
+                .setDefaultRetention(seconds == null)
+                .setEarliest(ProtoTimestamps.message(earliest))
+                .setNow(MessageColumns.timestamp(row, "now"));
+        if (deletion != null && deletion.isAfter(earliest)) {
+            history.setMassDeletion(massDeletion(row));
+        }
+        return history.build();
     }
 
     /** Returns the last unreliable periods within the history, the newest first. */
     public List<UnreliablePeriod> unreliablePeriods(BucketId bucket) {
         return database.list(
-                (row, _) -> new UnreliablePeriod(SqlValues.instant(row, "lower"), SqlValues.instant(row, "upper")),
+                (row, _) -> UnreliablePeriod.newBuilder()
+                        .setStart(MessageColumns.timestamp(row, "lower"))
+                        .setEnd(MessageColumns.timestamp(row, "upper"))
+                        .build(),
                 """
                 select lower(times), upper(times) from bucket, unnest(unreliable_times_of(bucket_id)) as times
                 where bucket_id = ? and upper(times) >= history_from order by times desc limit ?""",
@@ -130,31 +101,40 @@ public final class BucketHistoryStore {
 
     /** Returns the last bursts within the history, the newest first. */
     public List<Burst> bursts(BucketId bucket) {
-        return database.list(
-                (row, _) -> new Burst(
-                        Author.parse(row.getString("author")),
-                        SqlValues.instant(row, "started"),
-                        SqlValues.instant(row, "ended"),
-                        row.getLong("written"),
-                        row.getLong("deleted")),
-                "select * from list_bursts(?, ?)",
-                bucket.value(),
-                MAX_BURSTS);
+        return database.list(BucketHistoryStore::burst, "select * from list_bursts(?, ?)", bucket.value(), MAX_BURSTS);
+    }
+
+    private static Burst burst(ResultSet row, int index) throws SQLException {
+        Burst.Builder burst = Burst.newBuilder()
+                .setStarted(MessageColumns.timestamp(row, "started"))
+                .setEnded(MessageColumns.timestamp(row, "ended"))
+                .setWritten(row.getLong("written"))
+                .setDeleted(row.getLong("deleted"))
+                .setSince(justBefore(row, "started"))
+                .setUntil(new PointInTime.Time(SqlValues.instant(row, "ended")).toString());
+        MessageColumns.author(row).ifPresent(burst::setAuthor);
+        return burst.build();
     }
 
     /** Returns the last edits of a key, the newest first. */
     public List<Edit> edits(BucketId bucket, ObjectKey key) {
         return database.list(
-                (row, _) -> new Edit(
-                        Edit.Kind.valueOf(row.getString("kind")),
-                        SqlValues.instant(row, "at"),
-                        Author.parse(row.getString("author")),
-                        VersionUuidConverter.ofUuid(row.getObject("version_id", UUID.class)),
-                        row.getLong("size")),
-                "select * from list_edits(?, ?, ?)",
-                bucket.value(),
-                key.value(),
-                MAX_EDITS);
+                BucketHistoryStore::edit, "select * from list_edits(?, ?, ?)", bucket.value(), key.value(), MAX_EDITS);
+    }
+
+    private static Edit edit(ResultSet row, int index) throws SQLException {
+        Edit.Builder edit = Edit.newBuilder()
+                .setKind(Edit.Kind.valueOf(row.getString("kind")))
+                .setTime(MessageColumns.timestamp(row, "at"))
+                .setVersionId(MessageColumns.versionId(row, "version_id"))
+                .setSize(row.getLong("size"))
+                .setUndoAt(justBefore(row, "at"));
+        MessageColumns.author(row).ifPresent(edit::setAuthor);
+        return edit.build();
+    }
+
+    private static String justBefore(ResultSet row, String column) throws SQLException {
+        return PointInTime.Time.justBefore(SqlValues.instant(row, column)).toString();
     }
 
     /** Records the unreliable periods of all buckets, which can be recognized only until the clock has caught up. */
@@ -163,23 +143,29 @@ public final class BucketHistoryStore {
     }
 
     /** Returns the latest mass deletions of all buckets that can still be undone. */
-    List<MassDeletion> massDeletions(int limit) {
-        return database.statement(jdbc -> jdbc.sql("""
+    Map<BucketId, MassDeletion> massDeletions(int limit) {
+        List<Map.Entry<BucketId, MassDeletion>> rows = database.list(
+                (row, _) -> Map.entry(new BucketId(row.getObject("bucket_id", UUID.class)), massDeletion(row)),
+                """
                         select bucket_id, mass_deletion, %s from bucket b
                         where mass_deletion is not null and mass_deletion > history_from and not closed
-                        order by mass_deletion desc limit ?""".formatted(REMOVED_OBJECTS))
-                .param(limit)
-                .query(BucketHistoryStore::massDeletion)
-                .list());
+                        order by mass_deletion desc limit ?""".formatted(REMOVED_OBJECTS),
+                limit);
+        return rows.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    private static MassDeletion massDeletion(ResultSet row, int index) throws SQLException {
-        return new MassDeletion(
-                new BucketId(row.getObject("bucket_id", UUID.class)),
-                SqlValues.instant(row, "mass_deletion"),
-                SqlValues.instantOrNull(row, "ended"),
-                row.getLong("removed"),
-                Author.parse(row.getString("author")));
+    private static MassDeletion massDeletion(ResultSet row) throws SQLException {
+        MassDeletion.Builder deletion = MassDeletion.newBuilder()
+                .setUndoAt(justBefore(row, "mass_deletion"))
+                .setStarted(MessageColumns.timestamp(row, "mass_deletion"))
+                .setObjects(row.getLong("removed"));
+        MessageColumns.author(row).ifPresent(deletion::setAuthor);
+        Instant ended = SqlValues.instantOrNull(row, "ended");
+        // The undo for one author has no end, because that author's later edits are undone too.
+        if (!deletion.hasAuthor() && ended != null) {
+            deletion.setUndoUntil(new PointInTime.Time(ended).toString());
+        }
+        return deletion.build();
     }
 
     public static void requireValidRetention(@Nullable Duration retention) {

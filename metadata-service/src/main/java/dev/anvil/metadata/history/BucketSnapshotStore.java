@@ -1,8 +1,10 @@
 package dev.anvil.metadata.history;
 
-import dev.anvil.catalogue.feed.FeedCursor;
+import dev.anvil.api.v1.Snapshot;
+import dev.anvil.api.v1.SnapshotSchedule;
 import dev.anvil.metadata.bucket.HistorySettings;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
+import dev.anvil.metadata.database.MessageColumns;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.metadata.feed.FeedStore;
@@ -11,6 +13,7 @@ import dev.anvil.model.HistoryLimits;
 import dev.anvil.model.PointInTime;
 import dev.anvil.runtime.failure.RequestArguments;
 import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.runtime.message.ProtoTimestamps;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -37,18 +40,6 @@ public final class BucketSnapshotStore {
 
     private static final DateTimeFormatter DEFAULT_NAME =
             DateTimeFormatter.ofPattern("'manual-'uuuuMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
-
-    /**
-     * Only the snapshots of a schedule expire.
-     *
-     * @param cursor from which the change feed has all later events; null if it was off, or has lost some of them
-     */
-    public record Snapshot(
-            PointInTime.SnapshotName name,
-            Instant created,
-            @Nullable Instant lockedUntil,
-            @Nullable Instant expires,
-            @Nullable FeedCursor cursor) {}
 
     /** With {@code locked}, the snapshots are locked for as long as they are kept. */
     public record Schedule(Duration every, Duration keep, boolean locked) implements HistoryLimits.Schedule {
@@ -123,13 +114,16 @@ public final class BucketSnapshotStore {
         database.call("select delete_snapshot(?, ?)", bucket.value(), name.value());
     }
 
-    public List<Schedule> schedules(BucketId bucket) {
+    public List<SnapshotSchedule> schedules(BucketId bucket) {
         return database.statement(jdbc -> jdbc.sql("""
                         select extract(epoch from every)::bigint, extract(epoch from keep)::bigint, locked
                         from snapshot_schedule where bucket_id = ? order by every""")
                 .param(bucket.value())
-                .query((row, _) -> new Schedule(
-                        Duration.ofSeconds(row.getLong(1)), Duration.ofSeconds(row.getLong(2)), row.getBoolean(3)))
+                .query((row, _) -> SnapshotSchedule.newBuilder()
+                        .setEvery(ProtoTimestamps.seconds(row.getLong(1)))
+                        .setKeep(ProtoTimestamps.seconds(row.getLong(2)))
+                        .setLocked(row.getBoolean(3))
+                        .build())
                 .list());
     }
 
@@ -169,11 +163,15 @@ public final class BucketSnapshotStore {
     }
 
     private static Snapshot snapshot(ResultSet row, int index) throws SQLException {
-        return new Snapshot(
-                new PointInTime.SnapshotName(row.getString("name")),
-                SqlValues.instant(row, "at"),
-                SqlValues.instantOrNull(row, "locked_until"),
-                SqlValues.instantOrNull(row, "expires"),
-                row.getObject("stamp") == null ? null : FeedStore.cursor(row));
+        Snapshot.Builder snapshot = Snapshot.newBuilder()
+                .setName(row.getString("name"))
+                .setCreated(MessageColumns.timestamp(row, "at"))
+                .setCursor(
+                        row.getObject("stamp") == null
+                                ? ""
+                                : FeedStore.cursor(row).toString());
+        MessageColumns.optionalTimestamp(row, "locked_until").ifPresent(snapshot::setLockedUntil);
+        MessageColumns.optionalTimestamp(row, "expires").ifPresent(snapshot::setExpires);
+        return snapshot.build();
     }
 }

@@ -1,19 +1,31 @@
 package dev.anvil.metadata.history;
 
+import static dev.anvil.runtime.failure.RequestArguments.read;
+
+import dev.anvil.api.v1.BucketChange;
+import dev.anvil.api.v1.Difference;
+import dev.anvil.api.v1.Differences;
 import dev.anvil.catalogue.attribute.Retention;
+import dev.anvil.catalogue.peer.PostgresTextValidator;
 import dev.anvil.metadata.Page;
 import dev.anvil.metadata.blob.ShardAgeSettings;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
+import dev.anvil.metadata.database.MessageColumns;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.metadata.object.ProtectionJsonCodec;
-import dev.anvil.model.Author;
 import dev.anvil.model.BucketId;
+import dev.anvil.model.PointInTime;
 import dev.anvil.model.Quota;
 import dev.anvil.runtime.failure.RefusalReason;
 import java.nio.charset.StandardCharsets;
+import java.sql.Array;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -27,8 +39,9 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * Executes {@link Change changes}. A change is a series of short transactions (R__changes.sql) that any process can
- * continue: first the caller that started it, in {@link #await}, then the background, in {@link #continueRunning}.
+ * Executes changes: restores, undeletions, undos, merges and extracted archives, whose objects become visible at once.
+ * A change is a series of short transactions (R__changes.sql) that any process can continue: first the caller that
+ * started it, in {@link #await}, then the background, in {@link #continueRunning}.
  */
 @Component
 @ConditionalOnRegionalDatabase
@@ -88,10 +101,10 @@ public final class ChangeExecutor {
             if (started.isPresent()) {
                 return started.get();
             }
-            advanceOrPause(list(request.target()).stream()
-                    .filter(Change::isRunning)
-                    .map(Change::id)
-                    .toList());
+            advanceOrPause(database.list(
+                    (row, _) -> row.getObject(1, UUID.class),
+                    "select change_id from bucket_change where bucket_id = ? and state in ('PREPARING', 'APPLYING')",
+                    request.target().value()));
         } while (!wait.isReached());
         throw RefusalReason.CONFLICT.failure("another restore or merge of the bucket is running: try again later");
     }
@@ -100,20 +113,18 @@ public final class ChangeExecutor {
      * Works on a change until it has ended or the time is over, and returns its state. Throws if it was refused or
      * cancelled.
      */
-    public Change await(BucketId bucket, UUID id, Duration time) {
+    public BucketChange await(BucketId bucket, UUID id, Duration time) {
         LoopDeadline limit = LoopDeadline.of(time);
-        Change change = get(bucket, id);
-        while (change.isRunning() && !limit.isReached()) {
+        BucketChange change = get(bucket, id);
+        while (isRunning(change) && !limit.isReached()) {
             advanceOrPause(List.of(id));
             change = get(bucket, id);
         }
-        if (change.state() == Change.State.CANCELLED) {
-            throw RefusalReason.INVALID_BUCKET_STATE.failure("the change was cancelled, and nothing was changed");
-        }
-        if (change.refusal() != null && !change.isRunning()) {
-            throw change.refusalReason().failure(change.refusal());
-        }
         return change;
+    }
+
+    static boolean isRunning(BucketChange change) {
+        return change.getState() == BucketChange.State.PREPARING || change.getState() == BucketChange.State.APPLYING;
     }
 
     /** Executes a step of some running changes. Returns false if there is none. */
@@ -192,63 +203,127 @@ public final class ChangeExecutor {
         database.call("select cancel_change(?, ?)", bucket.value(), id);
     }
 
-    private Change get(BucketId bucket, UUID id) {
+    private BucketChange get(BucketId bucket, UUID id) {
         return database.statement(jdbc -> jdbc.sql("select * from bucket_change where change_id = ? and bucket_id = ?")
                         .params(id, bucket.value())
-                        .query(Change::of)
+                        .query(ChangeExecutor::acceptedChange)
                         .optional())
                 .orElseThrow(() -> RefusalReason.NOT_FOUND.failure("the bucket has no change with the id " + id));
     }
 
-    /** Returns the last changes of a bucket, the newest first, without their conflicts, which can have megabytes. */
-    public List<Change> list(BucketId bucket) {
-        return database.list(Change::of, """
-                select listed.*
-                from bucket_change c, jsonb_populate_record(c, '{"conflicts": [], "skipped_keys": []}') listed
-                where c.bucket_id = ? order by c.cut desc limit kept_changes()""", bucket.value());
+    /** A change is refused if it would exceed a quota, or violate the encryption settings. */
+    private static BucketChange acceptedChange(ResultSet row, int index) throws SQLException {
+        BucketChange change = change(row, index);
+        String refusal = row.getString("refusal");
+        if (change.getState() == BucketChange.State.CANCELLED) {
+            throw RefusalReason.INVALID_BUCKET_STATE.failure("the change was cancelled, and nothing was changed");
+        }
+        if (refusal != null && !isRunning(change)) {
+            throw RefusalReason.named(row.getString("refusal_reason")).failure(refusal);
+        }
+        return change;
     }
 
-    /** Returns a page of the differences that the change would make now, from a key on. */
-    public DifferencePage preview(ChangeRequest request, String from) {
+    /**
+     * Returns the last changes of a bucket, the newest first. It leaves out the refused ones, and the conflicts, which
+     * can have megabytes.
+     */
+    public List<BucketChange> list(BucketId bucket) {
+        return database.list(ChangeExecutor::change, """
+                select listed.*
+                from (select c from bucket_change c where bucket_id = ? order by cut desc limit kept_changes()) kept,
+                    jsonb_populate_record(c, '{"conflicts": [], "skipped_keys": []}') listed
+                where listed.refusal is null order by listed.cut desc""", bucket.value());
+    }
+
+    private static BucketChange change(ResultSet row, int index) throws SQLException {
+        BucketChange.Kind kind = BucketChange.Kind.valueOf(row.getString("kind"));
+        Array conflicts = row.getArray(kind == BucketChange.Kind.UNDO ? "skipped_keys" : "conflicts");
+        BucketChange.Builder change = BucketChange.newBuilder()
+                .setChangeId(row.getString("change_id"))
+                .setKind(kind)
+                .setState(BucketChange.State.valueOf(row.getString("state")))
+                .setPrefix(row.getString("prefix"))
+                .setStarted(MessageColumns.timestamp(row, "cut"))
+                .setAdded(row.getLong("added"))
+                .setReplaced(row.getLong("replaced"))
+                .setDeleted(row.getLong("deleted"))
+                .setBytes(row.getLong("bytes"))
+                .addAllConflicts(List.of((String[]) conflicts.getArray()))
+                .setSkipped(row.getLong("skipped"));
+        MessageColumns.author(row).ifPresent(change::setAuthor);
+        Instant published = SqlValues.instantOrNull(row, "published");
+        if (published != null) {
+            change.setUndoAt(PointInTime.Time.justBefore(published).toString())
+                    .setPublishedAt(new PointInTime.Time(published).toString());
+        }
+        return change.build();
+    }
+
+    /** Returns a page of the differences that the change would make now. The token of the first one is empty. */
+    public Differences preview(ChangeRequest request, String pageToken) {
         LoopDeadline limit = LoopDeadline.of(PREVIEW_TIME);
-        List<DifferencePage.Difference> found = new ArrayList<>();
+        List<Difference> found = new ArrayList<>();
         long bytes = 0;
-        String next = from;
+        String next = read(pageToken, ChangeExecutor::firstKey);
         do {
-            DifferencePage page = previewStep(request, next);
-            for (DifferencePage.Difference difference : page.differences()) {
+            PreviewStep step = previewStep(request, next);
+            for (Difference difference : step.differences()) {
                 if (found.size() == MAX_DIFFERENCES || bytes >= Page.MAX_BYTES) {
-                    return new DifferencePage(found, difference.key());
+                    return page(found, difference.getKey());
                 }
                 found.add(difference);
-                bytes += difference.key().getBytes(StandardCharsets.UTF_8).length;
+                bytes += difference.getKey().getBytes(StandardCharsets.UTF_8).length;
             }
-            next = page.next();
+            next = step.next();
         } while (next != null && found.size() < MAX_DIFFERENCES && !limit.isReached());
-        return new DifferencePage(found, next);
+        return page(found, next);
     }
 
-    private DifferencePage previewStep(ChangeRequest request, String from) {
+    /** The token of a page is its least key. */
+    private static Differences page(List<Difference> differences, @Nullable String nextKey) {
+        Differences.Builder page = Differences.newBuilder().addAllDifferences(differences);
+        if (nextKey != null) {
+            page.setNextPageToken(Base64.getUrlEncoder().encodeToString(nextKey.getBytes(StandardCharsets.UTF_8)));
+        }
+        return page.build();
+    }
+
+    private static String firstKey(String pageToken) {
+        return PostgresTextValidator.of(
+                "the page token", new String(Base64.getUrlDecoder().decode(pageToken), StandardCharsets.UTF_8));
+    }
+
+    /** @param next the least key of the next step, or null at the end */
+    private record PreviewStep(
+            List<Difference> differences, @Nullable String next) {}
+
+    private PreviewStep previewStep(ChangeRequest request, String from) {
         return inTurn(
                 previews,
                 jdbc -> jdbc.sql("select * from preview_differences(" + ChangeRequest.SQL + ", ?, ?)")
                         .params(request.parameters())
                         .params(from, KEYS_PER_STEP)
                         .query(rows -> {
-                            List<DifferencePage.Difference> found = new ArrayList<>();
+                            List<Difference> found = new ArrayList<>();
                             while (rows.next() && rows.getString("kind") != null) {
-                                found.add(new DifferencePage.Difference(
-                                        rows.getString("key"),
-                                        DifferencePage.Kind.valueOf(rows.getString("kind")),
-                                        rows.getLong("size"),
-                                        rows.getBoolean("conflict"),
-                                        rows.getBoolean("encryption_refused"),
-                                        rows.getBoolean("grants_removed"),
-                                        Author.parse(rows.getString("author")),
-                                        SqlValues.instantOrNull(rows, "edited")));
+                                found.add(difference(rows));
                             }
-                            return new DifferencePage(found, rows.getString("key"));
+                            return new PreviewStep(found, rows.getString("key"));
                         }));
+    }
+
+    private static Difference difference(ResultSet row) throws SQLException {
+        Difference.Builder difference = Difference.newBuilder()
+                .setKey(row.getString("key"))
+                .setKind(Difference.Kind.valueOf(row.getString("kind")))
+                .setSize(row.getLong("size"))
+                .setConflict(row.getBoolean("conflict"))
+                .setEncryptionRefused(row.getBoolean("encryption_refused"))
+                .setGrantsRemoved(row.getBoolean("grants_removed"));
+        MessageColumns.author(row).ifPresent(difference::setAuthor);
+        MessageColumns.optionalTimestamp(row, "edited").ifPresent(difference::setEdited);
+        return difference.build();
     }
 
     /** Executes a costly query on one of a few connections. Folder pages need it, so it waits for no preview. */

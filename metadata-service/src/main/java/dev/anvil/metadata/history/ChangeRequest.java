@@ -1,5 +1,6 @@
 package dev.anvil.metadata.history;
 
+import dev.anvil.api.v1.BucketChange;
 import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.model.Author;
 import dev.anvil.model.BucketId;
@@ -10,7 +11,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a {@link Change} is to do.
+ * What a {@link BucketChange} is to do.
  *
  * @param target the bucket that changes. Only a preview accepts one with a point in time
  * @param source the state that its keys get; of an undeletion, the time after which they were deleted
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param filter only of an undo
  */
 public record ChangeRequest(
-        Change.Kind kind,
+        BucketChange.Kind kind,
         BucketId target,
         BucketId source,
         String prefix,
@@ -63,26 +64,30 @@ public record ChangeRequest(
 
     /** The source is a bucket at a point in time. */
     public static ChangeRequest restore(BucketId target, BucketId source, String prefix, boolean singleKey) {
-        return new ChangeRequest(Change.Kind.RESTORE, target, source, prefix, singleKey, true, List.of(), null, null);
+        return new ChangeRequest(
+                BucketChange.Kind.RESTORE, target, source, prefix, singleKey, true, List.of(), null, null);
     }
 
     public static ChangeRequest undelete(
             BucketId bucket, @Nullable PointInTime deletedAfter, String prefix, boolean singleKey) {
         BucketId source = new BucketId(bucket.value(), deletedAfter);
-        return new ChangeRequest(Change.Kind.UNDELETE, bucket, source, prefix, singleKey, true, List.of(), null, null);
+        return new ChangeRequest(
+                BucketChange.Kind.UNDELETE, bucket, source, prefix, singleKey, true, List.of(), null, null);
     }
 
     public static ChangeRequest undo(BucketId bucket, UndoFilter filter, String prefix, boolean singleKey) {
         BucketId source = new BucketId(bucket.value(), filter.since());
-        return new ChangeRequest(Change.Kind.UNDO, bucket, source, prefix, singleKey, false, List.of(), null, filter);
+        return new ChangeRequest(
+                BucketChange.Kind.UNDO, bucket, source, prefix, singleKey, false, List.of(), null, filter);
     }
 
     public static ChangeRequest merge(BucketId target, BucketId branch, boolean overwrite) {
-        return new ChangeRequest(Change.Kind.MERGE, target, branch, "", false, overwrite, List.of(), null, null);
+        return new ChangeRequest(BucketChange.Kind.MERGE, target, branch, "", false, overwrite, List.of(), null, null);
     }
 
     public static ChangeRequest extract(BucketId target, BucketId stagingBucket) {
-        return new ChangeRequest(Change.Kind.EXTRACT, target, stagingBucket, "", false, true, List.of(), null, null);
+        return new ChangeRequest(
+                BucketChange.Kind.EXTRACT, target, stagingBucket, "", false, true, List.of(), null, null);
     }
 
     public ChangeRequest with(List<Restriction> further) {

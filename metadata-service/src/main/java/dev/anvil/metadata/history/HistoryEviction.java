@@ -5,6 +5,7 @@ import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.metadata.usage.OwnedBucketRows;
+import dev.anvil.metadata.v1.DropOldestHistoryResponse;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.TenantId;
 import java.time.Duration;
@@ -38,9 +39,6 @@ public final class HistoryEviction {
     private static final int MAX_BUCKETS = 30_000;
 
     private static final Duration GIVE_UP_TIME = Duration.ofSeconds(1);
-
-    /** The size of the blobs that are unused now, and whether no history remains that could be deleted. */
-    public record Dropped(long bytes, boolean exhausted) {}
 
     private enum ScarceSpace {
         DRIVES("history_bytes - snapshot_bytes"),
@@ -90,17 +88,17 @@ public final class HistoryEviction {
      * Gives up what only backups refer to, and then deletes history, until blobs of this size are unused, for some
      * seconds at most. Deletes nothing while the deletion of shards is halted, because no space would become free.
      */
-    public Dropped dropOldest(long bytes) {
-        if (deletionHalt.state().isHalted()) {
-            return new Dropped(0, true);
+    public DropOldestHistoryResponse dropOldest(long bytes) {
+        if (deletionHalt.state().getHalted()) {
+            return dropped(0, true);
         }
         long givenUp = giveUpKeptBlobs(bytes);
         if (givenUp > 0) {
-            return new Dropped(givenUp, false);
+            return dropped(givenUp, false);
         }
-        Dropped dropped = drop(ScarceSpace.DRIVES, bytes, Long.MAX_VALUE);
+        DropOldestHistoryResponse dropped = drop(ScarceSpace.DRIVES, bytes, Long.MAX_VALUE);
         // The backups would keep the blobs of this history.
-        long _ = giveUpKeptBlobs(dropped.bytes());
+        long _ = giveUpKeptBlobs(dropped.getBytes());
         return dropped;
     }
 
@@ -136,7 +134,7 @@ public final class HistoryEviction {
         }
     }
 
-    private Dropped drop(ScarceSpace space, long bytes, long maxRows) {
+    private DropOldestHistoryResponse drop(ScarceSpace space, long bytes, long maxRows) {
         Queue<TenantHistory> tenants = byTenant(candidates(space));
         LoopDeadline limit = LoopDeadline.of(HistoryExpiry.DROP_TIME);
         long remainingRows = maxRows;
@@ -144,7 +142,7 @@ public final class HistoryEviction {
         while (freed < bytes && remainingRows > 0 && !limit.isReached()) {
             TenantHistory tenant = tenants.poll();
             if (tenant == null) {
-                return new Dropped(freed, true);
+                return dropped(freed, true);
             }
             Candidate largest = tenant.removeLargest();
             HistoryExpiry.Step step =
@@ -160,7 +158,7 @@ public final class HistoryEviction {
                 tenants.add(tenant);
             }
         }
-        return new Dropped(freed, false);
+        return dropped(freed, false);
     }
 
     private List<Candidate> candidates(ScarceSpace space) {
@@ -196,5 +194,12 @@ public final class HistoryEviction {
             LOG.warn("The owners of buckets cannot be read, so the largest histories are shortened first", e);
             return Map.of();
         }
+    }
+
+    private static DropOldestHistoryResponse dropped(long bytes, boolean exhausted) {
+        return DropOldestHistoryResponse.newBuilder()
+                .setBytes(bytes)
+                .setExhausted(exhausted)
+                .build();
     }
 }

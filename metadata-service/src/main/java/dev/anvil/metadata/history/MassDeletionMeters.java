@@ -2,6 +2,7 @@ package dev.anvil.metadata.history;
 
 import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
+import dev.anvil.metadata.v1.ListMassDeletionsResponse.Deletion;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
@@ -24,17 +25,17 @@ final class MassDeletionMeters {
         objects.register(deletions.find().stream().map(MassDeletionMeters::row).toList(), true);
     }
 
-    private static MultiGauge.Row<Number> row(MassDeletionFinder.Deletion deletion) {
+    private static MultiGauge.Row<Number> row(Deletion deletion) {
         return MultiGauge.Row.of(
                 Tags.of(
                         "tenant",
-                        deletion.tenant(),
+                        deletion.getTenant(),
                         "bucket",
-                        deletion.bucket(),
+                        deletion.getBucket(),
                         "undo_at",
-                        deletion.undoAt(),
+                        deletion.getUndoAt(),
                         "author",
-                        deletion.author()),
-                deletion.objects());
+                        deletion.getAuthor()),
+                deletion.getObjects());
     }
 }

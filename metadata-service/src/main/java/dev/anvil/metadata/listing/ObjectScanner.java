@@ -1,20 +1,22 @@
 package dev.anvil.metadata.listing;
 
-import dev.anvil.catalogue.attribute.Tag;
+import dev.anvil.api.v1.FindRequest;
+import dev.anvil.api.v1.FoundObject;
+import dev.anvil.catalogue.peer.PostgresTextValidator;
+import dev.anvil.metadata.database.MessageColumns;
 import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.metadata.object.ObjectMetadataJsonCodec;
+import dev.anvil.metadata.v1.SearchCandidate;
+import dev.anvil.metadata.v1.SearchRequest;
+import dev.anvil.metadata.v1.SearchResponse;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.TenantId;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Executes searches in pages, whose cost does not depend on the size of the bucket. */
 @RegionalComponent
@@ -31,37 +33,6 @@ public final class ObjectScanner {
 
     private static final int MAX_KEY_BYTES = 256 << 10;
 
-    /**
-     * @param from the least key of the page
-     * @param sumDepth null for objects instead of sums
-     * @param eachObject whether each object gets a row, also if it does not match
-     */
-    public record Query(
-            BucketId bucket,
-            String prefix,
-            String from,
-            SearchFilter filter,
-            @Nullable Integer sumDepth,
-            boolean eachObject,
-            boolean withTags) {
-        public Query {
-            if (sumDepth != null && sumDepth < 0) {
-                throw ServiceFailure.invalid("the depth " + sumDepth + " is negative");
-            }
-            if (filter.deleted() && bucket.at() != null) {
-                throw ServiceFailure.invalid(
-                        "deleted objects cannot be searched at a point in time: filter by the time of their deletion");
-            }
-        }
-    }
-
-    /** An object, or consecutive matches of one folder with the first key and the total size. */
-    public record Row(String key, long size, Instant modified, int matches, int folderLength, List<Tag> tags) {}
-
-    /** @param next the least key of the next page, or null after the last one */
-    public record Page(
-            List<Row> rows, int searched, @Nullable String next) {}
-
     private final RegionalDatabase database;
     private final SearchLimiter limiter = new SearchLimiter(Duration.ofSeconds(5));
 
@@ -69,42 +40,60 @@ public final class ObjectScanner {
         this.database = database;
     }
 
-    public Page scan(TenantId tenant, Query query) {
-        int keys = SCANNED_KEYS
-                * SHORT_PATTERN_CHARS
-                / Math.max(SHORT_PATTERN_CHARS, query.filter().patternChars());
-        return limiter.run(tenant, () -> scan(query, keys, query.withTags() ? MAX_ROWS_WITH_TAGS : MAX_ROWS));
+    /** @param bucket the bucket of the request, with its point in time */
+    public SearchResponse scan(TenantId tenant, BucketId bucket, SearchRequest request) {
+        FindRequest search = request.getSearch();
+        PostgresTextValidator.of("the prefix", search.getPrefix());
+        PostgresTextValidator.of("the first key", request.getFromKey());
+        SearchFilter.requireValid(search.getFilter());
+        if (search.getSumDepth() < 0) {
+            throw ServiceFailure.invalid("the depth " + search.getSumDepth() + " is negative");
+        }
+        if (search.getFilter().getDeleted() && bucket.at() != null) {
+            throw ServiceFailure.invalid(
+                    "deleted objects cannot be searched at a point in time: filter by the time of their deletion");
+        }
+        int patternChars = Math.max(SHORT_PATTERN_CHARS, SearchFilter.patternChars(search.getFilter()));
+        int keys = SCANNED_KEYS * SHORT_PATTERN_CHARS / patternChars;
+        int rows = request.getWithTags() ? MAX_ROWS_WITH_TAGS : MAX_ROWS;
+        return limiter.run(tenant, () -> scan(bucket, request, keys, rows));
     }
 
-    /** Reads a page with other limits, and without waiting for other searches. */
-    public Page scan(Query query, int maxKeys, int maxRows) {
+    /** Reads a page of a valid search with other limits, and without waiting for other searches. */
+    public SearchResponse scan(BucketId bucket, SearchRequest request, int maxKeys, int maxRows) {
+        FindRequest search = request.getSearch();
         return database.statement(
                 jdbc -> jdbc.sql("select * from search_objects(?, ?, ?, ?, ?::jsonb, ?, ?, ?, ?, ?, ?)")
-                        .param(query.bucket().value())
-                        .param(SqlValues.pointInTime(query.bucket().at()))
-                        .param(query.prefix())
-                        .param(query.from())
-                        .param(query.filter().toJson())
-                        .param(query.sumDepth())
-                        .param(query.eachObject())
-                        .param(query.withTags())
+                        .param(bucket.value())
+                        .param(SqlValues.pointInTime(bucket.at()))
+                        .param(search.getPrefix())
+                        .param(request.getFromKey())
+                        .param(SearchFilter.toJson(search.getFilter()))
+                        .param(search.hasSumDepth() ? search.getSumDepth() : null)
+                        .param(request.getEachObject())
+                        .param(request.getWithTags())
                         .param(maxKeys)
                         .param(maxRows)
                         .param(MAX_KEY_BYTES)
                         .query(ObjectScanner::page));
     }
 
-    private static Page page(ResultSet result) throws SQLException {
-        List<Row> rows = new ArrayList<>();
-        while (result.next() && result.getObject("searched") == null) {
-            rows.add(new Row(
-                    result.getString("key"),
-                    result.getLong("size"),
-                    SqlValues.instant(result, "modified"),
-                    result.getInt("matches"),
-                    result.getInt("folder_length"),
-                    ObjectMetadataJsonCodec.tags(result.getString("tags"))));
+    private static SearchResponse page(ResultSet rows) throws SQLException {
+        SearchResponse.Builder page = SearchResponse.newBuilder();
+        while (rows.next() && rows.getObject("searched") == null) {
+            SearchCandidate.Builder candidate = SearchCandidate.newBuilder()
+                    .setObject(FoundObject.newBuilder()
+                            .setKey(rows.getString("key"))
+                            .setSize(rows.getLong("size"))
+                            .setModified(MessageColumns.timestamp(rows, "modified")))
+                    .setMatches(rows.getInt("matches"))
+                    .setFolderLength(rows.getInt("folder_length"));
+            ObjectMetadataJsonCodec.tags(rows.getString("tags"))
+                    .forEach(tag -> candidate.putTags(tag.key(), tag.value()));
+            page.addCandidates(candidate);
         }
-        return new Page(rows, result.getInt("searched"), result.getString("key"));
+        return page.setSearched(rows.getInt("searched"))
+                .setNextKey(MessageColumns.text(rows, "key"))
+                .build();
     }
 }

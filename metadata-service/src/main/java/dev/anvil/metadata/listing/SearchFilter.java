@@ -1,56 +1,41 @@
 package dev.anvil.metadata.listing;
 
+import com.google.protobuf.Timestamp;
+import dev.anvil.api.v1.FindFilter;
+import dev.anvil.api.v1.FindFilter.Entry;
 import dev.anvil.catalogue.peer.PostgresTextValidator;
-import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.time.Instant;
-import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * The conditions of a search, as the message {@code FindFilter} describes them. An empty text is no condition.
- */
-public record SearchFilter(
-        String name,
-        String path,
-        boolean ignoreCase,
-        @Nullable Long largerThan,
-        @Nullable Long smallerThan,
-        @Nullable Instant newerThan,
-        @Nullable Instant olderThan,
-        List<Entry> tags,
-        List<Entry> metadata,
-        String contentType,
-        String author,
-        boolean deleted) {
+/** Validates the conditions of a search, and translates them for the SQL. An empty text is no condition. */
+final class SearchFilter {
     private static final int MAX_PATTERN_CHARS = 255;
     private static final int MAX_VALUE_CHARS = 2_048;
     private static final int MAX_ENTRIES = 10;
+    private static final long MIN_SECONDS =
+            Instant.parse("0001-01-02T00:00:00Z").getEpochSecond();
+    private static final long MAX_SECONDS =
+            Instant.parse("9999-12-31T00:00:00Z").getEpochSecond();
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
-    /** @param value null for any value */
-    public record Entry(String name, @Nullable String value) {
-        public Entry {
-            if (name.isEmpty()) {
-                throw ServiceFailure.invalid(
-                        "a filter for a tag or for metadata has no name: write NAME or NAME=VALUE");
-            }
-            requireText("the name of a tag or of metadata", name, MAX_VALUE_CHARS);
-            requireText("the value for '" + name + "'", value == null ? "" : value, MAX_VALUE_CHARS);
-        }
-    }
+    private SearchFilter() {}
 
-    public SearchFilter {
+    static void requireValid(FindFilter filter) {
+        String name = filter.getName();
+        String contentType = filter.getContentType();
+        filter.getTagsList().forEach(SearchFilter::requireValidEntry);
+        filter.getMetadataList().forEach(SearchFilter::requireValidEntry);
         requireText("the pattern for the name", name, MAX_PATTERN_CHARS);
-        requireText("the pattern for the path", path, MAX_PATTERN_CHARS);
+        requireText("the pattern for the path", filter.getPath(), MAX_PATTERN_CHARS);
         requireText("the pattern for the content type", contentType, MAX_PATTERN_CHARS);
-        requireText("the author", author, MAX_VALUE_CHARS);
-        requireSize(largerThan);
-        requireSize(smallerThan);
+        requireText("the author", filter.getAuthor(), MAX_VALUE_CHARS);
+        requireSize(filter.getLargerThan());
+        requireSize(filter.getSmallerThan());
         if (name.contains("/")) {
             throw ServiceFailure.invalid(
                     "the name '" + name + "' contains a slash: use the filter for the path instead");
@@ -58,12 +43,18 @@ public record SearchFilter(
         if (contentType.contains(";")) {
             throw ServiceFailure.invalid("the content type '" + contentType + "' has parameters: leave them out");
         }
-        if (tags.size() > MAX_ENTRIES || metadata.size() > MAX_ENTRIES) {
+        if (filter.getTagsCount() > MAX_ENTRIES || filter.getMetadataCount() > MAX_ENTRIES) {
             throw ServiceFailure.invalid(
                     "a filter can have at most " + MAX_ENTRIES + " tags, and as many entries of metadata");
         }
-        tags = List.copyOf(tags);
-        metadata = List.copyOf(metadata);
+    }
+
+    private static void requireValidEntry(Entry entry) {
+        if (entry.getName().isEmpty()) {
+            throw ServiceFailure.invalid("a filter for a tag or for metadata has no name: write NAME or NAME=VALUE");
+        }
+        requireText("the name of a tag or of metadata", entry.getName(), MAX_VALUE_CHARS);
+        requireText("the value for '" + entry.getName() + "'", entry.getValue(), MAX_VALUE_CHARS);
     }
 
     private static void requireText(String what, String text, int maxChars) {
@@ -72,47 +63,55 @@ public record SearchFilter(
         }
     }
 
-    private static void requireSize(@Nullable Long size) {
-        if (size != null && size < 0) {
+    private static void requireSize(long size) {
+        if (size < 0) {
             throw ServiceFailure.invalid("the size " + size + " is negative");
         }
     }
 
-    int patternChars() {
-        return name.length() + path.length() + contentType.length();
+    static int patternChars(FindFilter filter) {
+        return filter.getName().length()
+                + filter.getPath().length()
+                + filter.getContentType().length();
     }
 
     /** Returns the argument {@code p_filter} of {@code search_objects}. */
-    String toJson() {
+    static String toJson(FindFilter filter) {
         ObjectNode json = JSON.createObjectNode()
-                .put("name", likePattern(name, ignoreCase))
-                .put("path", likePattern(path, ignoreCase))
-                .put("contentType", likePattern(contentType, true))
-                .put("largerThan", largerThan)
-                .put("smallerThan", smallerThan)
-                .put("newerThan", SqlValues.timestamp(newerThan))
-                .put("olderThan", SqlValues.timestamp(olderThan))
-                .put("author", author.isEmpty() ? null : author)
-                .put("deleted", deleted);
-        addCases(json, ignoreCase ? name + path : "");
-        for (Entry tag : tags) {
-            ObjectNode wanted = json.withArrayProperty("tags").addObject().put("key", tag.name());
-            if (tag.value() != null) {
-                wanted.put("value", tag.value());
+                .put("name", likePattern(filter.getName(), filter.getIgnoreCase()))
+                .put("path", likePattern(filter.getPath(), filter.getIgnoreCase()))
+                .put("contentType", likePattern(filter.getContentType(), true))
+                .put("largerThan", filter.hasLargerThan() ? Long.valueOf(filter.getLargerThan()) : null)
+                .put("smallerThan", filter.hasSmallerThan() ? Long.valueOf(filter.getSmallerThan()) : null)
+                .put("newerThan", filter.hasNewerThan() ? time(filter.getNewerThan()) : null)
+                .put("olderThan", filter.hasOlderThan() ? time(filter.getOlderThan()) : null)
+                .put("author", filter.getAuthor().isEmpty() ? null : filter.getAuthor())
+                .put("deleted", filter.getDeleted());
+        addCases(json, filter.getIgnoreCase() ? filter.getName() + filter.getPath() : "");
+        for (Entry tag : filter.getTagsList()) {
+            ObjectNode wanted = json.withArrayProperty("tags").addObject().put("key", tag.getName());
+            if (tag.hasValue()) {
+                wanted.put("value", tag.getValue());
             }
         }
         ObjectNode values = json.putObject("metadataValues");
-        for (Entry entry : metadata) {
-            String stored = entry.name().toLowerCase(Locale.ROOT).replaceFirst("^x-amz-meta-", "");
+        for (Entry entry : filter.getMetadataList()) {
+            String stored = entry.getName().toLowerCase(Locale.ROOT).replaceFirst("^x-amz-meta-", "");
             if (values.has(stored)) {
                 throw ServiceFailure.invalid("the filter names the metadata '" + stored + "' twice");
             }
             json.withArrayProperty("metadataNames").add(stored);
-            if (entry.value() != null) {
-                values.put(stored, entry.value());
+            if (entry.hasValue()) {
+                values.put(stored, entry.getValue());
             }
         }
         return json.toString();
+    }
+
+    /** No object has a time outside the years that PostgreSQL can parse. */
+    private static String time(Timestamp time) {
+        return Instant.ofEpochSecond(Math.clamp(time.getSeconds(), MIN_SECONDS, MAX_SECONDS), time.getNanos())
+                .toString();
     }
 
     /** A database without a locale knows the cases of ASCII only, so it gets a table for the letters that matter. */

@@ -1,10 +1,9 @@
 package dev.anvil.metadata.region;
 
-import static dev.anvil.runtime.failure.RequestArguments.read;
-
+import dev.anvil.admin.v1.Region;
 import dev.anvil.metadata.database.Global;
 import dev.anvil.metadata.database.GlobalComponent;
-import dev.anvil.metadata.database.SqlValues;
+import dev.anvil.metadata.database.MessageColumns;
 import dev.anvil.model.RegionName;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
@@ -21,6 +20,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 @GlobalComponent
 public final class RegionStore {
     static final int MAX_REGIONS = 1_000;
+    private static final int MAX_ENDPOINT_CHARACTERS = 1_024;
 
     private final JdbcClient jdbc;
     private final InstantSource clock;
@@ -36,28 +36,24 @@ public final class RegionStore {
      * exists with another endpoint.
      */
     public Region create(RegionName name, String endpoint) {
-        Region region = region(name, endpoint);
+        requireEndpoint(endpoint);
         return jdbc.sql("""
                         insert into region (name, endpoint, created) values (:name, :endpoint, :created)
                         on conflict (name) do update set endpoint = coalesce(nullif(excluded.endpoint, ''), region.endpoint)
                             where region.endpoint = '' or excluded.endpoint in ('', region.endpoint)
                         returning name, endpoint, created""")
-                .param("name", region.name().value())
-                .param("endpoint", region.endpoint())
-                .param("created", Timestamp.from(region.created()))
+                .param("name", name.value())
+                .param("endpoint", endpoint)
+                .param("created", Timestamp.from(clock.instant()))
                 .query(RegionStore::fromRow)
                 .optional()
                 .orElseThrow(() -> RefusalReason.ALREADY_EXISTS.failure("the region '" + name + "' exists already"));
     }
 
-    private Region region(RegionName name, String endpoint) {
-        return read(endpoint, address -> new Region(name, requireEndpoint(address), clock.instant()));
-    }
-
     public Region update(RegionName name, String endpoint) {
-        Region region = region(name, endpoint);
+        requireEndpoint(endpoint);
         return jdbc.sql("update region set endpoint = ? where name = ? returning name, endpoint, created")
-                .params(region.endpoint(), name.value())
+                .params(endpoint, name.value())
                 .query(RegionStore::fromRow)
                 .optional()
                 .orElseThrow(() -> unknown(name));
@@ -98,17 +94,23 @@ public final class RegionStore {
     }
 
     private static Region fromRow(ResultSet row, int index) throws SQLException {
-        return new Region(
-                new RegionName(row.getString("name")), row.getString("endpoint"), SqlValues.instant(row, "created"));
+        return Region.newBuilder()
+                .setName(row.getString("name"))
+                .setEndpoint(row.getString("endpoint"))
+                .setCreatedMillis(MessageColumns.millis(row, "created"))
+                .build();
     }
 
     /** An empty endpoint means that none is configured. */
-    private static String requireEndpoint(String endpoint) {
+    private static void requireEndpoint(String endpoint) {
         if (!endpoint.isEmpty() && !isAddress(endpoint)) {
-            throw new IllegalArgumentException("invalid endpoint of a region: '" + endpoint
+            throw ServiceFailure.invalid("invalid endpoint of a region: '" + endpoint
                     + "' (write http://HOST:PORT or https://HOST, without a path)");
         }
-        return endpoint;
+        if (endpoint.length() > MAX_ENDPOINT_CHARACTERS) {
+            throw ServiceFailure.invalid(
+                    "the endpoint of a region has at most " + MAX_ENDPOINT_CHARACTERS + " characters");
+        }
     }
 
     private static boolean isAddress(String endpoint) {

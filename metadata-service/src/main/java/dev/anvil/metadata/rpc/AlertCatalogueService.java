@@ -56,20 +56,11 @@ final class AlertCatalogueService extends AlertCatalogueImplBase {
     @Override
     public void listMassDeletions(
             ListMassDeletionsRequest request, StreamObserver<ListMassDeletionsResponse> observer) {
-        respond(observer, () -> {
-            ListMassDeletionsResponse.Builder response = ListMassDeletionsResponse.newBuilder();
-            for (MassDeletionFinder.Deletion deletion :
-                    deletions.map(MassDeletionFinder::find).orElse(List.of())) {
-                response.addDeletionsBuilder()
-                        .setTenant(deletion.tenant())
-                        .setBucket(deletion.bucket())
-                        .setUndoAt(deletion.undoAt())
-                        .setUndoUntil(deletion.undoUntil())
-                        .setAuthor(deletion.author())
-                        .setObjects(deletion.objects());
-            }
-            return response.build();
-        });
+        respond(
+                observer,
+                () -> ListMassDeletionsResponse.newBuilder()
+                        .addAllDeletions(deletions.map(MassDeletionFinder::find).orElse(List.of()))
+                        .build());
     }
 
     @Override

@@ -2,11 +2,11 @@ package dev.anvil.metadata.rpc;
 
 import static dev.anvil.metadata.rpc.UnaryCalls.respond;
 
+import dev.anvil.admin.v1.AuditEntry;
 import dev.anvil.admin.v1.ListAuditRequest;
 import dev.anvil.admin.v1.ListAuditResponse;
 import dev.anvil.catalogue.peer.PostgresTextValidator;
 import dev.anvil.metadata.Page;
-import dev.anvil.metadata.audit.AuditEntry;
 import dev.anvil.metadata.audit.AuditLog;
 import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.v1.AuditLogGrpc.AuditLogImplBase;
@@ -30,9 +30,10 @@ final class AuditLogService extends AuditLogImplBase {
         respond(observer, () -> {
             Page<AuditEntry> page =
                     log.list(request.getBefore(), ClampedPageSize.of(request.getLimit(), AuditLog.MAX_PAGE));
-            ListAuditResponse.Builder response = ListAuditResponse.newBuilder().setMore(page.more());
-            page.items().forEach(entry -> response.addEntries(toProto(entry)));
-            return response.build();
+            return ListAuditResponse.newBuilder()
+                    .addAllEntries(page.items())
+                    .setMore(page.more())
+                    .build();
         });
     }
 
@@ -48,16 +49,5 @@ final class AuditLogService extends AuditLogImplBase {
                     PostgresTextValidator.of("detail", request.getDetail()));
             return NoteChangeResponse.getDefaultInstance();
         });
-    }
-
-    private static dev.anvil.admin.v1.AuditEntry toProto(AuditEntry entry) {
-        return dev.anvil.admin.v1.AuditEntry.newBuilder()
-                .setAuditId(entry.id())
-                .setAtMillis(entry.at().toEpochMilli())
-                .setActor(entry.actor())
-                .setAction(entry.action())
-                .setSubject(entry.subject())
-                .setDetail(entry.detail())
-                .build();
     }
 }

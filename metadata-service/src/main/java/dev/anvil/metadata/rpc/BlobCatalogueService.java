@@ -6,7 +6,6 @@ import static dev.anvil.runtime.failure.RequestArguments.read;
 import dev.anvil.admin.v1.FindObjectsOfBlobsRequest;
 import dev.anvil.admin.v1.FindObjectsOfBlobsResponse;
 import dev.anvil.admin.v1.GetSweepStateRequest;
-import dev.anvil.admin.v1.ObjectOfBlobs;
 import dev.anvil.admin.v1.ResumeSweepRequest;
 import dev.anvil.admin.v1.SweepState;
 import dev.anvil.catalogue.blob.BlobPlacement;
@@ -55,7 +54,6 @@ import dev.anvil.model.BlobId;
 import dev.anvil.model.CatalogueStamp;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
-import dev.anvil.model.VersionId;
 import dev.anvil.runtime.message.UuidBytes;
 import io.grpc.stub.StreamObserver;
 import java.time.Instant;
@@ -250,46 +248,27 @@ final class BlobCatalogueService extends BlobCatalogueImplBase {
     @Override
     public void findObjectsOfBlobs(
             FindObjectsOfBlobsRequest request, StreamObserver<FindObjectsOfBlobsResponse> observer) {
-        respond(observer, () -> {
-            BlobReferenceFinder.ReferencePage page =
-                    referenceFinder.find(read(request.getBlobIdsList(), IdBytesConverter::blobs), request.getAfter());
-            FindObjectsOfBlobsResponse.Builder response = FindObjectsOfBlobsResponse.newBuilder()
-                    .setNext(page.next())
-                    .setMore(!page.next().isEmpty());
-            page.references().forEach(reference -> response.addObjects(message(reference)));
-            return response.build();
-        });
-    }
-
-    private static ObjectOfBlobs message(BlobReferenceFinder.Reference reference) {
-        VersionId version = reference.version();
-        String upload = reference.upload();
-        // Without the note, an operator would delete the intact object that has this key and id now.
-        String note = reference.inHistory() ? " (history)" : "";
-        ObjectOfBlobs.Builder message = ObjectOfBlobs.newBuilder()
-                .setBucketId(IdBytesConverter.of(reference.bucket()))
-                .setKey(reference.key().value())
-                .setVersionId(version == null ? "" : version.value() + note)
-                .setUploadId(upload == null ? "" : upload);
-        reference.blobs().forEach(blob -> message.addBlobIds(IdBytesConverter.of(blob)));
-        return message.build();
+        respond(
+                observer,
+                () -> referenceFinder.find(
+                        read(request.getBlobIdsList(), IdBytesConverter::blobs), request.getAfter()));
     }
 
     @Override
     public void noteSeenEpoch(NoteSeenEpochRequest request, StreamObserver<SweepState> observer) {
         respond(observer, () -> {
             DriveId drive = read(request.getDriveId(), DriveId::parse);
-            boolean before = deletionHalt.state().isHalted();
-            DeletionHalt.State after = deletionHalt.noteSeenEpoch(request.getEpoch());
-            if (after.isHalted() && !before) {
+            boolean before = deletionHalt.state().getHalted();
+            SweepState after = deletionHalt.noteSeenEpoch(request.getEpoch());
+            if (after.getHalted() && !before) {
                 LOG.error(
                         "Sweep halted, because the catalogue was restored from a backup: drive {} has recorded epoch {}, the catalogue is at {}."
                                 + " No shards are deleted until `anvil admin sweep resume`",
                         drive,
                         request.getEpoch(),
-                        after.epoch());
+                        after.getEpoch());
             }
-            return message(after);
+            return after;
         });
     }
 
@@ -304,7 +283,7 @@ final class BlobCatalogueService extends BlobCatalogueImplBase {
 
     @Override
     public void getSweepState(GetSweepStateRequest request, StreamObserver<SweepState> observer) {
-        respond(observer, () -> message(deletionHalt.state()));
+        respond(observer, () -> deletionHalt.state());
     }
 
     /**
@@ -314,24 +293,15 @@ final class BlobCatalogueService extends BlobCatalogueImplBase {
     @Override
     public void resumeSweep(ResumeSweepRequest request, StreamObserver<SweepState> observer) {
         respond(observer, () -> {
-            DeletionHalt.State before = deletionHalt.state();
-            String detail = before.isHalted()
-                    ? "halted since " + before.haltedSince().get() + " at epoch " + before.epoch()
-                            + ", drives have recorded epoch " + before.seenEpoch()
+            SweepState before = deletionHalt.state();
+            String detail = before.getHalted()
+                    ? "halted since " + Instant.ofEpochMilli(before.getHaltedMillis()) + " at epoch "
+                            + before.getEpoch() + ", drives have recorded epoch " + before.getSeenEpoch()
                     : "was not halted";
             audit.ifPresent(log -> log.addEntry("sweep.resume", "catalogue", detail));
             LOG.warn("Sweep resumed: {}", detail);
-            return message(before.isHalted() ? deletionHalt.resume() : before);
+            return before.getHalted() ? deletionHalt.resume() : before;
         });
-    }
-
-    private static SweepState message(DeletionHalt.State state) {
-        return SweepState.newBuilder()
-                .setHalted(state.isHalted())
-                .setEpoch(state.epoch())
-                .setSeenEpoch(state.seenEpoch())
-                .setHaltedMillis(state.haltedSince().map(Instant::toEpochMilli).orElse(0L))
-                .build();
     }
 
     @Override
@@ -350,17 +320,9 @@ final class BlobCatalogueService extends BlobCatalogueImplBase {
             List<DriveId> drives = request.getDriveIdsList().stream()
                     .map(drive -> read(drive, DriveId::parse))
                     .toList();
-            MeasureBlobsResponse.Builder response = MeasureBlobsResponse.newBuilder();
-            for (BlobPlacementStore.SchemeUsage usage : blobs.measure(drives, request.getSmallBytes())) {
-                response.addGroupsBuilder()
-                        .setData(usage.scheme().data())
-                        .setParity(usage.scheme().parity())
-                        .setSmall(usage.small())
-                        .setBlobs(usage.blobs())
-                        .setBytes(usage.bytes())
-                        .setBytesOnDrives(usage.bytesOnDrives());
-            }
-            return response.build();
+            return MeasureBlobsResponse.newBuilder()
+                    .addAllGroups(blobs.measure(drives, request.getSmallBytes()))
+                    .build();
         });
     }
 }

@@ -3,6 +3,7 @@ package dev.anvil.metadata.rpc;
 import static dev.anvil.metadata.rpc.UnaryCalls.respond;
 import static dev.anvil.runtime.failure.RequestArguments.read;
 
+import dev.anvil.api.v1.Branch;
 import dev.anvil.api.v1.BucketChange;
 import dev.anvil.api.v1.CancelChangeRequest;
 import dev.anvil.api.v1.CancelChangeResponse;
@@ -54,6 +55,7 @@ import dev.anvil.metadata.history.ChangeExecutor;
 import dev.anvil.metadata.history.ChangeRequest;
 import dev.anvil.metadata.history.HistoryExpiry;
 import dev.anvil.metadata.history.HistoryQuotaEnforcer;
+import dev.anvil.metadata.usage.BucketUsage;
 import dev.anvil.metadata.usage.RegionalUsageStore;
 import dev.anvil.model.Author;
 import dev.anvil.model.BucketId;
@@ -63,6 +65,7 @@ import dev.anvil.model.PointInTime;
 import dev.anvil.model.TenantId;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.runtime.message.ProtoTimestamps;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.time.Instant;
@@ -128,23 +131,22 @@ final class BucketHistoryService extends HistoryServiceImplBase {
     }
 
     private History describe(BucketId bucket) {
-        History.Builder history = HistoryProtoConverter.message(histories.describe(bucket), usage.of(List.of(bucket)));
-        snapshots.schedules(bucket).forEach(schedule -> history.addSchedules(HistoryProtoConverter.message(schedule)));
-        changes.list(bucket).stream()
-                .filter(change -> change.refusal() == null)
-                .forEach(change -> history.addChanges(HistoryProtoConverter.message(change)));
-        histories
-                .unreliablePeriods(bucket)
-                .forEach(period -> history.addUnreliablePeriods(HistoryProtoConverter.message(period)));
-        branches.describe(bucket).ifPresent(branch -> history.setBranch(HistoryProtoConverter.message(branch)));
-        return history.build();
+        History.Builder history = histories.describe(bucket).toBuilder();
+        BucketUsage used = usage.of(List.of(bucket));
+        branches.describe(bucket).ifPresent(history::setBranch);
+        return history.setHistoryBytes(used.historyBytes())
+                .setSnapshotBytes(used.snapshotBytes())
+                .addAllSchedules(snapshots.schedules(bucket))
+                .addAllChanges(changes.list(bucket))
+                .addAllUnreliablePeriods(histories.unreliablePeriods(bucket))
+                .build();
     }
 
     @Override
     public void putHistorySettings(PutHistorySettingsRequest request, StreamObserver<History> observer) {
         respond(observer, () -> {
             Bucket bucket = bucket(request.getBucket(), request.getTenantId());
-            Duration retention = request.hasRetention() ? HistoryProtoConverter.duration(request.getRetention()) : null;
+            Duration retention = request.hasRetention() ? HistoryArguments.duration(request.getRetention()) : null;
             BucketHistoryStore.requireValidRetention(retention);
             if (retention != null && !bucket.quotas().retention().allowsHistory(retention)) {
                 throw ServiceFailure.invalid("the retention exceeds the limits of the tenant ("
@@ -152,7 +154,7 @@ final class BucketHistoryService extends HistoryServiceImplBase {
             }
             if (request.hasSchedules()) {
                 List<BucketSnapshotStore.Schedule> schedules = request.getSchedules().getSchedulesList().stream()
-                        .map(schedule -> read(schedule, HistoryProtoConverter::schedule))
+                        .map(schedule -> read(schedule, HistoryArguments::schedule))
                         .toList();
                 schedules.stream()
                         .filter(BucketSnapshotStore.Schedule::locked)
@@ -225,7 +227,7 @@ final class BucketHistoryService extends HistoryServiceImplBase {
             if (filter.by() == null && filter.since() == null) {
                 throw ServiceFailure.invalid("an undo needs an author or a time: set by, since or both");
             }
-            if (histories.describe(bucket.id()).retention().isZero()) {
+            if (histories.describe(bucket.id()).getRetention().getSeconds() == 0) {
                 throw RefusalReason.INVALID_BUCKET_STATE.failure(
                         "the bucket '" + bucket.name() + "' keeps no history, so nothing can be undone");
             }
@@ -244,10 +246,9 @@ final class BucketHistoryService extends HistoryServiceImplBase {
     public void listBursts(ListBurstsRequest request, StreamObserver<ListBurstsResponse> observer) {
         respond(observer, () -> {
             Bucket bucket = bucket(request.getBucket(), request.getTenantId());
-            ListBurstsResponse.Builder response = ListBurstsResponse.newBuilder();
-            changes.inTurn(() -> histories.bursts(bucket.id()))
-                    .forEach(burst -> response.addBursts(HistoryProtoConverter.message(burst)));
-            return response.build();
+            return ListBurstsResponse.newBuilder()
+                    .addAllBursts(changes.inTurn(() -> histories.bursts(bucket.id())))
+                    .build();
         });
     }
 
@@ -255,11 +256,9 @@ final class BucketHistoryService extends HistoryServiceImplBase {
     public void listEdits(ListEditsRequest request, StreamObserver<ListEditsResponse> observer) {
         respond(observer, () -> {
             Bucket bucket = bucket(request.getBucket(), request.getTenantId());
-            ListEditsResponse.Builder response = ListEditsResponse.newBuilder();
-            histories
-                    .edits(bucket.id(), read(request.getKey(), ObjectKey::new))
-                    .forEach(edit -> response.addEdits(HistoryProtoConverter.message(edit)));
-            return response.build();
+            return ListEditsResponse.newBuilder()
+                    .addAllEdits(histories.edits(bucket.id(), read(request.getKey(), ObjectKey::new)))
+                    .build();
         });
     }
 
@@ -276,11 +275,11 @@ final class BucketHistoryService extends HistoryServiceImplBase {
 
     private ChangeResponse execute(
             ChangeRequest request, ChangeOptions options, String action, Bucket target, String detail) {
-        ChangeRequest change = request.with(read(options, HistoryProtoConverter::restrictions))
-                .by(HistoryProtoConverter.author(options.getAuthor()));
+        ChangeRequest change = request.with(read(options, HistoryArguments::restrictions))
+                .by(HistoryArguments.author(options.getAuthor()));
         if (options.getDryRun()) {
             return ChangeResponse.newBuilder()
-                    .setDryRun(preview(change, options.getPageToken()))
+                    .setDryRun(changes.preview(change, options.getPageToken()))
                     .build();
         }
         space.requireForAddition();
@@ -288,15 +287,10 @@ final class BucketHistoryService extends HistoryServiceImplBase {
                 action,
                 target.name().value(),
                 options.getKeepEncryption() ? detail + ", keeping the encryption of the objects" : detail,
-                () -> changes.start(change, HistoryProtoConverter.retention(options), quotas.limitOf(target)));
+                () -> changes.start(change, HistoryArguments.retention(options), quotas.limitOf(target)));
         return ChangeResponse.newBuilder()
-                .setChange(HistoryProtoConverter.message(changes.await(target.id(), id, CHANGE_WAIT)))
+                .setChange(changes.await(target.id(), id, CHANGE_WAIT))
                 .build();
-    }
-
-    private Differences preview(ChangeRequest change, String pageToken) {
-        return HistoryProtoConverter.message(
-                changes.preview(change, read(pageToken, HistoryProtoConverter::pageStart)));
     }
 
     @Override
@@ -304,7 +298,7 @@ final class BucketHistoryService extends HistoryServiceImplBase {
         respond(observer, () -> {
             Bucket bucket = bucket(request.getBucket(), request.getTenantId());
             UUID id = read(request.getChangeId(), UUID::fromString);
-            return HistoryProtoConverter.message(changes.await(bucket.id(), id, CHANGE_WAIT));
+            return changes.await(bucket.id(), id, CHANGE_WAIT);
         });
     }
 
@@ -331,7 +325,7 @@ final class BucketHistoryService extends HistoryServiceImplBase {
                     new BucketId(second.id().value(), pointInTime(request.getOtherAt())),
                     prefix(request.getPrefix()),
                     false);
-            return preview(change, request.getPageToken());
+            return changes.preview(change, request.getPageToken());
         });
     }
 
@@ -340,7 +334,7 @@ final class BucketHistoryService extends HistoryServiceImplBase {
         respond(observer, () -> {
             Bucket bucket = bucket(request.getBucket(), request.getTenantId());
             ObjectKey key = read(request.getKey(), ObjectKey::new);
-            Author author = HistoryProtoConverter.author(request.getAuthor());
+            Author author = HistoryArguments.author(request.getAuthor());
             long versions = audit.attempt(
                     "object.purge",
                     bucket.name().value(),
@@ -348,7 +342,7 @@ final class BucketHistoryService extends HistoryServiceImplBase {
                     () -> histories.purge(bucket.id(), key, author));
             List<BucketId> remaining = histories.branchesWithKey(bucket.id(), key);
             PurgeObjectResponse.Builder response = PurgeObjectResponse.newBuilder();
-            histories.wipeDeadline().ifPresent(time -> response.setWipedBy(HistoryProtoConverter.message(time)));
+            histories.wipeDeadline().ifPresent(time -> response.setWipedBy(ProtoTimestamps.message(time)));
             return response.setVersions(versions)
                     .addAllRemainingBranches(buckets.find(remaining).stream()
                             .sorted(Comparator.comparingInt(branch -> remaining.indexOf(branch.id())))
@@ -364,7 +358,7 @@ final class BucketHistoryService extends HistoryServiceImplBase {
             Bucket bucket = bucket(request.getBucket(), request.getTenantId());
             PointInTime.SnapshotName name =
                     request.getName().isEmpty() ? snapshots.defaultName() : snapshotName(request.getName());
-            Instant lock = request.hasLockedUntil() ? HistoryProtoConverter.instant(request.getLockedUntil()) : null;
+            Instant lock = request.hasLockedUntil() ? HistoryArguments.instant(request.getLockedUntil()) : null;
             if (lock != null) {
                 requireLockAllowed(bucket, lock);
             }
@@ -372,9 +366,9 @@ final class BucketHistoryService extends HistoryServiceImplBase {
                 snapshots.startFeed(bucket.id());
             }
             String detail = lock == null ? name.value() : name + ", locked until " + lock;
-            BucketSnapshotStore.Snapshot created = audit.attempt(
+            Snapshot created = audit.attempt(
                     "snapshot.create", bucket.name().value(), detail, () -> snapshots.create(bucket.id(), name, lock));
-            return HistoryProtoConverter.message(created, bucket.name());
+            return withBucketName(created, bucket.name());
         });
     }
 
@@ -383,15 +377,23 @@ final class BucketHistoryService extends HistoryServiceImplBase {
         respond(observer, () -> {
             Bucket bucket = bucket(request.getBucket(), request.getTenantId());
             PointInTime.SnapshotName name = snapshotName(request.getName());
-            Instant until = HistoryProtoConverter.instant(request.getLockedUntil());
+            Instant until = HistoryArguments.instant(request.getLockedUntil());
             requireLockAllowed(bucket, until);
-            BucketSnapshotStore.Snapshot locked = audit.attempt(
+            Snapshot locked = audit.attempt(
                     "snapshot.lock",
                     bucket.name().value(),
                     name + " until " + until,
                     () -> snapshots.lock(bucket.id(), name, until));
-            return HistoryProtoConverter.message(locked, bucket.name());
+            return withBucketName(locked, bucket.name());
         });
+    }
+
+    /** Adds the name under which S3 clients read the snapshot, if it has one. */
+    private static Snapshot withBucketName(Snapshot snapshot, BucketName bucket) {
+        return new PointInTime.SnapshotName(snapshot.getName())
+                .nameOf(bucket)
+                .map(name -> snapshot.toBuilder().setBucketName(name.value()).build())
+                .orElse(snapshot);
     }
 
     private void requireLockAllowed(Bucket bucket, Instant until) {
@@ -404,9 +406,7 @@ final class BucketHistoryService extends HistoryServiceImplBase {
         respond(observer, () -> {
             Bucket bucket = bucket(request.getBucket(), request.getTenantId());
             ListSnapshotsResponse.Builder response = ListSnapshotsResponse.newBuilder();
-            snapshots
-                    .list(bucket.id())
-                    .forEach(one -> response.addSnapshots(HistoryProtoConverter.message(one, bucket.name())));
+            snapshots.list(bucket.id()).forEach(one -> response.addSnapshots(withBucketName(one, bucket.name())));
             return response.build();
         });
     }
@@ -429,19 +429,16 @@ final class BucketHistoryService extends HistoryServiceImplBase {
             Bucket base = bucket(request.getBucket(), request.getTenantId());
             BucketName name = read(request.getBranch(), BucketName::new);
             PointInTime at = pointInTime(request.getAt());
-            Duration lifetime =
-                    request.hasExpiresAfter() ? HistoryProtoConverter.duration(request.getExpiresAfter()) : null;
+            Duration lifetime = request.hasExpiresAfter() ? HistoryArguments.duration(request.getExpiresAfter()) : null;
             Long quota = request.hasQuotaBytes() ? request.getQuotaBytes() : null;
-            BranchStore.Branch branch = audit.attempt(
+            Branch branch = audit.attempt(
                     "branch.create",
                     name.value(),
                     "from " + base.name(),
                     () -> at instanceof PointInTime.Time
                             ? withinQuota(base, check -> branches.create(base, at, name, lifetime, quota, check))
                             : branches.create(base, at, name, lifetime, quota, () -> {}));
-            return CreateBranchResponse.newBuilder()
-                    .setBranch(HistoryProtoConverter.message(branch))
-                    .build();
+            return CreateBranchResponse.newBuilder().setBranch(branch).build();
         });
     }
 
@@ -449,7 +446,7 @@ final class BucketHistoryService extends HistoryServiceImplBase {
      * A branch of an earlier time makes history count. How much is known only afterwards, and the second check also
      * sees the branches that were created at the same time.
      */
-    private BranchStore.Branch withinQuota(Bucket base, Function<Runnable, BranchStore.Branch> creation) {
+    private Branch withinQuota(Bucket base, Function<Runnable, Branch> creation) {
         quotas.requireWithinQuota(base, "a branch of an earlier time");
         try {
             return creation.apply(() -> {
@@ -465,10 +462,10 @@ final class BucketHistoryService extends HistoryServiceImplBase {
     @Override
     public void listBranches(ListBranchesRequest request, StreamObserver<ListBranchesResponse> observer) {
         respond(observer, () -> {
-            ListBranchesResponse.Builder response = ListBranchesResponse.newBuilder();
-            branches.list(bucket(request.getBucket(), request.getTenantId()).id())
-                    .forEach(branch -> response.addBranches(HistoryProtoConverter.message(branch)));
-            return response.build();
+            Bucket base = bucket(request.getBucket(), request.getTenantId());
+            return ListBranchesResponse.newBuilder()
+                    .addAllBranches(branches.list(base.id()))
+                    .build();
         });
     }
 
@@ -484,12 +481,11 @@ final class BucketHistoryService extends HistoryServiceImplBase {
     @Override
     public void listDeletedBuckets(
             ListDeletedBucketsRequest request, StreamObserver<ListDeletedBucketsResponse> observer) {
-        respond(observer, () -> {
-            ListDeletedBucketsResponse.Builder response = ListDeletedBucketsResponse.newBuilder();
-            buckets.listDeleted(read(request.getTenantId(), TenantId::parse))
-                    .forEach(bucket -> response.addBuckets(HistoryProtoConverter.message(bucket)));
-            return response.build();
-        });
+        respond(
+                observer,
+                () -> ListDeletedBucketsResponse.newBuilder()
+                        .addAllBuckets(buckets.listDeleted(read(request.getTenantId(), TenantId::parse)))
+                        .build());
     }
 
     @Override

@@ -9,11 +9,9 @@ import dev.anvil.metadata.database.DatabaseSpaceGuard;
 import dev.anvil.metadata.v1.CatalogueHealthGrpc.CatalogueHealthImplBase;
 import dev.anvil.metadata.v1.CheckDatabasesRequest;
 import dev.anvil.metadata.v1.CheckDatabasesResponse;
-import dev.anvil.metadata.v1.DatabaseState;
 import dev.anvil.metadata.v1.DescribeCopiesRequest;
 import dev.anvil.status.CopiesProtoConverter;
 import io.grpc.stub.StreamObserver;
-import java.util.Locale;
 import org.springframework.grpc.server.service.GrpcService;
 
 @GrpcService
@@ -35,17 +33,11 @@ final class CatalogueHealthService extends CatalogueHealthImplBase {
 
     @Override
     public void checkDatabases(CheckDatabasesRequest request, StreamObserver<CheckDatabasesResponse> observer) {
-        respond(observer, () -> {
-            CheckDatabasesResponse.Builder response =
-                    CheckDatabasesResponse.newBuilder().setFull(space.isFull());
-            databases
-                    .check()
-                    .forEach(state -> response.addDatabases(DatabaseState.newBuilder()
-                            .setName(state.schema().name().toLowerCase(Locale.ROOT))
-                            .setAnswers(state.reachable())
-                            .setWhyNoPrimary(state.whyNoPrimary())
-                            .setNeeded(state.required())));
-            return response.build();
-        });
+        respond(
+                observer,
+                () -> CheckDatabasesResponse.newBuilder()
+                        .setFull(space.isFull())
+                        .addAllDatabases(databases.check())
+                        .build());
     }
 }

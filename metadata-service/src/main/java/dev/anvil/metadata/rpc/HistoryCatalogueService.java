@@ -25,6 +25,7 @@ import dev.anvil.metadata.v1.SearchResponse;
 import dev.anvil.metadata.v1.StagingBucket;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
+import dev.anvil.model.PointInTime;
 import dev.anvil.model.TenantId;
 import io.grpc.stub.StreamObserver;
 import java.util.UUID;
@@ -63,8 +64,8 @@ final class HistoryCatalogueService extends HistoryCatalogueImplBase {
             TenantId tenant = read(request.getSearch().getTenantId(), TenantId::parse);
             BucketId bucket = buckets.getLocal(read(request.getSearch().getBucket(), BucketName::new), tenant)
                     .id();
-            return SearchProtoConverter.message(
-                    scanner.scan(tenant, read(request, search -> SearchProtoConverter.query(search, bucket))));
+            String at = request.getSearch().getAt();
+            return scanner.scan(tenant, at.isEmpty() ? bucket : bucket.at(read(at, PointInTime::parse)), request);
         });
     }
 
@@ -94,10 +95,9 @@ final class HistoryCatalogueService extends HistoryCatalogueImplBase {
             BucketId target = read(request.getTargetBucketId(), IdBytesConverter::bucket);
             UUID id = changes.start(
                     ChangeRequest.extract(target, read(request.getStagingBucketId(), IdBytesConverter::bucket))
-                            .by(HistoryProtoConverter.author(
-                                    request.getOptions().getAuthor())),
-                    HistoryProtoConverter.retention(request.getOptions()));
-            return HistoryProtoConverter.message(changes.await(target, id, BucketHistoryService.CHANGE_WAIT));
+                            .by(HistoryArguments.author(request.getOptions().getAuthor())),
+                    HistoryArguments.retention(request.getOptions()));
+            return changes.await(target, id, BucketHistoryService.CHANGE_WAIT);
         });
     }
 
@@ -112,12 +112,6 @@ final class HistoryCatalogueService extends HistoryCatalogueImplBase {
     @Override
     public void dropOldestHistory(
             DropOldestHistoryRequest request, StreamObserver<DropOldestHistoryResponse> observer) {
-        respond(observer, () -> {
-            HistoryEviction.Dropped dropped = eviction.dropOldest(request.getBytes());
-            return DropOldestHistoryResponse.newBuilder()
-                    .setBytes(dropped.bytes())
-                    .setExhausted(dropped.exhausted())
-                    .build();
-        });
+        respond(observer, () -> eviction.dropOldest(request.getBytes()));
     }
 }

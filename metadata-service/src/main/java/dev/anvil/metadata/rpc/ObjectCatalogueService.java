@@ -149,7 +149,7 @@ final class ObjectCatalogueService extends ObjectCatalogueImplBase {
             VersionId version = request.hasVersionId() ? read(request.getVersionId(), VersionId::new) : null;
             VersionFingerprint content =
                     request.hasContent() ? read(request.getContent(), ObjectProtoConverter::content) : null;
-            Author author = HistoryProtoConverter.author(request.getAuthor());
+            Author author = HistoryArguments.author(request.getAuthor());
             VersionId changed;
             if (request.hasReplica()) {
                 changed = updates.mergeReplica(

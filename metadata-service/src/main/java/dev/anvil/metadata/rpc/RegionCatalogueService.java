@@ -8,11 +8,11 @@ import dev.anvil.admin.v1.DeleteRegionRequest;
 import dev.anvil.admin.v1.DeleteRegionResponse;
 import dev.anvil.admin.v1.ListRegionsRequest;
 import dev.anvil.admin.v1.ListRegionsResponse;
+import dev.anvil.admin.v1.Region;
 import dev.anvil.admin.v1.UpdateRegionRequest;
 import dev.anvil.catalogue.peer.PostgresTextValidator;
 import dev.anvil.metadata.audit.AuditLog;
 import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
-import dev.anvil.metadata.region.Region;
 import dev.anvil.metadata.region.RegionStore;
 import dev.anvil.metadata.v1.RegionCatalogueGrpc.RegionCatalogueImplBase;
 import dev.anvil.model.RegionName;
@@ -34,37 +34,35 @@ final class RegionCatalogueService extends RegionCatalogueImplBase {
     }
 
     @Override
-    public void createRegion(CreateRegionRequest request, StreamObserver<dev.anvil.admin.v1.Region> observer) {
+    public void createRegion(CreateRegionRequest request, StreamObserver<Region> observer) {
         respond(observer, () -> {
             String endpoint = PostgresTextValidator.of("the endpoint", request.getEndpoint());
-            Region region = audit.change(
+            return audit.change(
                     "region.create",
                     request.getName(),
                     "endpoint '" + endpoint + "'",
                     () -> regions.create(read(request.getName(), RegionName::new), endpoint));
-            return toProto(region);
         });
     }
 
     @Override
     public void listRegions(ListRegionsRequest request, StreamObserver<ListRegionsResponse> observer) {
-        respond(observer, () -> {
-            ListRegionsResponse.Builder response = ListRegionsResponse.newBuilder();
-            regions.list().forEach(region -> response.addRegions(toProto(region)));
-            return response.build();
-        });
+        respond(
+                observer,
+                () -> ListRegionsResponse.newBuilder()
+                        .addAllRegions(regions.list())
+                        .build());
     }
 
     @Override
-    public void updateRegion(UpdateRegionRequest request, StreamObserver<dev.anvil.admin.v1.Region> observer) {
+    public void updateRegion(UpdateRegionRequest request, StreamObserver<Region> observer) {
         respond(observer, () -> {
             String endpoint = PostgresTextValidator.of("the endpoint", request.getEndpoint());
-            Region region = audit.change(
+            return audit.change(
                     "region.update",
                     request.getName(),
                     "endpoint '" + endpoint + "'",
                     () -> regions.update(read(request.getName(), RegionName::new), endpoint));
-            return toProto(region);
         });
     }
 
@@ -81,13 +79,5 @@ final class RegionCatalogueService extends RegionCatalogueImplBase {
                 return DeleteRegionResponse.getDefaultInstance();
             });
         });
-    }
-
-    private static dev.anvil.admin.v1.Region toProto(Region region) {
-        return dev.anvil.admin.v1.Region.newBuilder()
-                .setName(region.name().value())
-                .setEndpoint(region.endpoint())
-                .setCreatedMillis(region.created().toEpochMilli())
-                .build();
     }
 }

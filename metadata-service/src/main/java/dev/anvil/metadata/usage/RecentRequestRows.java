@@ -1,17 +1,24 @@
 package dev.anvil.metadata.usage;
 
+import static dev.anvil.runtime.failure.RequestArguments.read;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.anvil.api.v1.ListRequestsRequest;
+import dev.anvil.api.v1.RecentRequest;
+import dev.anvil.catalogue.peer.PostgresTextValidator;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.RegionalDatabase;
+import dev.anvil.metadata.v1.FindRequestsRequest;
+import dev.anvil.metadata.v1.ReportedRequest;
+import dev.anvil.model.TenantId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
@@ -30,23 +37,8 @@ public final class RecentRequestRows {
 
     private static final Duration RETENTION = Duration.ofDays(1);
     private static final int MAX_EXPIRED_PER_REPORT = 10_000;
+    private static final int MAX_STATUS = 999;
     private static final UUID NO_TENANT = new UUID(0, 0);
-
-    /**
-     * A request with the values by which it is found.
-     *
-     * @param user empty for anonymous requests
-     */
-    @SuppressWarnings("ArrayRecordComponent")
-    public record Row(
-            @Nullable UUID tenant, Instant ended, String id, String user, String bucket, int status, byte[] request) {
-        int kind() {
-            return (status < 400 ? 0 : status == 403 ? 1 : 2) + (user.isEmpty() ? 3 : 0);
-        }
-    }
-
-    /** Null and empty values match all requests. */
-    public record Filter(@Nullable UUID tenant, String id, String user, String bucket, int minStatus, int maxStatus) {}
 
     private final RegionalDatabase database;
     private final InstantSource clock;
@@ -57,11 +49,13 @@ public final class RecentRequestRows {
         this.clock = clock;
     }
 
-    public void store(List<Row> rows) {
-        UUID[] tenants = rows.stream()
-                .map(row -> Objects.requireNonNullElse(row.tenant(), NO_TENANT))
-                .toArray(UUID[]::new);
-        Integer[] kinds = rows.stream().map(Row::kind).toArray(Integer[]::new);
+    public void store(List<ReportedRequest> reported) {
+        List<RecentRequest> rows =
+                reported.stream().map(ReportedRequest::getRequest).toList();
+        rows.forEach(row -> requireStorable(row.getRequestId(), row.getUser(), row.getBucket()));
+        UUID[] tenants =
+                reported.stream().map(request -> tenant(request.getTenantId())).toArray(UUID[]::new);
+        Integer[] kinds = rows.stream().map(RecentRequestRows::kind).toArray(Integer[]::new);
         int _ = database.transaction(jdbc -> {
             jdbc.sql("""
                             insert into recent_request (tenant_id, kind, ended, request_id, user_name, bucket, status, request)
@@ -70,12 +64,15 @@ public final class RecentRequestRows {
                     .params(
                             tenants,
                             kinds,
-                            rows.stream().map(row -> row.ended().toString()).toArray(String[]::new),
-                            rows.stream().map(Row::id).toArray(String[]::new),
-                            rows.stream().map(row -> lowerCase(row.user())).toArray(String[]::new),
-                            rows.stream().map(Row::bucket).toArray(String[]::new),
-                            rows.stream().map(Row::status).toArray(Integer[]::new),
-                            rows.stream().map(Row::request).toArray(byte[][]::new))
+                            rows.stream()
+                                    .map(row -> Instant.ofEpochMilli(row.getEndedMillis())
+                                            .toString())
+                                    .toArray(String[]::new),
+                            rows.stream().map(RecentRequest::getRequestId).toArray(String[]::new),
+                            rows.stream().map(row -> lowerCase(row.getUser())).toArray(String[]::new),
+                            rows.stream().map(RecentRequest::getBucket).toArray(String[]::new),
+                            rows.stream().map(RecentRequest::getStatus).toArray(Integer[]::new),
+                            rows.stream().map(RecentRequest::toByteArray).toArray(byte[][]::new))
                     .update();
             // Rows that are locked are being deleted by the report of another gateway.
             return jdbc.sql("""
@@ -106,25 +103,50 @@ public final class RecentRequestRows {
     }
 
     /** Returns the newest requests that match, the newest first. */
-    public List<byte[]> find(Filter filter, int limit) {
+    public List<RecentRequest> find(FindRequestsRequest request, int limit) {
+        ListRequestsRequest filter = request.getFilter();
+        requireStorable(filter.getRequestId(), filter.getUser(), filter.getBucket());
         // Only the conditions that are given, so that each plan can use its index.
         String sql = "select request from recent_request where ended >= :since and status between :min and :max"
-                + (filter.tenant() == null ? "" : " and tenant_id = :tenant")
-                + (filter.id().isEmpty() ? "" : " and request_id = :id")
-                + (filter.user().isEmpty() ? "" : " and user_name = :user")
-                + (filter.bucket().isEmpty() ? "" : " and bucket = :bucket")
+                + (request.getTenantId().isEmpty() ? "" : " and tenant_id = :tenant")
+                + (filter.getRequestId().isEmpty() ? "" : " and request_id = :id")
+                + (filter.getUser().isEmpty() ? "" : " and user_name = :user")
+                + (filter.getBucket().isEmpty() ? "" : " and bucket = :bucket")
                 + " order by ended desc limit :limit";
         return database.statement(jdbc -> jdbc.sql(sql)
                 .param("since", oldest().atOffset(ZoneOffset.UTC))
-                .param("min", filter.minStatus())
-                .param("max", filter.maxStatus())
-                .param("tenant", filter.tenant())
-                .param("id", filter.id())
-                .param("user", lowerCase(filter.user()))
-                .param("bucket", filter.bucket())
+                .param("min", filter.getMinStatus())
+                .param("max", filter.getMaxStatus() == 0 ? MAX_STATUS : filter.getMaxStatus())
+                .param("tenant", tenant(request.getTenantId()))
+                .param("id", filter.getRequestId())
+                .param("user", lowerCase(filter.getUser()))
+                .param("bucket", filter.getBucket())
                 .param("limit", limit)
-                .query((row, _) -> row.getBytes(1))
+                .query((row, _) -> parse(row.getBytes(1)))
                 .list());
+    }
+
+    private static RecentRequest parse(byte[] stored) {
+        try {
+            return RecentRequest.parseFrom(stored);
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalStateException("the table recent_request contains an invalid request", e);
+        }
+    }
+
+    private static int kind(RecentRequest request) {
+        int status = request.getStatus();
+        return (status < 400 ? 0 : status == 403 ? 1 : 2) + (request.getUser().isEmpty() ? 3 : 0);
+    }
+
+    private static UUID tenant(String id) {
+        return id.isEmpty() ? NO_TENANT : read(id, TenantId::parse).value();
+    }
+
+    private static void requireStorable(String id, String user, String bucket) {
+        PostgresTextValidator.of("the request id", id);
+        PostgresTextValidator.of("the user", user);
+        PostgresTextValidator.of("the bucket", bucket);
     }
 
     private Instant oldest() {

@@ -1,15 +1,18 @@
 package dev.anvil.metadata.usage;
 
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.anvil.admin.v1.TrafficSample;
 import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
-import java.util.stream.Collectors;
 
 /** Stores the samples of the last hour, at most one row per gateway and ten seconds. */
 @RegionalComponent
@@ -25,13 +28,16 @@ public final class TrafficSampleStore {
     }
 
     /** Stores the samples of a gateway by their start, and deletes samples that are too old. */
-    public void store(UUID gateway, Map<Instant, byte[]> samples) {
+    public void store(UUID gateway, List<TrafficSample> samples) {
         Instant oldest = clock.instant().minus(RETENTION);
         Instant latest = clock.instant().plus(RETENTION);
-        Map<Instant, byte[]> kept = samples.entrySet().stream()
-                .filter(sample ->
-                        sample.getKey().isAfter(oldest) && sample.getKey().isBefore(latest))
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        Map<Instant, byte[]> kept = new HashMap<>();
+        for (TrafficSample sample : samples) {
+            Instant start = Instant.ofEpochMilli(sample.getStartMillis());
+            if (start.isAfter(oldest) && start.isBefore(latest)) {
+                kept.put(start, sample.toByteArray());
+            }
+        }
 
         database.update(
                 """
@@ -45,15 +51,50 @@ public final class TrafficSampleStore {
                 kept.values().toArray(byte[][]::new));
     }
 
-    /** Returns the samples of all gateways that start after this time, ordered by their start. */
-    public List<byte[]> after(Instant start) {
+    /** Returns the sums over all gateways of the samples that start after this time, ordered by their start. */
+    public List<TrafficSample> after(Instant start) {
         if (start.isAfter(clock.instant())) {
             return List.of();
         }
         Instant oldest = clock.instant().minus(RETENTION);
-        return database.list(
+        List<byte[]> rows = database.list(
                 (row, _) -> row.getBytes(1),
                 "select sample from gateway_traffic where started > ? order by started",
                 (start.isAfter(oldest) ? start : oldest).atOffset(ZoneOffset.UTC));
+        Map<Long, TrafficSample> sums = new TreeMap<>();
+        for (byte[] stored : rows) {
+            TrafficSample sample = parse(stored);
+            sums.merge(sample.getStartMillis(), sample, TrafficSampleStore::sum);
+        }
+        return List.copyOf(sums.values());
+    }
+
+    private static TrafficSample parse(byte[] stored) {
+        try {
+            return TrafficSample.parseFrom(stored);
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalStateException("the table gateway_traffic contains an invalid sample", e);
+        }
+    }
+
+    /** All gateways report the same drives, so their space is not added. */
+    private static TrafficSample sum(TrafficSample a, TrafficSample b) {
+        TrafficSample.Builder sum = a.toBuilder()
+                .setReads(a.getReads() + b.getReads())
+                .setWrites(a.getWrites() + b.getWrites())
+                .setLists(a.getLists() + b.getLists())
+                .setDeletes(a.getDeletes() + b.getDeletes())
+                .setOthers(a.getOthers() + b.getOthers())
+                .setClientErrors(a.getClientErrors() + b.getClientErrors())
+                .setServerErrors(a.getServerErrors() + b.getServerErrors())
+                .setReceivedBytes(a.getReceivedBytes() + b.getReceivedBytes())
+                .setSentBytes(a.getSentBytes() + b.getSentBytes())
+                .setMaxMillis(Math.max(a.getMaxMillis(), b.getMaxMillis()))
+                .setUsedBytes(Math.max(a.getUsedBytes(), b.getUsedBytes()))
+                .setCapacityBytes(Math.max(a.getCapacityBytes(), b.getCapacityBytes()));
+        for (int i = 0; i < Math.min(a.getDurationsCount(), b.getDurationsCount()); i++) {
+            sum.setDurations(i, a.getDurations(i) + b.getDurations(i));
+        }
+        return sum.build();
     }
 }

@@ -11,6 +11,7 @@ import dev.anvil.catalogue.blob.BlobStatus;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.metadata.upkeep.Upkeep;
+import dev.anvil.metadata.v1.MeasureBlobsResponse;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.BucketId;
@@ -206,12 +207,13 @@ class BlobPlacementStoreIT {
                 .as("in pages of two blobs")
                 .containsExactly(1L, before.getLast() + 1);
         assertThat(CATALOGUE.blobs.measure(List.of(moved.drive(), nowhere), 0, 2))
-                .containsExactly(new BlobPlacementStore.SchemeUsage(
-                        one.scheme(),
-                        false,
-                        1,
-                        one.length(),
-                        one.length() / one.scheme().data()));
+                .containsExactly(MeasureBlobsResponse.Group.newBuilder()
+                        .setData(one.scheme().data())
+                        .setParity(one.scheme().parity())
+                        .setBlobs(1)
+                        .setBytes(one.length())
+                        .setBytesOnDrives(one.length() / one.scheme().data())
+                        .build());
 
         CATALOGUE.deleteForGood(bucket, "one");
         assertThat(CATALOGUE.blobs.countShards(List.of(moved.drive()))).containsExactly(0L);
@@ -313,18 +315,18 @@ class BlobPlacementStoreIT {
         BlobLayout dead = put("k");
         CATALOGUE.deleteForGood(bucket, "k");
         DeletionHalt deletionHalt = new DeletionHalt(CATALOGUE.database);
-        assertThat(deletionHalt.noteSeenEpoch(epoch()).isHalted())
+        assertThat(deletionHalt.noteSeenEpoch(epoch()).getHalted())
                 .as("a current epoch does not halt deletions")
                 .isFalse();
         assertThat(dead(SWEEPING, dead).isReclaimable()).isTrue();
 
         long seen = epoch() + 10;
-        assertThat(deletionHalt.noteSeenEpoch(seen).isHalted()).isTrue();
+        assertThat(deletionHalt.noteSeenEpoch(seen).getHalted()).isTrue();
         for (int i = 0; i < 20; i++) {
             new Upkeep(CATALOGUE.database, CATALOGUE.usage, Optional.empty(), DAY).run();
         }
         assertThat(epoch()).as("the epoch exceeds the seen one after some time").isGreaterThan(seen);
-        assertThat(deletionHalt.noteSeenEpoch(seen + 1).isHalted()).isTrue();
+        assertThat(deletionHalt.noteSeenEpoch(seen + 1).getHalted()).isTrue();
         assertThat(dead(SWEEPING, dead).isReclaimable()).isFalse();
         assertThat(dead(SWEEPING, dead).reclaimableIn()).isPositive();
         ShardPlacement slot = slot(dead, 0);
@@ -337,9 +339,9 @@ class BlobPlacementStoreIT {
                 .containsExactly(unknown);
 
         long before = epoch();
-        assertThat(deletionHalt.resume().isHalted()).isFalse();
+        assertThat(deletionHalt.resume().getHalted()).isFalse();
         assertThat(epoch()).isGreaterThan(Math.max(before, seen + 1));
-        assertThat(deletionHalt.noteSeenEpoch(seen + 1).isHalted()).isFalse();
+        assertThat(deletionHalt.noteSeenEpoch(seen + 1).getHalted()).isFalse();
         assertThat(dead(SWEEPING, dead).isReclaimable()).isTrue();
         assertThat(garbage(slot.drive(), slot.shard())).isEmpty();
     }

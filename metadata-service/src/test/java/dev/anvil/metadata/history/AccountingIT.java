@@ -1,5 +1,6 @@
 package dev.anvil.metadata.history;
 
+import static dev.anvil.runtime.message.ProtoTimestamps.instant;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -41,6 +42,7 @@ import dev.anvil.model.RetentionLimits;
 import dev.anvil.model.VersionId;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -115,7 +117,7 @@ class AccountingIT {
             buckets.delete(deleted.name(), greedy.id());
         }
 
-        assertThat(service.bean(HistoryEviction.class).dropOldest(3 * size).bytes())
+        assertThat(service.bean(HistoryEviction.class).dropOldest(3 * size).getBytes())
                 .isEqualTo(3 * size);
 
         assertThat(historyBytes(bucket)).isEqualTo(2 * size);
@@ -167,7 +169,9 @@ class AccountingIT {
         CreateBranchRequest.Builder branch = CreateBranchRequest.newBuilder()
                 .setBucket(bucket.name().value())
                 .setTenantId(tenant.id().toString())
-                .setAt(new PointInTime.Time(histories.describe(bucket.id()).now()).toString());
+                .setAt(new PointInTime.Time(
+                                instant(histories.describe(bucket.id()).getNow()))
+                        .toString());
         delete(bucket, "k");
 
         history.createBranch(branch.setBranch(RunningService.fresh("past")).build());
@@ -186,7 +190,9 @@ class AccountingIT {
         CreateBranchRequest branch = CreateBranchRequest.newBuilder()
                 .setBucket(bucket.name().value())
                 .setTenantId(tenant.id().toString())
-                .setAt(new PointInTime.Time(histories.describe(bucket.id()).now()).toString())
+                .setAt(new PointInTime.Time(
+                                instant(histories.describe(bucket.id()).getNow()))
+                        .toString())
                 .setBranch(RunningService.fresh("past"))
                 .build();
         delete(bucket, "k");
@@ -240,10 +246,13 @@ class AccountingIT {
                 List.of(newBucket(tenant).id(), newBucket(tenant).id());
         Quota free = service.bean(HistoryQuotaEnforcer.class).limitOf(targets.getFirst());
 
-        targets.forEach(target -> changes.start(ChangeRequest.restore(target, bucket.id(), "", false), null, free));
+        Map<BucketId, UUID> started = new HashMap<>();
+        targets.forEach(target ->
+                started.put(target, changes.start(ChangeRequest.restore(target, bucket.id(), "", false), null, free)));
         await().until(() -> !changes.continueRunning());
 
-        assertThat(targets).flatMap(changes::list).anyMatch(change -> change.refusal() != null);
+        assertThatThrownBy(() -> started.forEach((target, id) -> changes.await(target, id, Duration.ZERO)))
+                .hasMessageContaining("quota");
         assertThat(usage().bytesForQuota()).isLessThan(10 * MB);
     }
 
@@ -253,7 +262,7 @@ class AccountingIT {
         List<String> keys = List.of("d", "c", "b", "a");
         keys.forEach(key -> put(bucket.id(), key, MB));
         BucketId past = bucket.id()
-                .at(new PointInTime.Time(histories.describe(bucket.id()).now()));
+                .at(new PointInTime.Time(instant(histories.describe(bucket.id()).getNow())));
         keys.forEach(key -> delete(bucket, key));
         long quota = 4 * (MB + ROW);
         setQuota(quota);
@@ -274,7 +283,7 @@ class AccountingIT {
         List<String> keys = List.of("d", "c", "b", "a");
         keys.forEach(key -> put(bucket.id(), key, MB));
         BucketId past = bucket.id()
-                .at(new PointInTime.Time(histories.describe(bucket.id()).now()));
+                .at(new PointInTime.Time(instant(histories.describe(bucket.id()).getNow())));
         keys.forEach(key -> delete(bucket, key));
         put(bucket.id(), "unwanted", MB);
         long quota = 5 * MB + MB / 10;
@@ -322,7 +331,7 @@ class AccountingIT {
 
         assertRefused("history: 0d", () -> setRetention(Duration.ofHours(1)));
         awaitEndOfHistory();
-        assertThat(histories.describe(bucket.id()).retention()).isZero();
+        assertThat(histories.describe(bucket.id()).getRetention().getSeconds()).isZero();
         assertThat(buckets.listDeleted(tenant.id())).isEmpty();
     }
 
@@ -342,12 +351,14 @@ class AccountingIT {
         await().until(() ->
                 !snapshots.followSchedules() && snapshots.list(bucket.id()).size() > 1);
         Instant now = Instant.now();
-        assertThat(snapshots.list(bucket.id()).getFirst().lockedUntil()).isBetween(now, now.plusSeconds(3_600));
-        assertThat(snapshots.list(bucket.id()).getLast().lockedUntil()).isAfter(now.plus(Duration.ofDays(29)));
+        assertThat(instant(snapshots.list(bucket.id()).getFirst().getLockedUntil()))
+                .isBetween(now, now.plusSeconds(3_600));
+        assertThat(instant(snapshots.list(bucket.id()).getLast().getLockedUntil()))
+                .isAfter(now.plus(Duration.ofDays(29)));
     }
 
     private void finishDuringBackgroundWork(ChangeExecutor changes, UUID change) {
-        while (changes.list(bucket.id()).getFirst().isRunning()) {
+        while (changes.list(bucket.id()).stream().anyMatch(ChangeExecutor::isRunning)) {
             changes.advance(change, 1, Duration.ZERO);
             runBackgroundWork();
         }

@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anvil.api.v1.BucketChange;
+import dev.anvil.api.v1.Snapshot;
 import dev.anvil.catalogue.DeletionRequest;
 import dev.anvil.catalogue.ObjectCommit;
 import dev.anvil.catalogue.ObjectLockChange;
@@ -118,7 +120,7 @@ class FeedStoreIT {
     @Test
     void bucketWithoutAReaderHasNoEvents() {
         assertThat(FEEDS.find(bucket, null)).isEmpty();
-        assertThat(snapshot("early").cursor()).isNull();
+        assertThat(snapshot("early").getCursor()).isEmpty();
         CATALOGUE.put(bucket, "a", 1);
         HISTORY.tag(bucket, "a", "tag");
         CATALOGUE.delete(bucket, "a");
@@ -167,10 +169,10 @@ class FeedStoreIT {
         sql("select create_snapshot(?, 'scheduled', null)");
         CATALOGUE.put(bucket, "after", 3);
 
-        assertThat(keysAfter(
-                        requireNonNull(HISTORY.snapshots.list(bucket).getFirst().cursor())))
+        assertThat(keysAfter(FeedCursor.parse(
+                        HISTORY.snapshots.list(bucket).getFirst().getCursor())))
                 .containsExactly("after");
-        assertThat(keysAfter(requireNonNull(snapshot.cursor()))).containsExactly("between", "after");
+        assertThat(keysAfter(FeedCursor.parse(snapshot.getCursor()))).containsExactly("between", "after");
     }
 
     @Test
@@ -213,10 +215,10 @@ class FeedStoreIT {
         List.of("a", "b", "c").forEach(key -> CATALOGUE.put(bucket, key, 2));
         UUID change = HISTORY.changes.start(ChangeRequest.restore(bucket, past, "", false), null);
         Follower early = Follower.of(HISTORY, bucket);
-        HISTORY.advanceWhile(Change.State.PREPARING, bucket, change);
+        HISTORY.advanceWhile(BucketChange.State.PREPARING, bucket, change);
         Follower late = Follower.of(HISTORY, bucket);
         CATALOGUE.put(bucket, "b", 3);
-        HISTORY.advanceWhile(Change.State.APPLYING, bucket, change);
+        HISTORY.advanceWhile(BucketChange.State.APPLYING, bucket, change);
 
         assertThat(early.currentSizes()).isEqualTo(Map.of("a", 1L, "b", 3L)).isEqualTo(late.currentSizes());
     }
@@ -317,7 +319,7 @@ class FeedStoreIT {
     void unusedFeedIsSwitchedOffAndEndsItsCursors() {
         setNotifications(true);
         CATALOGUE.put(bucket, "a", 1);
-        FeedCursor cursor = requireNonNull(snapshot("before").cursor());
+        FeedCursor cursor = FeedCursor.parse(snapshot("before").getCursor());
         assertThat(keysAfter(cursor)).isEmpty();
         sql("update feed set last_read = now() - interval '8 days' where bucket_id = ? returning 1");
         upkeep();
@@ -331,7 +333,7 @@ class FeedStoreIT {
         assertExpired(cursor, "was off");
         assertThat(keysAfter(end())).isEmpty();
         assertExpired(cursor, "was off");
-        assertThat(HISTORY.snapshots.list(bucket).getFirst().cursor()).isNull();
+        assertThat(HISTORY.snapshots.list(bucket).getFirst().getCursor()).isEmpty();
     }
 
     @Test
@@ -444,7 +446,7 @@ class FeedStoreIT {
         CATALOGUE.buckets.setNotifications(bucket, new BucketName("photos"), present ? "<rules/>" : null);
     }
 
-    private BucketSnapshotStore.Snapshot snapshot(String name) {
+    private Snapshot snapshot(String name) {
         return HISTORY.snapshots.create(bucket, new PointInTime.SnapshotName(name), null);
     }
 

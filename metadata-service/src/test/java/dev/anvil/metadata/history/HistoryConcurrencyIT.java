@@ -3,11 +3,14 @@ package dev.anvil.metadata.history;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.anvil.api.v1.BucketChange;
+import dev.anvil.api.v1.Snapshot;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.Invariants;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
+import dev.anvil.model.PointInTime;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.testkit.Level;
@@ -113,14 +116,17 @@ class HistoryConcurrencyIT {
                 states.put(state, sizes);
 
                 // The states of later rounds are those of a bucket with a published restore.
-                history.changes.list(bucket).forEach(change -> finish(bucket, change.id()));
+                history.changes.list(bucket).forEach(change -> finish(bucket, UUID.fromString(change.getChangeId())));
                 UUID change = history.changes.start(
                         ChangeRequest.restore(
-                                bucket, bucket.at(anySnapshot(bucket).name()), "k", false),
+                                bucket,
+                                bucket.at(PointInTime.parse(anySnapshot(bucket).getName())),
+                                "k",
+                                false),
                         null);
-                history.advanceWhile(Change.State.PREPARING, bucket, change);
+                history.advanceWhile(BucketChange.State.PREPARING, bucket, change);
             }
-            history.changes.list(bucket).forEach(change -> finish(bucket, change.id()));
+            history.changes.list(bucket).forEach(change -> finish(bucket, UUID.fromString(change.getChangeId())));
         }
         upkeep();
 
@@ -205,7 +211,7 @@ class HistoryConcurrencyIT {
         putGeneration(bucket, 2);
         BucketId second = history.snapshot(bucket, "second");
         UUID change = history.changes.start(ChangeRequest.restore(bucket, first, "", false), null);
-        history.advanceWhile(Change.State.PREPARING, bucket, change);
+        history.advanceWhile(BucketChange.State.PREPARING, bucket, change);
 
         for (int applied = 0; applied < 3; applied++) {
             killStepAtKey(change, KEYS.getLast());
@@ -220,7 +226,7 @@ class HistoryConcurrencyIT {
             assertThat(history.sizes(bucket)).isEqualTo(generation(1));
         }
 
-        assertThat(history.state(bucket, change).state()).isEqualTo(Change.State.DONE);
+        assertThat(history.state(bucket, change).getState()).isEqualTo(BucketChange.State.DONE);
         assertThat(history.sizes(second)).isEqualTo(generation(2));
     }
 
@@ -244,8 +250,9 @@ class HistoryConcurrencyIT {
         });
 
         step.join();
-        assertThat(history.changes.await(bucket, change, TIMEOUT).conflicts()).containsExactly("b");
-        assertThat(history.changes.list(bucket).getFirst().conflicts()).isEmpty();
+        assertThat(history.changes.await(bucket, change, TIMEOUT).getConflictsList())
+                .containsExactly("b");
+        assertThat(history.changes.list(bucket).getFirst().getConflictsList()).isEmpty();
         assertThat(history.sizes(bucket)).isEqualTo(Map.of("b", 3L));
     }
 
@@ -355,9 +362,10 @@ class HistoryConcurrencyIT {
     }
 
     private void finish(BucketId bucket, UUID change) {
-        history.advanceWhile(Change.State.PREPARING, bucket, change);
-        assertThat(history.advanceWhile(Change.State.APPLYING, bucket, change).state())
-                .isEqualTo(Change.State.DONE);
+        history.advanceWhile(BucketChange.State.PREPARING, bucket, change);
+        assertThat(history.advanceWhile(BucketChange.State.APPLYING, bucket, change)
+                        .getState())
+                .isEqualTo(BucketChange.State.DONE);
     }
 
     private long storedBytes(BucketId bucket, String key) {
@@ -366,7 +374,7 @@ class HistoryConcurrencyIT {
                 .sum();
     }
 
-    private BucketSnapshotStore.Snapshot anySnapshot(BucketId bucket) {
+    private Snapshot anySnapshot(BucketId bucket) {
         return any(history.snapshots.list(bucket));
     }
 

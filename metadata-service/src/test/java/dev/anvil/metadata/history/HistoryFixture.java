@@ -1,7 +1,9 @@
 package dev.anvil.metadata.history;
 
+import static dev.anvil.runtime.message.ProtoTimestamps.instant;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.api.v1.BucketChange;
 import dev.anvil.catalogue.DeletionRequest;
 import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.UncommittedContent;
@@ -88,14 +90,14 @@ final class HistoryFixture implements AutoCloseable {
 
     /** Returns the bucket as it is in a new snapshot. */
     BucketId snapshot(BucketId bucket, String name) {
-        return bucket.at(snapshots
-                .create(bucket, new PointInTime.SnapshotName(name), null)
-                .name());
+        PointInTime.SnapshotName snapshot = new PointInTime.SnapshotName(name);
+        snapshots.create(bucket, snapshot, null);
+        return bucket.at(snapshot);
     }
 
     /** Returns the bucket as it is now, for reading it later. */
     BucketId now(BucketId bucket) {
-        return bucket.at(new PointInTime.Time(histories.describe(bucket).now()));
+        return bucket.at(new PointInTime.Time(instant(histories.describe(bucket).getNow())));
     }
 
     void put(BucketId bucket, String key, long size, @Nullable Author author) {
@@ -138,19 +140,19 @@ final class HistoryFixture implements AutoCloseable {
         catalogue.updates.putTags(bucket, new ObjectKey(key), null, null, List.of(new Tag("t", value)), author);
     }
 
-    Change run(ChangeRequest request) {
-        Change change = changes.await(request.target(), changes.start(request, null), Duration.ofMinutes(20));
-        assertThat(change.isRunning()).as("the change has ended").isFalse();
+    BucketChange run(ChangeRequest request) {
+        BucketChange change = changes.await(request.target(), changes.start(request, null), Duration.ofMinutes(20));
+        assertThat(ChangeExecutor.isRunning(change)).as("the change has ended").isFalse();
         return change;
     }
 
-    Change state(BucketId bucket, UUID change) {
+    BucketChange state(BucketId bucket, UUID change) {
         return changes.await(bucket, change, Duration.ZERO);
     }
 
     /** Executes steps of one key until the change has left this state. */
-    Change advanceWhile(Change.State state, BucketId bucket, UUID change) {
-        while (state(bucket, change).state() == state) {
+    BucketChange advanceWhile(BucketChange.State state, BucketId bucket, UUID change) {
+        while (state(bucket, change).getState() == state) {
             changes.advance(change, 1, Duration.ZERO);
         }
         return state(bucket, change);

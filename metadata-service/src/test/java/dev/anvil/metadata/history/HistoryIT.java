@@ -1,10 +1,18 @@
 package dev.anvil.metadata.history;
 
+import static dev.anvil.runtime.message.ProtoTimestamps.instant;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
+import dev.anvil.admin.v1.FindObjectsOfBlobsResponse;
+import dev.anvil.admin.v1.ObjectOfBlobs;
+import dev.anvil.api.v1.BucketChange;
+import dev.anvil.api.v1.Difference;
+import dev.anvil.api.v1.Differences;
+import dev.anvil.api.v1.History;
+import dev.anvil.api.v1.MassDeletion;
 import dev.anvil.catalogue.DeletionRequest;
 import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.WritePreconditions;
@@ -14,10 +22,12 @@ import dev.anvil.catalogue.attribute.RetentionMode;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.catalogue.listing.ObjectSummary;
 import dev.anvil.catalogue.listing.VersionQuery;
+import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.metadata.blob.BlobReferenceFinder;
 import dev.anvil.metadata.blob.DeletionHalt;
 import dev.anvil.metadata.usage.BucketUsage;
+import dev.anvil.metadata.v1.DropOldestHistoryResponse;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
@@ -26,11 +36,13 @@ import dev.anvil.model.PointInTime;
 import dev.anvil.model.Quota;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -76,7 +88,7 @@ class HistoryIT {
         CATALOGUE.delete(bucket, "a/deleted");
         CATALOGUE.delete(bucket, "b");
 
-        Change change = HISTORY.run(ChangeRequest.undelete(bucket, since, "a/", false));
+        BucketChange change = HISTORY.run(ChangeRequest.undelete(bucket, since, "a/", false));
 
         assertThat(HISTORY.sizes(bucket)).isEqualTo(Map.of("a/deleted", 3L, "a/kept", 3L));
         assertThat(change).extracting("added", "replaced", "deleted", "bytes").containsExactly(1L, 0L, 0L, 3L);
@@ -108,11 +120,11 @@ class HistoryIT {
         Retention retention = new Retention(RetentionMode.COMPLIANCE, tomorrow);
         UUID change = HISTORY.changes.start(ChangeRequest.restore(bucket, past, "", false), retention);
 
-        HISTORY.advanceWhile(Change.State.PREPARING, bucket, change);
+        HISTORY.advanceWhile(BucketChange.State.PREPARING, bucket, change);
         ObjectVersion published = CATALOGUE.get(bucket, "k");
         assertThat(CATALOGUE.get(bucket, "k", published.version())).isEqualTo(published);
         refused(RefusalReason.CATALOGUE_AWAY, () -> versions(bucket));
-        HISTORY.advanceWhile(Change.State.APPLYING, bucket, change);
+        HISTORY.advanceWhile(BucketChange.State.APPLYING, bucket, change);
 
         assertThat(CATALOGUE.get(bucket, "k").version()).isEqualTo(published.version());
         assertThat(versions(bucket)).containsExactly("k 1", "k 2", "k 1", "new 0", "new 3");
@@ -140,9 +152,11 @@ class HistoryIT {
         CATALOGUE.put(bucket, "a", 1);
         CATALOGUE.put(bucket, "b/k", 1);
 
-        DifferencePage page = HISTORY.changes.preview(ChangeRequest.restore(bucket, empty, "b/", false), "a");
+        Differences page = HISTORY.changes.preview(
+                ChangeRequest.restore(bucket, empty, "b/", false),
+                Base64.getUrlEncoder().encodeToString("a".getBytes(StandardCharsets.UTF_8)));
 
-        assertThat(page.differences()).map(DifferencePage.Difference::key).containsExactly("b/k");
+        assertThat(page.getDifferencesList()).map(Difference::getKey).containsExactly("b/k");
     }
 
     @Test
@@ -153,10 +167,12 @@ class HistoryIT {
                 .toList();
         keys.forEach(key -> CATALOGUE.put(bucket, key, 1));
 
-        DifferencePage page = HISTORY.changes.preview(restore, "");
+        Differences page = HISTORY.changes.preview(restore, "");
 
-        assertThat(page.differences().size()).isEqualTo(512);
-        assertThat(page.next()).isEqualTo(keys.get(512));
+        assertThat(page.getDifferencesList().size()).isEqualTo(512);
+        assertThat(Base64.getUrlDecoder().decode(page.getNextPageToken()))
+                .asString(StandardCharsets.UTF_8)
+                .isEqualTo(keys.get(512));
     }
 
     @Test
@@ -251,10 +267,10 @@ class HistoryIT {
         CATALOGUE.put(bucket, "new", 3);
 
         UUID change = HISTORY.changes.start(ChangeRequest.restore(bucket, past, "", false), null);
-        HISTORY.advanceWhile(Change.State.PREPARING, bucket, change);
+        HISTORY.advanceWhile(BucketChange.State.PREPARING, bucket, change);
         // The restore is visible, but its rows are not applied yet.
         CATALOGUE.put(bucket, "k", 4);
-        HISTORY.advanceWhile(Change.State.APPLYING, bucket, change);
+        HISTORY.advanceWhile(BucketChange.State.APPLYING, bucket, change);
         BucketId branch = HISTORY.branch(bucket);
         HISTORY.putMultipart(branch, "k", 5);
         HISTORY.run(ChangeRequest.merge(bucket, branch, false));
@@ -276,7 +292,7 @@ class HistoryIT {
         CATALOGUE.database.call("select start_replication(?)", bucket.value());
         CATALOGUE.put(bucket, "k", 2);
         UUID change = HISTORY.changes.start(ChangeRequest.restore(bucket, past, "", false), null);
-        HISTORY.advanceWhile(Change.State.PREPARING, bucket, change);
+        HISTORY.advanceWhile(BucketChange.State.PREPARING, bucket, change);
 
         List<@Nullable String> next =
                 CATALOGUE.overlap(() -> HISTORY.changes.advance(change, 1, Duration.ZERO), () -> column("""
@@ -314,9 +330,9 @@ class HistoryIT {
                 .allSatisfy(state -> assertThat(HISTORY.sizes(state)).isEqualTo(Map.of("k", 7L)));
 
         UUID change = HISTORY.changes.start(ChangeRequest.restore(bucket, snapshot, "", false), null);
-        HISTORY.advanceWhile(Change.State.PREPARING, bucket, change);
+        HISTORY.advanceWhile(BucketChange.State.PREPARING, bucket, change);
         refused(RefusalReason.PRECONDITION_FAILED, () -> CATALOGUE.deletions.delete(bucket, expiration));
-        HISTORY.advanceWhile(Change.State.APPLYING, bucket, change);
+        HISTORY.advanceWhile(BucketChange.State.APPLYING, bucket, change);
         refused(RefusalReason.PRECONDITION_FAILED, () -> CATALOGUE.deletions.delete(bucket, expiration));
         assertThat(HISTORY.sizes(bucket)).isEqualTo(Map.of("k", 7L));
     }
@@ -346,16 +362,19 @@ class HistoryIT {
         BlobId current = CATALOGUE.get(bucket, "k").blobs().findFirst().orElseThrow();
 
         BlobReferenceFinder finder = new BlobReferenceFinder(CATALOGUE.database);
-        List<BlobReferenceFinder.Reference> references = new ArrayList<>();
+        List<ObjectOfBlobs> references = new ArrayList<>();
         String next = "";
         do {
-            BlobReferenceFinder.ReferencePage page = finder.find(List.of(held, current), next);
-            references.addAll(page.references());
-            next = page.next();
+            FindObjectsOfBlobsResponse page = finder.find(List.of(held, current), next);
+            references.addAll(page.getObjectsList());
+            next = page.getNext();
         } while (!next.isEmpty());
 
         assertThat(references)
-                .extracting("bucket", "blobs", "inHistory")
+                .extracting(
+                        object -> IdBytesConverter.bucket(object.getBucketId()),
+                        object -> IdBytesConverter.blobs(object.getBlobIdsList()),
+                        object -> object.getVersionId().endsWith(" (history)"))
                 .containsExactlyInAnyOrder(tuple(bucket, List.of(held), true), tuple(bucket, List.of(current), false));
     }
 
@@ -391,13 +410,13 @@ class HistoryIT {
             }
 
             DeletionHalt halt = new DeletionHalt(alone.catalogue.database);
-            halt.noteSeenEpoch(halt.state().epoch() + 1);
+            halt.noteSeenEpoch(halt.state().getEpoch() + 1);
             assertThat(eviction.dropOldest(250))
                     .as("while no shards are deleted")
-                    .isEqualTo(new HistoryEviction.Dropped(0, true));
+                    .isEqualTo(dropped(0, true));
             halt.resume();
 
-            assertThat(eviction.dropOldest(250)).isEqualTo(new HistoryEviction.Dropped(300, false));
+            assertThat(eviction.dropOldest(250)).isEqualTo(dropped(300, false));
             assertThat(alone.catalogue
                             .jdbc
                             .sql("select key from object_history")
@@ -412,7 +431,7 @@ class HistoryIT {
             eviction.makeRoomForDeletions();
             eviction.makeRoomForDeletions();
 
-            assertThat(eviction.dropOldest(1_000)).isEqualTo(new HistoryEviction.Dropped(300, true));
+            assertThat(eviction.dropOldest(1_000)).isEqualTo(dropped(300, true));
         }
     }
 
@@ -487,10 +506,15 @@ class HistoryIT {
         HISTORY.snapshots.setSchedules(bucket, schedules);
         assertThat(HISTORY.snapshots.followSchedules()).isFalse();
 
-        assertThat(HISTORY.snapshots.schedules(bucket)).isEqualTo(schedules);
+        assertThat(HISTORY.snapshots.schedules(bucket))
+                .map(stored -> new BucketSnapshotStore.Schedule(
+                        Duration.ofSeconds(stored.getEvery().getSeconds()),
+                        Duration.ofSeconds(stored.getKeep().getSeconds()),
+                        stored.getLocked()))
+                .isEqualTo(schedules);
         assertThat(HISTORY.snapshots.list(bucket)).singleElement().satisfies(snapshot -> {
-            assertThat(snapshot.name().value()).startsWith("auto-");
-            assertThat(Duration.between(snapshot.lockedUntil(), snapshot.expires())
+            assertThat(snapshot.getName()).startsWith("auto-");
+            assertThat(Duration.between(instant(snapshot.getLockedUntil()), instant(snapshot.getExpires()))
                             .toDays())
                     .isEqualTo(28);
         });
@@ -512,9 +536,9 @@ class HistoryIT {
 
         keys.subList(50, 150).forEach(key -> CATALOGUE.put(bucket, key, 2));
 
-        BucketHistoryStore.MassDeletion deletion = Objects.requireNonNull(massDeletion());
-        assertThat(deletion.objects()).isEqualTo(150);
-        BucketId before = bucket.at(PointInTime.Time.justBefore(deletion.started()));
+        MassDeletion deletion = Objects.requireNonNull(massDeletion());
+        assertThat(deletion.getObjects()).isEqualTo(150);
+        BucketId before = bucket.at(PointInTime.parse(deletion.getUndoAt()));
         HISTORY.run(ChangeRequest.restore(bucket, before, "", false));
         assertThat(HISTORY.sizes(bucket).values()).hasSize(150).containsOnly(1L);
         assertThat(massDeletion()).isNull();
@@ -530,9 +554,9 @@ class HistoryIT {
 
         HISTORY.run(ChangeRequest.extract(bucket, archive));
 
-        BucketHistoryStore.MassDeletion deletion = Objects.requireNonNull(massDeletion());
-        assertThat(deletion.objects()).isEqualTo(110);
-        assertThat(HISTORY.sizes(bucket.at(PointInTime.Time.justBefore(deletion.started())))
+        MassDeletion deletion = Objects.requireNonNull(massDeletion());
+        assertThat(deletion.getObjects()).isEqualTo(110);
+        assertThat(HISTORY.sizes(bucket.at(PointInTime.parse(deletion.getUndoAt())))
                         .values())
                 .hasSize(120)
                 .containsOnly(1L);
@@ -575,7 +599,7 @@ class HistoryIT {
         } else {
             refused(RefusalReason.QUOTA_EXCEEDED, () -> HISTORY.changes.await(bucket, change, Duration.ofMinutes(1)));
             assertThat(HISTORY.sizes(bucket)).isEqualTo(before);
-            assertThat(HISTORY.run(ChangeRequest.merge(bucket, branch, false)).added())
+            assertThat(HISTORY.run(ChangeRequest.merge(bucket, branch, false)).getAdded())
                     .as("a later merge without a quota")
                     .isEqualTo(2);
         }
@@ -589,7 +613,7 @@ class HistoryIT {
 
         UUID change = HISTORY.changes.start(ChangeRequest.restore(bucket, past, "", false), null, new Quota(0L, 0L));
 
-        assertThat(HISTORY.changes.await(bucket, change, Duration.ofMinutes(1)).replaced())
+        assertThat(HISTORY.changes.await(bucket, change, Duration.ofMinutes(1)).getReplaced())
                 .isEqualTo(1);
     }
 
@@ -604,7 +628,7 @@ class HistoryIT {
                 OffsetDateTime.class, "select min(until) from object_history where bucket_id = ?", bucket.value());
 
         assertThat(massDeletion())
-                .extracting(BucketHistoryStore.MassDeletion::started)
+                .extracting(deletion -> instant(deletion.getStarted()))
                 .isEqualTo(first.toInstant());
     }
 
@@ -620,10 +644,11 @@ class HistoryIT {
         assertThat(massDeletion()).isNull();
     }
 
-    private BucketHistoryStore.@Nullable MassDeletion massDeletion() {
+    private @Nullable MassDeletion massDeletion() {
         CATALOGUE.usage.aggregate();
         CATALOGUE.database.call("select note_mass_deletions()");
-        return HISTORY.histories.describe(bucket).massDeletion();
+        History history = HISTORY.histories.describe(bucket);
+        return history.hasMassDeletion() ? history.getMassDeletion() : null;
     }
 
     private BucketUsage usage() {
@@ -650,5 +675,12 @@ class HistoryIT {
                 .isThrownBy(call)
                 .extracting(ServiceFailure::refusal)
                 .isEqualTo(reason);
+    }
+
+    private static DropOldestHistoryResponse dropped(long bytes, boolean exhausted) {
+        return DropOldestHistoryResponse.newBuilder()
+                .setBytes(bytes)
+                .setExhausted(exhausted)
+                .build();
     }
 }

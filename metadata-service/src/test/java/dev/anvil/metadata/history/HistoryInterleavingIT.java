@@ -2,6 +2,7 @@ package dev.anvil.metadata.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.api.v1.BucketChange;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.model.BucketId;
@@ -75,7 +76,7 @@ class HistoryInterleavingIT {
 
         history.histories.purge(bucket, new ObjectKey("key"), null);
 
-        assertThat(history.changes.await(bucket, change, Duration.ofMinutes(1)).isRunning())
+        assertThat(ChangeExecutor.isRunning(history.changes.await(bucket, change, Duration.ofMinutes(1))))
                 .isFalse();
         assertThat(history.sizes(bucket)).isEmpty();
     }
@@ -89,11 +90,11 @@ class HistoryInterleavingIT {
         VersionId replaced = catalogue.get(bucket, "key").version();
         catalogue.buckets.setVersioning(bucket, Versioning.ENABLED);
         UUID change = history.changes.start(ChangeRequest.restore(bucket, snapshot, "", false), null);
-        history.advanceWhile(Change.State.PREPARING, bucket, change);
+        history.advanceWhile(BucketChange.State.PREPARING, bucket, change);
         VersionId restored = catalogue.get(bucket, "key").version();
 
         catalogue.buckets.setVersioning(bucket, Versioning.SUSPENDED);
-        history.advanceWhile(Change.State.APPLYING, bucket, change);
+        history.advanceWhile(BucketChange.State.APPLYING, bucket, change);
 
         assertThat(catalogue.get(bucket, "key", replaced).size()).isEqualTo(2);
         assertThat(catalogue.get(bucket, "key", restored).size()).isEqualTo(1);

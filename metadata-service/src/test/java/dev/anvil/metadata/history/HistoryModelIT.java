@@ -1,11 +1,16 @@
 package dev.anvil.metadata.history;
 
+import static dev.anvil.runtime.message.ProtoTimestamps.instant;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anvil.api.v1.BucketChange;
+import dev.anvil.api.v1.Difference;
+import dev.anvil.api.v1.Snapshot;
 import dev.anvil.catalogue.ObjectLockChange;
 import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.catalogue.bucket.Versioning;
+import dev.anvil.catalogue.feed.FeedCursor;
 import dev.anvil.metadata.Invariants;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.metadata.database.SqlValues;
@@ -216,7 +221,7 @@ class HistoryModelIT {
     private void edit(ModelBucket bucket) {
         String key = any(KEYS);
         Author author = random.nextInt(10) == 0 ? null : any(AUTHORS).getKey();
-        Instant began = history.histories.describe(bucket.id).now();
+        Instant began = instant(history.histories.describe(bucket.id).getNow());
         Map<String, Content> before = bucket.state();
         switch (random.nextInt(13)) {
             case 0, 1, 2, 3 -> {
@@ -302,7 +307,7 @@ class HistoryModelIT {
         }
         catalogue.expireHistory();
         catalogue.usage.aggregate();
-        Instant earliest = history.histories.describe(bucket.id).earliest();
+        Instant earliest = instant(history.histories.describe(bucket.id).getEarliest());
         bucket.past
                 .keySet()
                 .removeIf(past -> past.at() instanceof PointInTime.Time time
@@ -319,7 +324,7 @@ class HistoryModelIT {
     }
 
     private void startUndo(ModelBucket bucket) {
-        Instant earliest = history.histories.describe(bucket.id).earliest();
+        Instant earliest = instant(history.histories.describe(bucket.id).getEarliest());
         UndoFilter filter = anyFilter(bucket, earliest);
         Instant since =
                 filter.since() instanceof PointInTime.Time(Instant time) && time.isAfter(earliest) ? time : earliest;
@@ -391,10 +396,9 @@ class HistoryModelIT {
         List<String> conflicts = wanted.keySet().stream()
                 .filter(key -> !request.overwrite() && differ(present, base, key))
                 .toList();
-        List<DifferencePage.Difference> preview =
-                history.changes.preview(request, "").differences();
-        assertThat(preview).map(DifferencePage.Difference::key).containsExactlyElementsOf(wanted.keySet());
-        assertThat(preview).filteredOn(DifferencePage.Difference::conflict).hasSameSizeAs(conflicts);
+        List<Difference> preview = history.changes.preview(request, "").getDifferencesList();
+        assertThat(preview).map(Difference::getKey).containsExactlyElementsOf(wanted.keySet());
+        assertThat(preview).filteredOn(Difference::getConflict).hasSameSizeAs(conflicts);
         if (target.change == null) {
             conflicts.forEach(wanted::remove);
             UUID id = history.changes.start(request.by(any(AUTHORS).getKey()), null);
@@ -414,21 +418,21 @@ class HistoryModelIT {
                 .filter(key -> differ(before, change.atStart(), key))
                 .toList();
         history.changes.advance(change.id(), 1 + random.nextInt(4), Duration.ofMillis(random.nextInt(2)));
-        Change actual = history.state(bucket.id, change.id());
+        BucketChange actual = history.state(bucket.id, change.id());
         if (!bucket.published) {
             change.differed().addAll(written);
         }
-        if (actual.state() == Change.State.CONFLICT) {
-            assertThat(actual.kind()).isEqualTo(Change.Kind.MERGE);
+        if (actual.getState() == BucketChange.State.CONFLICT) {
+            assertThat(actual.getKind()).isEqualTo(BucketChange.Kind.MERGE);
             assertThat(!change.conflicts().isEmpty() || !change.differed().isEmpty())
                     .as("a reason for the conflict")
                     .isTrue();
-        } else if (actual.published() != null && !bucket.published) {
-            if (actual.kind() == Change.Kind.UNDO) {
-                assertThat(actual.conflicts())
+        } else if (!actual.getPublishedAt().isEmpty() && !bucket.published) {
+            if (actual.getKind() == BucketChange.Kind.UNDO) {
+                assertThat(actual.getConflictsList())
                         .containsAll(change.conflicts())
                         .containsAll(written)
-                        .hasSize((int) actual.skipped())
+                        .hasSize((int) actual.getSkipped())
                         .allMatch(key -> change.conflicts().contains(key)
                                 || change.differed().contains(key));
             } else {
@@ -447,11 +451,13 @@ class HistoryModelIT {
                 }
             });
             bucket.published = true;
-            PointInTime.Time undoAt = PointInTime.Time.justBefore(actual.published());
+            PointInTime.Time undoAt = (PointInTime.Time) PointInTime.parse(actual.getUndoAt());
             bucket.past.put(bucket.id.at(undoAt), before);
-            bucket.noteEdits(undoAt.value(), actual.author(), before);
-            bucket.lastChange =
-                    new UndoFilter(Author.idOf(actual.author()), undoAt, new PointInTime.Time(actual.published()));
+            bucket.noteEdits(undoAt.value(), Author.parse(actual.getAuthor().getId()), before);
+            bucket.lastChange = new UndoFilter(
+                    Author.idOf(Author.parse(actual.getAuthor().getId())),
+                    undoAt,
+                    PointInTime.parse(actual.getPublishedAt()));
             ModelBucket branch = change.mergedBranch();
             if (branch != null) {
                 branch.mergeBase = change.source();
@@ -460,7 +466,7 @@ class HistoryModelIT {
                 buckets.stream().filter(other -> other.base == bucket).forEach(this::rewindMerges);
             }
         }
-        if (!actual.isRunning()) {
+        if (!ChangeExecutor.isRunning(actual)) {
             bucket.change = null;
         }
     }
@@ -486,9 +492,9 @@ class HistoryModelIT {
         if (bucket.versioning == Versioning.OFF && bucket.change == null) {
             assertThat(history.changes
                             .preview(ChangeRequest.undelete(bucket.id, null, "", false), "")
-                            .differences())
-                    .allSatisfy(offered ->
-                            assertThat(bucket.lastObjects.get(offered.key())).returns(offered.size(), Content::size));
+                            .getDifferencesList())
+                    .allSatisfy(offered -> assertThat(bucket.lastObjects.get(offered.getKey()))
+                            .returns(offered.getSize(), Content::size));
         }
     }
 
@@ -510,9 +516,12 @@ class HistoryModelIT {
     }
 
     private Follower newFollower(ModelBucket bucket) {
-        for (BucketSnapshotStore.Snapshot snapshot : history.snapshots.list(bucket.id)) {
-            if (snapshot.cursor() != null && random.nextBoolean()) {
-                return new Follower(history, bucket.id.at(snapshot.name()), snapshot.cursor());
+        for (Snapshot snapshot : history.snapshots.list(bucket.id)) {
+            if (!snapshot.getCursor().isEmpty() && random.nextBoolean()) {
+                return new Follower(
+                        history,
+                        bucket.id.at(new PointInTime.SnapshotName(snapshot.getName())),
+                        FeedCursor.parse(snapshot.getCursor()));
             }
         }
         return Follower.of(history, bucket.id);
@@ -579,7 +588,10 @@ class HistoryModelIT {
         }
         followPurge();
         for (ModelBucket bucket : buckets.reversed()) {
-            history.snapshots.list(bucket.id).forEach(snapshot -> history.snapshots.delete(bucket.id, snapshot.name()));
+            history.snapshots
+                    .list(bucket.id)
+                    .forEach(snapshot ->
+                            history.snapshots.delete(bucket.id, new PointInTime.SnapshotName(snapshot.getName())));
             if (bucket.base != null) {
                 history.discard(bucket.id);
             } else {

@@ -3,6 +3,7 @@ package dev.anvil.metadata.history;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.anvil.api.v1.BucketChange;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.Invariants;
 import dev.anvil.metadata.RegionalCatalogue;
@@ -18,7 +19,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -95,7 +95,7 @@ class HistoryRecoveryIT {
                 changes.forEach(ObservedChange::awaitRead);
                 await("the pool has no broken connection").until(() -> holdsInvariants(history));
                 for (ObservedChange change : changes) {
-                    assertThat(change.state().state()).isEqualTo(Change.State.APPLYING);
+                    assertThat(change.state().getState()).isEqualTo(BucketChange.State.APPLYING);
                 }
                 await("the background has ended both changes").until(() -> !history.changes.continueRunning());
                 changes.forEach(ObservedChange::awaitRead);
@@ -175,7 +175,7 @@ class HistoryRecoveryIT {
             this.id = history.changes.start(request, null);
         }
 
-        Change state() {
+        BucketChange state() {
             return history.state(bucket, id);
         }
 
@@ -211,7 +211,7 @@ class HistoryRecoveryIT {
         void stopWithinAPage(ExecutorService threads, CompletableFuture<Boolean> failed) {
             await("the next page has the blocked key").until(() -> {
                 history.changes.advance(id, KEYS_PER_STEP, LONG_STEP);
-                return state().published() != null
+                return !state().getPublishedAt().isEmpty()
                         && history.count("select count(*) from object_version where bucket_id = '" + id + "'")
                                 <= KEYS - BLOCKED_KEY + KEYS_PER_STEP - 1;
             });
@@ -236,10 +236,11 @@ class HistoryRecoveryIT {
                     .withThrowableThat()
                     .withCauseInstanceOf(DataAccessException.class);
             assertThat(seen).containsExactly(before, after);
-            Change done = state();
-            assertThat(done.state()).isEqualTo(Change.State.DONE);
-            assertThat(List.of(done.added(), done.replaced(), done.deleted())).containsOnly(KEYS / 3L);
-            PointInTime undo = PointInTime.Time.justBefore(Objects.requireNonNull(done.published()));
+            BucketChange done = state();
+            assertThat(done.getState()).isEqualTo(BucketChange.State.DONE);
+            assertThat(List.of(done.getAdded(), done.getReplaced(), done.getDeleted()))
+                    .containsOnly(KEYS / 3L);
+            PointInTime undo = PointInTime.parse(done.getUndoAt());
             assertThat(history.sizes(bucket.at(undo))).isEqualTo(before);
         }
     }

@@ -3,6 +3,7 @@ package dev.anvil.metadata.history;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.anvil.api.v1.BucketChange;
 import dev.anvil.catalogue.ObjectCommit;
 import dev.anvil.catalogue.ObjectVersion;
 import dev.anvil.catalogue.Original;
@@ -32,7 +33,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
@@ -81,7 +81,7 @@ class HistorySequencesIT {
         merge(site, branch);
         catalogue.delete(site, "withdrawn");
         List.of("index", "second").forEach(key -> catalogue.put(branch, key, 2));
-        Change last = merge(site, branch);
+        BucketChange last = merge(site, branch);
         for (int i = 0; i < undos; i++) {
             last = undo(site, last);
         }
@@ -226,7 +226,7 @@ class HistorySequencesIT {
         catalogue.put(inner, "key", 1);
         BucketId snapshot = history.snapshot(inner, "first");
         merge(middle, inner);
-        Change first = merge(bucket, middle);
+        BucketChange first = merge(bucket, middle);
         catalogue.put(inner, "key", 2);
         merge(middle, inner);
         merge(bucket, middle);
@@ -271,7 +271,7 @@ class HistorySequencesIT {
         history.changes.await(bucket, change, Duration.ofMinutes(1));
         assertThat(List.of(bucket, branch))
                 .allSatisfy(state -> assertThat(history.sizes(state)).containsOnlyKeys("other"));
-        assertThat(history.state(bucket, change).added()).isEqualTo(1);
+        assertThat(history.state(bucket, change).getAdded()).isEqualTo(1);
         assertThat(history.count("select count(*) from usage_delta where bucket_id = '" + change + "'"))
                 .isZero();
     }
@@ -287,9 +287,10 @@ class HistorySequencesIT {
         history.changes.advance(change, 10, Duration.ZERO);
 
         history.histories.purge(bucket, KEY, null);
-        Change merged = history.changes.await(bucket, change, Duration.ofMinutes(1));
+        BucketChange merged = history.changes.await(bucket, change, Duration.ofMinutes(1));
 
-        assertThat(List.of(merged.added(), merged.replaced(), merged.bytes())).containsExactly(1L, 0L, 2L);
+        assertThat(List.of(merged.getAdded(), merged.getReplaced(), merged.getBytes()))
+                .containsExactly(1L, 0L, 2L);
         assertThat(history.sizes(bucket)).containsOnlyKeys("other");
     }
 
@@ -301,7 +302,7 @@ class HistorySequencesIT {
         BucketId snapshot = history.snapshot(branch, "inherited");
         catalogue.put(branch, "key", 2);
         UUID change = history.changes.start(ChangeRequest.restore(branch, snapshot, "", false), null);
-        history.advanceWhile(Change.State.PREPARING, branch, change);
+        history.advanceWhile(BucketChange.State.PREPARING, branch, change);
         assertThat(history.sizes(branch)).isEqualTo(Map.of("key", 1L));
 
         history.histories.purge(bucket, KEY, null);
@@ -350,11 +351,11 @@ class HistorySequencesIT {
         UUID next = history.changes.start(request, null);
         // A repeated call does not affect the next change.
         history.changes.cancel(bucket, cancelled);
-        history.advanceWhile(Change.State.PREPARING, bucket, next);
+        history.advanceWhile(BucketChange.State.PREPARING, bucket, next);
         assertThatExceptionOfType(ServiceFailure.class)
                 .isThrownBy(() -> history.changes.cancel(bucket, next))
                 .withMessageContaining("visible already");
-        history.advanceWhile(Change.State.APPLYING, bucket, next);
+        history.advanceWhile(BucketChange.State.APPLYING, bucket, next);
         assertThat(history.sizes(bucket)).containsOnlyKeys("key", "written");
     }
 
@@ -366,7 +367,7 @@ class HistorySequencesIT {
         catalogue.put(bucket, "key", 2);
         UUID change = history.changes.start(ChangeRequest.restore(bucket, snapshot, "", false), null);
 
-        for (Change.State state : List.of(Change.State.PREPARING, Change.State.APPLYING)) {
+        for (BucketChange.State state : List.of(BucketChange.State.PREPARING, BucketChange.State.APPLYING)) {
             assertThatExceptionOfType(ServiceFailure.class)
                     .isThrownBy(() -> catalogue.buckets.setVersioning(bucket, Versioning.ENABLED))
                     .matches(failure -> failure.is(RefusalReason.CONFLICT));
@@ -541,7 +542,7 @@ class HistorySequencesIT {
         catalogue.buckets.setVersioning(bucket, Versioning.SUSPENDED);
         catalogue.put(bucket, "key", 2);
 
-        Change restore = history.run(ChangeRequest.restore(bucket, past, "", false));
+        BucketChange restore = history.run(ChangeRequest.restore(bucket, past, "", false));
 
         assertThat(catalogue.get(bucket, "key", VersionId.NULL).size()).isEqualTo(1);
         undo(bucket, restore);
@@ -682,14 +683,14 @@ class HistorySequencesIT {
         return catalogue.get(bucket, "key").blobs().findFirst().orElseThrow();
     }
 
-    private Change merge(BucketId bucket, BucketId branch) {
-        Change change = history.run(ChangeRequest.merge(bucket, branch, false));
-        assertThat(change.state()).isEqualTo(Change.State.DONE);
+    private BucketChange merge(BucketId bucket, BucketId branch) {
+        BucketChange change = history.run(ChangeRequest.merge(bucket, branch, false));
+        assertThat(change.getState()).isEqualTo(BucketChange.State.DONE);
         return change;
     }
 
-    private Change undo(BucketId bucket, Change change) {
-        BucketId before = bucket.at(PointInTime.Time.justBefore(Objects.requireNonNull(change.published())));
+    private BucketChange undo(BucketId bucket, BucketChange change) {
+        BucketId before = bucket.at(PointInTime.parse(change.getUndoAt()));
         return history.run(ChangeRequest.restore(bucket, before, "", false));
     }
 }

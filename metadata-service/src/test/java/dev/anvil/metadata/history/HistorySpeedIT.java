@@ -1,7 +1,9 @@
 package dev.anvil.metadata.history;
 
+import static dev.anvil.runtime.message.ProtoTimestamps.instant;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.api.v1.BucketChange;
 import dev.anvil.catalogue.DeletionRequest;
 import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.bucket.Versioning;
@@ -10,6 +12,7 @@ import dev.anvil.catalogue.listing.ObjectSummary;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
+import dev.anvil.model.PointInTime;
 import dev.anvil.testkit.Latency;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
@@ -165,9 +168,9 @@ class HistorySpeedIT {
         }
         catalogue.usage.aggregate();
 
-        Change restore = observe(ChangeRequest.restore(bucket, snapshot, "", false), State.DELETED, State.FILLED);
+        BucketChange restore = observe(ChangeRequest.restore(bucket, snapshot, "", false), State.DELETED, State.FILLED);
 
-        assertThat(restore.added()).isEqualTo(CHANGED);
+        assertThat(restore.getAdded()).isEqualTo(CHANGED);
     }
 
     @Test
@@ -176,19 +179,19 @@ class HistorySpeedIT {
         insert(CHANGE_BRANCH, branch, 0, CHANGED, 1);
         catalogue.usage.aggregate();
 
-        Change merge = observe(ChangeRequest.merge(bucket, branch, false), State.FILLED, State.MERGED);
+        BucketChange merge = observe(ChangeRequest.merge(bucket, branch, false), State.FILLED, State.MERGED);
 
-        assertThat(List.of(merge.added(), merge.replaced(), merge.deleted()))
+        assertThat(List.of(merge.getAdded(), merge.getReplaced(), merge.getDeleted()))
                 .containsExactly(CHANGED / 10L, CHANGED * 8L / 10, CHANGED / 10L);
     }
 
     /** Runs a change while a client writes, and reads the first, the last and any other of the folders that change. */
-    private Change observe(ChangeRequest request, State before, State after) throws Exception {
+    private BucketChange observe(ChangeRequest request, State before, State after) throws Exception {
         int folders = CHANGED / KEYS_PER_FOLDER;
         Random random = new Random(1);
         UUID id = history.changes.start(request, null);
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            Future<Change> change = threads.submit(() -> history.changes.await(bucket, id, Duration.ofHours(1)));
+            Future<BucketChange> change = threads.submit(() -> history.changes.await(bucket, id, Duration.ofHours(1)));
             long longest = 0;
             int puts = 0;
             boolean visible = false;
@@ -205,16 +208,19 @@ class HistorySpeedIT {
                 }
                 LockSupport.parkNanos(PAUSE.toNanos());
             }
-            Change done = change.get();
+            BucketChange done = change.get();
             System.out.printf(
                     "%s of %,d among %,d objects: visible after %d s, stored after %d s; longest of %,d puts %d ms%n",
                     request.kind(),
                     CHANGED,
                     OBJECTS,
-                    Duration.between(done.started(), done.published()).toSeconds(),
                     Duration.between(
-                                    done.started(),
-                                    history.histories.describe(bucket).now())
+                                    instant(done.getStarted()),
+                                    ((PointInTime.Time) PointInTime.parse(done.getPublishedAt())).value())
+                            .toSeconds(),
+                    Duration.between(
+                                    instant(done.getStarted()),
+                                    instant(history.histories.describe(bucket).getNow()))
                             .toSeconds(),
                     puts,
                     longest / 1_000_000);

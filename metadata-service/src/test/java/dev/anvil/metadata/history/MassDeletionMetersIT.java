@@ -3,6 +3,7 @@ package dev.anvil.metadata.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.admin.v1.CreateTenantRequest;
+import dev.anvil.api.v1.BucketChange;
 import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.metadata.database.RegionalDatabase;
@@ -55,10 +56,10 @@ class MassDeletionMetersIT {
                 PointInTime.parse(Objects.requireNonNull(gauge.getId().getTag("undo_at")));
         ChangeExecutor changes = service.bean(ChangeExecutor.class);
         ChangeRequest restore = ChangeRequest.restore(bucket, bucket.at(undoAt), "", false);
-        Change restored = changes.await(bucket, changes.start(restore, null), Duration.ofMinutes(1));
+        BucketChange restored = changes.await(bucket, changes.start(restore, null), Duration.ofMinutes(1));
         meters.update();
 
-        assertThat(restored.replaced()).isEqualTo(120);
+        assertThat(restored.getReplaced()).isEqualTo(120);
         assertThat(registry.find(gauge.getId().getName()).tag("bucket", name).gauges())
                 .isEmpty();
     }

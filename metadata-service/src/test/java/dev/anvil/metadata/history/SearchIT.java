@@ -2,15 +2,21 @@ package dev.anvil.metadata.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.api.v1.BucketChange;
+import dev.anvil.api.v1.FindFilter;
+import dev.anvil.api.v1.FindRequest;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.listing.ObjectScanner;
-import dev.anvil.metadata.listing.SearchFilter;
+import dev.anvil.metadata.v1.SearchCandidate;
+import dev.anvil.metadata.v1.SearchRequest;
+import dev.anvil.metadata.v1.SearchResponse;
 import dev.anvil.model.BucketId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -23,8 +29,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Searches agree with listings in every kind of bucket, wherever their pages end. */
 class SearchIT {
-    private static final SearchFilter ALL = filter("", false, false);
-    private static final SearchFilter DELETED = filter("", false, true);
+    private static final FindFilter ALL = filter("", false, false);
+    private static final FindFilter DELETED = filter("", false, true);
     private static HistoryFixture history;
     private static ObjectScanner scanner;
 
@@ -57,7 +63,7 @@ class SearchIT {
         assertThat(keys(branch, DELETED)).containsExactly("a");
 
         UUID restore = history.changes.start(ChangeRequest.restore(bucket, past, "", false), null);
-        for (Change.State state : List.of(Change.State.PREPARING, Change.State.APPLYING)) {
+        for (BucketChange.State state : List.of(BucketChange.State.PREPARING, BucketChange.State.APPLYING)) {
             history.advanceWhile(state, bucket, restore);
             assertAgreesWithListing(bucket);
             assertThat(keys(bucket, DELETED)).containsExactly("new", "newer");
@@ -74,16 +80,22 @@ class SearchIT {
                     Long::sum));
             for (int maxKeys : List.of(1, 3, 100)) {
                 assertThat(rows(bucket, prefix, ALL, null, maxKeys))
-                        .map(row -> Map.entry(row.key(), row.size()))
+                        .map(row -> Map.entry(
+                                row.getObject().getKey(), row.getObject().getSize()))
                         .containsExactlyElementsOf(listed.entrySet());
-                List<ObjectScanner.Row> runs = rows(bucket, prefix, ALL, 1, maxKeys);
-                assertThat(runs.stream().mapToInt(ObjectScanner.Row::matches).sum())
+                List<SearchCandidate> runs = rows(bucket, prefix, ALL, 1, maxKeys);
+                assertThat(runs.stream().mapToLong(SearchCandidate::getMatches).sum())
                         .isEqualTo(listed.size());
                 assertThat(runs.stream()
                                 .collect(Collectors.toMap(
-                                        row -> row.key()
-                                                .substring(0, row.key().offsetByCodePoints(0, row.folderLength())),
-                                        ObjectScanner.Row::size,
+                                        row -> row.getObject()
+                                                .getKey()
+                                                .substring(
+                                                        0,
+                                                        row.getObject()
+                                                                .getKey()
+                                                                .offsetByCodePoints(0, row.getFolderLength())),
+                                        row -> row.getObject().getSize(),
                                         Long::sum)))
                         .isEqualTo(sums);
             }
@@ -107,13 +119,23 @@ class SearchIT {
     void pageEndsAfterItsKeysWithoutAMatchAndForAuthorizationWhateverMatches() {
         BucketId bucket = history.bucket(Versioning.ENABLED);
         put(bucket, "a", "b", "c", "d");
-        SearchFilter none = filter("z", false, false);
+        FindFilter none = filter("z", false, false);
 
-        assertThat(scanner.scan(new ObjectScanner.Query(bucket, "", "", none, null, false, false), 3, 2))
-                .isEqualTo(new ObjectScanner.Page(List.of(), 3, "c\1"));
-        for (SearchFilter filter : List.of(ALL, none)) {
-            assertThat(scanner.scan(new ObjectScanner.Query(bucket, "", "", filter, 0, true, true), 3, 2)
-                            .next())
+        assertThat(scanner.scan(bucket, request("", "", none, null).build(), 3, 2))
+                .isEqualTo(SearchResponse.newBuilder()
+                        .setSearched(3)
+                        .setNextKey("c\1")
+                        .build());
+        for (FindFilter filter : List.of(ALL, none)) {
+            assertThat(scanner.scan(
+                                    bucket,
+                                    request("", "", filter, 0)
+                                            .setEachObject(true)
+                                            .setWithTags(true)
+                                            .build(),
+                                    3,
+                                    2)
+                            .getNextKey())
                     .isEqualTo("b\1");
         }
     }
@@ -124,8 +146,7 @@ class SearchIT {
         put(bucket, "plain", "sealed");
         history.catalogue.database.update(
                 "update object_version set encryption = '{\"by\": \"customer\"}' where key = 'sealed'");
-        SearchFilter anyType =
-                new SearchFilter("", "", false, null, null, null, null, List.of(), List.of(), "*", "", false);
+        FindFilter anyType = FindFilter.newBuilder().setContentType("*").build();
 
         assertThat(keys(bucket, anyType)).containsExactly("plain");
         assertThat(keys(bucket, ALL)).containsExactly("plain", "sealed");
@@ -144,7 +165,7 @@ class SearchIT {
                     select ?, null_version(), gen_random_uuid(), 0, 1, now(), 0, true, false, false, i::text, ''
                     from generate_series(1, 5000) i""").param(bucket.value()).update();
             long before = history.count(rowsRead);
-            scanner.scan(new ObjectScanner.Query(bucket, "", "3", ALL, 0, false, false), 100, 10);
+            scanner.scan(bucket, request("", "3", ALL, 0).build(), 100, 10);
             long after = history.count(rowsRead);
             jdbc.sql("delete from object_version where bucket_id = ? and latest")
                     .param(bucket.value())
@@ -159,25 +180,36 @@ class SearchIT {
         List.of(keys).forEach(key -> history.catalogue.put(bucket, key, key.length()));
     }
 
-    private static SearchFilter filter(String name, boolean ignoreCase, boolean deleted) {
-        return new SearchFilter(name, "", ignoreCase, null, null, null, null, List.of(), List.of(), "", "", deleted);
+    private static FindFilter filter(String name, boolean ignoreCase, boolean deleted) {
+        return FindFilter.newBuilder()
+                .setName(name)
+                .setIgnoreCase(ignoreCase)
+                .setDeleted(deleted)
+                .build();
     }
 
-    private static List<String> keys(BucketId bucket, SearchFilter filter) {
+    private static List<String> keys(BucketId bucket, FindFilter filter) {
         return rows(bucket, "", filter, null, 20).stream()
-                .map(ObjectScanner.Row::key)
+                .map(row -> row.getObject().getKey())
                 .toList();
     }
 
-    private static List<ObjectScanner.Row> rows(
-            BucketId bucket, String prefix, SearchFilter filter, @Nullable Integer depth, int maxKeys) {
-        List<ObjectScanner.Row> rows = new ArrayList<>();
+    private static List<SearchCandidate> rows(
+            BucketId bucket, String prefix, FindFilter filter, @Nullable Integer depth, int maxKeys) {
+        List<SearchCandidate> rows = new ArrayList<>();
         for (String from = ""; from != null; ) {
-            ObjectScanner.Page page = scanner.scan(
-                    new ObjectScanner.Query(bucket, prefix, from, filter, depth, false, false), maxKeys, 2);
-            rows.addAll(page.rows());
-            from = page.next();
+            SearchResponse page =
+                    scanner.scan(bucket, request(prefix, from, filter, depth).build(), maxKeys, 2);
+            rows.addAll(page.getCandidatesList());
+            from = page.getNextKey().isEmpty() ? null : page.getNextKey();
         }
         return rows;
+    }
+
+    private static SearchRequest.Builder request(
+            String prefix, String from, FindFilter filter, @Nullable Integer depth) {
+        FindRequest.Builder search = FindRequest.newBuilder().setPrefix(prefix).setFilter(filter);
+        Optional.ofNullable(depth).ifPresent(search::setSumDepth);
+        return SearchRequest.newBuilder().setSearch(search).setFromKey(from);
     }
 }

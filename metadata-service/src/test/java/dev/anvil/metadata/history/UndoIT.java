@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.anvil.api.v1.BucketChange;
+import dev.anvil.api.v1.Burst;
+import dev.anvil.api.v1.Difference;
+import dev.anvil.api.v1.Edit;
 import dev.anvil.catalogue.DeletionRequest;
 import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.RegionalCatalogue;
-import dev.anvil.metadata.history.BucketHistoryStore.Burst;
-import dev.anvil.metadata.history.BucketHistoryStore.Edit;
-import dev.anvil.metadata.history.DifferencePage.Difference;
 import dev.anvil.model.Author;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
@@ -19,7 +20,6 @@ import dev.anvil.model.PointInTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -52,19 +52,21 @@ class UndoIT {
         HISTORY.put(bucket, "between", 4, JOB);
         Map<String, Long> damaged = HISTORY.sizes(bucket);
 
-        assertThat(HISTORY.changes.preview(undo(bucket, "job", null), "").differences())
-                .filteredOn(Difference::conflict)
-                .extracting(Difference::key, Difference::author)
+        assertThat(HISTORY.changes.preview(undo(bucket, "job", null), "").getDifferencesList())
+                .filteredOn(Difference::getConflict)
+                .extracting(
+                        Difference::getKey,
+                        difference -> Author.parse(difference.getAuthor().getId()))
                 .containsExactly(tuple("conflict", ALICE));
-        Change change = HISTORY.run(undo(bucket, "job", null));
+        BucketChange change = HISTORY.run(undo(bucket, "job", null));
 
         assertThat(HISTORY.sizes(bucket))
                 .isEqualTo(Map.of("deleted", 1L, "replaced", 1L, "conflict", 3L, "between", 3L, "other", 3L));
-        assertThat(change.conflicts()).containsExactly("conflict");
-        assertThat(HISTORY.changes.preview(undo(bucket, "job", null), "").differences())
+        assertThat(change.getConflictsList()).containsExactly("conflict");
+        assertThat(HISTORY.changes.preview(undo(bucket, "job", null), "").getDifferencesList())
                 .hasSize(1);
 
-        HISTORY.run(undo(bucket, "alice", PointInTime.Time.justBefore(Objects.requireNonNull(change.published()))));
+        HISTORY.run(undo(bucket, "alice", PointInTime.parse(change.getUndoAt())));
         assertThat(HISTORY.sizes(bucket)).isEqualTo(damaged);
     }
 
@@ -79,7 +81,7 @@ class UndoIT {
         HISTORY.delete(bucket, "k", null, JOB);
 
         assertThat(HISTORY.histories.edits(bucket, new ObjectKey("k")))
-                .extracting(Edit::kind, Edit::author)
+                .extracting(Edit::getKind, edit -> Author.parse(edit.getAuthor().getId()))
                 .containsExactly(
                         tuple(Edit.Kind.DELETED, JOB),
                         tuple(Edit.Kind.UPDATED, JOB),
@@ -87,11 +89,11 @@ class UndoIT {
                         tuple(Edit.Kind.WRITTEN, JOB));
         assertThat(HISTORY.changes
                         .preview(ChangeRequest.undelete(bucket, null, "", false), "")
-                        .differences())
-                .extracting(Difference::author)
+                        .getDifferencesList())
+                .extracting(difference -> Author.parse(difference.getAuthor().getId()))
                 .containsExactly(JOB);
         assertThat(HISTORY.histories.bursts(bucket))
-                .extracting(Burst::author, Burst::written, Burst::deleted)
+                .extracting(burst -> Author.parse(burst.getAuthor().getId()), Burst::getWritten, Burst::getDeleted)
                 .containsExactly(tuple(JOB, 2L, 1L), tuple(ALICE, 1L, 0L));
     }
 
@@ -101,15 +103,17 @@ class UndoIT {
         CATALOGUE.database.call("""
                 select note_edits(?, '1:job:', now() + seconds * interval '1 second', p_written => 1)
                 from unnest('{100, 150, 200, 300}'::integer[]) as seconds""", bucket.value());
-        assertThat(HISTORY.histories.bursts(bucket)).extracting(Burst::written).containsExactly(1L, 3L);
+        assertThat(HISTORY.histories.bursts(bucket))
+                .extracting(Burst::getWritten)
+                .containsExactly(1L, 3L);
 
         CATALOGUE.database.call(
                 "select note_edits(?, '1:role/' || n || ':', now(), p_written => 1) from generate_series(1, 150) n",
                 bucket.value());
         CATALOGUE.usage.aggregate();
         assertThat(HISTORY.histories.bursts(bucket))
-                .filteredOn(burst -> burst.author() == null)
-                .extracting(Burst::written)
+                .filteredOn(burst -> !burst.hasAuthor())
+                .extracting(Burst::getWritten)
                 .containsExactly(50L);
     }
 
@@ -126,15 +130,15 @@ class UndoIT {
         CATALOGUE.usage.aggregate();
         CATALOGUE.database.call("select note_mass_deletions()");
 
-        var deletion = Objects.requireNonNull(HISTORY.histories.describe(bucket).massDeletion());
-        assertThat(deletion.author()).isEqualTo(JOB);
-        assertThat(deletion.objects()).isEqualTo(150);
-        assertThat(deletion.undoUntil()).isEmpty();
-        HISTORY.run(undo(bucket, JOB.id(), PointInTime.Time.justBefore(deletion.started())));
+        var deletion = HISTORY.histories.describe(bucket).getMassDeletion();
+        assertThat(deletion.getAuthor().getId()).isEqualTo(JOB.id());
+        assertThat(deletion.getObjects()).isEqualTo(150);
+        assertThat(deletion.getUndoUntil()).isEmpty();
+        HISTORY.run(undo(bucket, JOB.id(), PointInTime.parse(deletion.getUndoAt())));
         CATALOGUE.database.call("select note_mass_deletions()");
 
         assertThat(HISTORY.sizes(bucket)).hasSize(140).doesNotContainKey("k15");
-        assertThat(HISTORY.histories.describe(bucket).massDeletion()).isNull();
+        assertThat(HISTORY.histories.describe(bucket).hasMassDeletion()).isFalse();
     }
 
     @Test
@@ -152,9 +156,9 @@ class UndoIT {
                 select ?, date_trunc('minute', later), '', later, later, 1, 0, 1
                 from (select now() + interval '5 minutes' as later) as clock""").param(bucket.value()).update());
 
-        var deletion = Objects.requireNonNull(HISTORY.histories.describe(bucket).massDeletion());
+        var deletion = HISTORY.histories.describe(bucket).getMassDeletion();
         var period = new ChangeRequest.UndoFilter(
-                null, PointInTime.Time.justBefore(deletion.started()), PointInTime.parse(deletion.undoUntil()));
+                null, PointInTime.parse(deletion.getUndoAt()), PointInTime.parse(deletion.getUndoUntil()));
         HISTORY.run(ChangeRequest.undo(bucket, period, "", false));
 
         assertThat(HISTORY.sizes(bucket)).hasSize(151).containsEntry("k150", 2L);
@@ -216,7 +220,7 @@ class UndoIT {
         UUID change = HISTORY.changes.start(undo(bucket, "job", null), null);
 
         HISTORY.changes.advance(change, 10, Duration.ofMinutes(1));
-        assertThat(HISTORY.changes.list(bucket).getFirst().added()).isEqualTo(1);
+        assertThat(HISTORY.changes.list(bucket).getFirst().getAdded()).isEqualTo(1);
 
         HISTORY.changes.await(bucket, change, Duration.ofMinutes(1));
         assertThat(HISTORY.sizes(bucket)).containsOnlyKeys("a", "b", "c");

@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.anvil.admin.v1.FindObjectsOfBlobsResponse;
+import dev.anvil.admin.v1.ObjectOfBlobs;
 import dev.anvil.catalogue.CommittedVersion;
 import dev.anvil.catalogue.ObjectPart;
 import dev.anvil.catalogue.ObjectVersion;
@@ -30,6 +32,7 @@ import dev.anvil.catalogue.multipart.Part;
 import dev.anvil.catalogue.multipart.PartCommit;
 import dev.anvil.catalogue.multipart.UploadCompletion;
 import dev.anvil.catalogue.multipart.UploadRef;
+import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.metadata.Invariants;
 import dev.anvil.metadata.Page;
 import dev.anvil.metadata.RegionalCatalogue;
@@ -293,27 +296,27 @@ class MultipartIT {
         BlobId part = part(1, 5).blob();
         BlobReferenceFinder owners = new BlobReferenceFinder(CATALOGUE.database);
         assertThat(owners(owners, part)).singleElement().satisfies(owner -> {
-            assertThat(owner.upload()).isEqualTo(upload.id().value());
-            assertThat(owner.version()).isNull();
+            assertThat(owner.getUploadId()).isEqualTo(upload.id().value());
+            assertThat(owner.getVersionId()).isEmpty();
         });
         complete(1);
         CATALOGUE.put(bucket, "whole", 7);
         BlobId whole = CATALOGUE.get(bucket, "whole").parts().getFirst().blob().blob();
         CATALOGUE.commits.copy(RegionalCatalogue.copy(bucket, "whole", bucket, "copied"));
         assertThat(owners(owners, part, whole))
-                .extracting(owner -> owner.key().value(), BlobReferenceFinder.Reference::blobs)
+                .extracting(ObjectOfBlobs::getKey, owner -> IdBytesConverter.blobs(owner.getBlobIdsList()))
                 .containsExactlyInAnyOrder(
                         tuple("k", List.of(part)), tuple("whole", List.of(whole)), tuple("copied", List.of(whole)));
         assertThat(owners(owners, blob(1).blob())).isEmpty();
     }
 
-    private static List<BlobReferenceFinder.Reference> owners(BlobReferenceFinder catalogue, BlobId... blobs) {
-        List<BlobReferenceFinder.Reference> found = new ArrayList<>();
-        BlobReferenceFinder.ReferencePage page = catalogue.find(List.of(blobs), "");
-        found.addAll(page.references());
-        while (!page.next().isEmpty()) {
-            page = catalogue.find(List.of(blobs), page.next());
-            found.addAll(page.references());
+    private static List<ObjectOfBlobs> owners(BlobReferenceFinder catalogue, BlobId... blobs) {
+        List<ObjectOfBlobs> found = new ArrayList<>();
+        FindObjectsOfBlobsResponse page = catalogue.find(List.of(blobs), "");
+        found.addAll(page.getObjectsList());
+        while (!page.getNext().isEmpty()) {
+            page = catalogue.find(List.of(blobs), page.getNext());
+            found.addAll(page.getObjectsList());
         }
         return found;
     }

@@ -2,15 +2,17 @@ package dev.anvil.metadata.usage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.api.v1.ListRequestsRequest;
+import dev.anvil.api.v1.RecentRequest;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.metadata.database.TestPostgres;
-import dev.anvil.metadata.usage.RecentRequestRows.Filter;
-import dev.anvil.metadata.usage.RecentRequestRows.Row;
-import java.nio.charset.StandardCharsets;
+import dev.anvil.metadata.v1.FindRequestsRequest;
+import dev.anvil.metadata.v1.ReportedRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -30,15 +32,30 @@ class RecentRequestRowsIT {
             new RegionalDatabase(jdbc, new TransactionTemplate(new JdbcTransactionManager(database.dataSource()))),
             () -> now);
 
-    private Row row(@Nullable UUID tenant, String id, String user, int status) {
+    private ReportedRequest row(@Nullable UUID tenant, String id, String user, int status) {
         now = now.plusMillis(1);
-        return new Row(tenant, now, id, user, "photos", status, id.getBytes(StandardCharsets.UTF_8));
+        return ReportedRequest.newBuilder()
+                .setTenantId(Objects.toString(tenant, ""))
+                .setRequest(RecentRequest.newBuilder()
+                        .setEndedMillis(now.toEpochMilli())
+                        .setRequestId(id)
+                        .setUser(user)
+                        .setBucket("photos")
+                        .setStatus(status))
+                .build();
     }
 
     private List<String> find(@Nullable UUID tenant, String id, String user, String bucket, int min, int max) {
-        return rows.find(new Filter(tenant, id, user, bucket, min, max), 3).stream()
-                .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
-                .toList();
+        FindRequestsRequest request = FindRequestsRequest.newBuilder()
+                .setTenantId(Objects.toString(tenant, ""))
+                .setFilter(ListRequestsRequest.newBuilder()
+                        .setRequestId(id)
+                        .setUser(user)
+                        .setBucket(bucket)
+                        .setMinStatus(min)
+                        .setMaxStatus(max))
+                .build();
+        return rows.find(request, 3).stream().map(RecentRequest::getRequestId).toList();
     }
 
     private long count() {

@@ -2,12 +2,13 @@ package dev.anvil.metadata.usage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.admin.v1.TrafficSample;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.metadata.database.TestPostgres;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
+import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -25,23 +26,26 @@ class TrafficSampleStoreIT {
                     new TransactionTemplate(new JdbcTransactionManager(database.dataSource()))),
             () -> now);
 
-    private static byte[] sample(int value) {
-        return new byte[] {(byte) value};
+    private static TrafficSample sample(Instant start, int reads) {
+        return TrafficSample.newBuilder()
+                .setStartMillis(start.toEpochMilli())
+                .setReads(reads)
+                .build();
     }
 
     @Test
     void keepsTheSamplesOfAnHour() {
         UUID one = new UUID(0, 1);
         UUID other = new UUID(0, 2);
-        samples.store(one, Map.of(START, sample(1), START.plusSeconds(10), sample(2)));
-        samples.store(one, Map.of(START.plusSeconds(10), sample(3)));
-        samples.store(other, Map.of(START.plusSeconds(10), sample(3), START.minus(Duration.ofDays(1)), sample(9)));
-        assertThat(samples.after(Instant.EPOCH)).containsExactly(sample(1), sample(3), sample(3));
-        assertThat(samples.after(START)).hasSize(2);
+        samples.store(one, List.of(sample(START, 1), sample(START.plusSeconds(10), 2)));
+        samples.store(one, List.of(sample(START.plusSeconds(10), 3)));
+        samples.store(other, List.of(sample(START.plusSeconds(10), 3), sample(START.minus(Duration.ofDays(1)), 9)));
+        assertThat(samples.after(Instant.EPOCH)).containsExactly(sample(START, 1), sample(START.plusSeconds(10), 6));
+        assertThat(samples.after(START)).hasSize(1);
         assertThat(samples.after(Instant.ofEpochMilli(Long.MAX_VALUE))).isEmpty();
 
         now = START.plus(Duration.ofHours(1)).plusSeconds(5);
-        samples.store(one, Map.of(now, sample(4)));
-        assertThat(samples.after(Instant.EPOCH)).containsExactly(sample(3), sample(3), sample(4));
+        samples.store(one, List.of(sample(now, 4)));
+        assertThat(samples.after(Instant.EPOCH)).containsExactly(sample(START.plusSeconds(10), 6), sample(now, 4));
     }
 }

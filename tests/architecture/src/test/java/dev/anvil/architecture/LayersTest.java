@@ -22,18 +22,23 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Cores do not depend on frameworks, and generated types are used only where gRPC is. */
+/** Cores do not depend on frameworks, and the code for objects does not depend on generated types. */
 @RunsIn(Level.RULES)
 class LayersTest {
     private static final DescribedPredicate<JavaClass> PUBLIC_CONTRACTS =
             JavaClass.Predicates.resideInAnyPackage("dev.anvil.api.v1", "dev.anvil.admin.v1");
-    private static final String[] WITH_GRPC = {
-        "..rpc..",
-        "..peer..",
-        "dev.anvil.gateway.protocol.grpc..",
-        "dev.anvil.gateway.protocol.history..",
-        "dev.anvil.gateway.protocol.feed.."
+    /** The code for objects, blobs and drives, which works with records that validate themselves (ADR 51). */
+    private static final String[] WITH_RECORDS = {
+        "dev.anvil.gateway.operation..",
+        "dev.anvil.gateway.protocol.s3.object..",
+        "dev.anvil.gateway.security.auth..",
+        "dev.anvil.metadata.object..",
+        "dev.anvil.metadata.multipart..",
+        "dev.anvil.gc.move..",
+        "dev.anvil.storage..",
+        "dev.anvil.membership.."
     };
+
     private static final String[] FRAMEWORKS = {
         "org.springframework..",
         "jakarta..",
@@ -112,27 +117,30 @@ class LayersTest {
     }
 
     @Test
-    void protobufTypesStayInTheirPackages() {
+    void objectsAndBlobsAreRecords() {
+        noClasses()
+                .that(in(WITH_RECORDS))
+                .and(not(in("..rpc..", "..peer..")))
+                .should()
+                .dependOnClassesThat(AnvilClasses.GENERATED_TYPES)
+                .because("a message accepts any value, and a missing field looks like an empty one")
+                .check(AnvilClasses.ALL);
+    }
+
+    @Test
+    void onlyServicesUseInternalContracts() {
         noClasses()
                 .that(AnvilClasses.HAND_WRITTEN)
-                .and(not(in(WITH_GRPC)))
+                .and(not(in(
+                        "..rpc..",
+                        "..peer..",
+                        "dev.anvil.catalogue..",
+                        "dev.anvil.gateway..",
+                        "dev.anvil.metadata..",
+                        "dev.anvil.gc..")))
                 .should()
                 .dependOnClassesThat(AnvilClasses.GENERATED_TYPES.and(not(PUBLIC_CONTRACTS)))
-                .because("a change of an internal contract must not affect the features")
-                .check(AnvilClasses.ALL);
-        noClasses()
-                .that(AnvilClasses.HAND_WRITTEN)
-                .and(not(in(WITH_GRPC)))
-                .and(not(in(
-                        "dev.anvil.status",
-                        "dev.anvil.client..",
-                        "dev.anvil.cli..",
-                        "dev.anvil.console..",
-                        "dev.anvil.gateway.background.finding",
-                        "dev.anvil.standalone..")))
-                .should()
-                .dependOnClassesThat(PUBLIC_CONTRACTS)
-                .because("only the clients of the public APIs read their messages everywhere")
+                .because("a change of an internal contract must not affect the clients")
                 .check(AnvilClasses.ALL);
     }
 

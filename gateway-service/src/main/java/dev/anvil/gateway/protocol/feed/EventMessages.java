@@ -5,7 +5,7 @@ import dev.anvil.api.v1.EventPage;
 import dev.anvil.catalogue.feed.FeedEvent;
 import dev.anvil.catalogue.feed.FeedPage;
 import dev.anvil.catalogue.peer.AuthorProtoConverter;
-import dev.anvil.gateway.protocol.grpc.ProtoTimestamps;
+import dev.anvil.runtime.message.ProtoTimestamps;
 
 /** Converts the pages of change feeds to the messages of the public API. */
 final class EventMessages {

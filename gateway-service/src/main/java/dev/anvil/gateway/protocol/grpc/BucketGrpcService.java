@@ -33,6 +33,7 @@ import dev.anvil.model.RegionName;
 import dev.anvil.policy.PublicReadPolicyEditor;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.runtime.message.ProtoTimestamps;
 import io.grpc.stub.StreamObserver;
 import java.util.Arrays;
 import java.util.Map;

@@ -13,6 +13,7 @@ import dev.anvil.catalogue.listing.ObjectPage;
 import dev.anvil.catalogue.listing.ObjectSummary;
 import dev.anvil.catalogue.listing.VersionPage;
 import dev.anvil.gateway.protocol.s3.header.PageTokenCodec;
+import dev.anvil.runtime.message.ProtoTimestamps;
 
 /** Converts objects to messages of the public API. */
 final class ObjectInfoProtoConverter {
