@@ -55,14 +55,9 @@ logging:
     format:
       console: ${ANVIL_LOG_FORMAT:}
 
+# Spring binds ANVIL_* by name. Only variables with other names need an entry (ADR 44).
 anvil:
   console:
     cluster-secret: ${ANVIL_CLUSTER_SECRET:${CLUSTER_SECRET:}}
-    session-key: ${ANVIL_CONSOLE_SESSION_KEY:}
-    session-lifetime: ${ANVIL_CONSOLE_SESSION_LIFETIME:12h}
-    s3-endpoint: ${ANVIL_CONSOLE_S3_ENDPOINT:http://127.0.0.1:9000}
-    api-endpoint: ${ANVIL_CONSOLE_API_ENDPOINT:http://127.0.0.1:50051}
-    trusted-proxies: ${ANVIL_TRUSTED_PROXIES:}
-    public-s3-endpoint: ${ANVIL_CONSOLE_PUBLIC_S3_ENDPOINT:${ANVIL_PUBLIC_URL:}}
-    grafana: ${ANVIL_CONSOLE_GRAFANA:}
+    public-s3-endpoint: ${ANVIL_PUBLIC_URL:}
     region: ${REGION:us-east-1}

@@ -61,62 +61,16 @@ logging:
     org.apache.kafka: "off"
     com.rabbitmq: "off"
 
+# Spring binds ANVIL_* by name. Only variables with other names need an entry (ADR 44).
 anvil:
-  cluster-secret: ${ANVIL_CLUSTER_SECRET:${CLUSTER_SECRET:}}
-  cluster-secret-also-accepted: ${ANVIL_CLUSTER_SECRET_ALSO_ACCEPTED:}
   gateway:
-    region: ${REGION:}
     s3-address: ${HTTP_BIND_ADDR:0.0.0.0:9000}
     api-address: ${API_LISTEN_ADDR:${GRPC_BIND_ADDR:0.0.0.0:50051}}
-    s3-domain: ${ANVIL_S3_DOMAIN:localhost}
-    website-domain: ${ANVIL_WEBSITE_DOMAIN:${anvil.website-domain-default:}}
-    max-requests: ${ANVIL_MAX_REQUESTS:0}
-    max-connections: ${ANVIL_MAX_CONNECTIONS:0}
-    user-requests-per-second: ${ANVIL_USER_REQUESTS_PER_SECOND:0}
-    client-silence: ${ANVIL_CLIENT_SILENCE:60s}
-    client-min-rate: ${ANVIL_CLIENT_MIN_RATE:1000}
-    sig-v2: ${ANVIL_SIGV2:true}
-    trusted-proxies: ${ANVIL_TRUSTED_PROXIES:}
-    content:
-      coder: ${ANVIL_CODER:AUTO}
-    peers:
-      metadata-addresses: ${METADATA_ADDRS:}
-    cluster:
-      listen: ${anvil.gateway.api-address}
-      public-address: ${PUBLIC_API_ADDR:${PUBLIC_GRPC_ADDR:}}
-      zone: ${ANVIL_ZONE:}
-    shared-cache:
-      url: ${ANVIL_SHARED_CACHE_URL:}
-      fresh: ${ANVIL_SHARED_CACHE_FRESH:500ms}
-      ca: ${ANVIL_SHARED_CACHE_CA:}
-      key: ${ANVIL_SECRET_ENCRYPTION_KEY:}
-    replication:
-      concurrency: ${ANVIL_REPLICATION_CONCURRENCY:16}
-      ca: ${ANVIL_REPLICATION_CA:}
-    outbound:
-      allowed-local-hosts: ${ANVIL_ALLOWED_LOCAL_HOSTS:}
+    public-address: ${PUBLIC_API_ADDR:${PUBLIC_GRPC_ADDR:}}
     forward:
-      enabled: ${ANVIL_FORWARD_TO_REGIONS:}
-      domain: ${anvil.gateway.s3-domain}
-      website-domain: ${anvil.gateway.website-domain}
-      secret: ${JWT_SECRET:}
-      secret-also-accepted: ${JWT_SECRET_ALSO_ACCEPTED:}
-    api:
-      admin: ${ANVIL_ADMIN_API:${anvil.admin-api-default:false}}
-      jwt-secret: ${JWT_SECRET:}
-      jwt-secret-also-accepted: ${JWT_SECRET_ALSO_ACCEPTED:}
-    sts:
-      secret: ${JWT_SECRET:}
-      secret-also-accepted: ${JWT_SECRET_ALSO_ACCEPTED:}
-    encryption:
-      installation-key: ${ANVIL_SECRET_ENCRYPTION_KEY:}
-      former-keys: ${ANVIL_SECRET_DECRYPTION_KEYS:}
-      key-names: ${ANVIL_KMS_KEYS:}
-      default-key-name: ${ANVIL_KMS_DEFAULT_KEY:aws/s3}
-  # Spring finds ANVIL_IDENTITY_PROVIDERS_0_ISSUER and the like without an entry here.
-  identity:
-    plaintext-hosts: ${ANVIL_IDENTITY_PLAINTEXT_HOSTS:}
-    any-audience: ${ANVIL_IDENTITY_ANY_AUDIENCE:false}
+      secret: ${jwt.secret:}
+      secret-also-accepted: ${jwt.secret-also-accepted:}
+  metadata:
+    addresses: ${METADATA_ADDRS:}
   membership-link:
     addresses: ${MEMBERSHIP_ADDRS:}
-    process-node-id: ${ANVIL_PROCESS_NODE_ID:}

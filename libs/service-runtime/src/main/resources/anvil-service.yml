@@ -1,12 +1,9 @@
 # Settings of all services. Each service imports this file, which overrides the service's own file.
 anvil:
-  membership-link:
-    node-name: ${ANVIL_NODE_NAME:${CLUSTER_NODE_NAME:}}
-  drain:
-    delay: ${ANVIL_DRAIN_DELAY:0s}
-  tracing:
-    endpoint: ${ANVIL_TRACING_ENDPOINT:}
-    sample: ${ANVIL_TRACING_SAMPLE:0.01}
+  own-region: ${REGION:}
+  # ANVIL_CLUSTER_SECRET and ANVIL_NODE_NAME override these, like all variables with the name of a property.
+  cluster-secret: ${CLUSTER_SECRET:}
+  node-name: ${CLUSTER_NODE_NAME:}
 
 server:
   # On Kubernetes, Boot would otherwise trust the X-Forwarded-* headers of all private addresses. TrustedProxies

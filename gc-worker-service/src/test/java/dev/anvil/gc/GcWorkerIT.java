@@ -46,8 +46,8 @@ class GcWorkerIT {
                     "--anvil.cluster-secret=a secret for this test only",
                     "--anvil.membership-link.addresses=" + suite.address(),
                     "--anvil.metadata.addresses=" + suite.address(),
-                    "--anvil.metadata.region=test-region",
-                    "--ANVIL_CODER=java",
+                    "--anvil.own-region=test-region",
+                    "--anvil.coder=java",
                     "--anvil.sweep.every=0s");
 
     @AfterEach

@@ -354,15 +354,15 @@ class MembershipServiceIT {
         return application.run(
                 "--anvil.cluster.listen=/ip4/127.0.0.1/udp/0/quic-v1",
                 "--anvil.cluster.mdns=false",
-                "--anvil.cluster.data=" + data,
+                "--anvil.membership.data=" + data,
                 "--spring.config.name=membership",
                 "--spring.grpc.server.address=127.0.0.1",
                 "--spring.grpc.server.port=" + port,
                 "--server.address=127.0.0.1",
                 "--server.port=0",
                 "--anvil.cluster-secret=" + SECRET,
-                "--anvil.membership.region=test-region",
-                "--anvil.membership.down-after=4s");
+                "--anvil.own-region=test-region",
+                "--anvil.down-after=4s");
     }
 
     private static final class Ignoring implements io.grpc.stub.StreamObserver<dev.anvil.admin.v1.ClusterView> {

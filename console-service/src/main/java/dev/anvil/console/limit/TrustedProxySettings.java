@@ -6,7 +6,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /** The proxies in front of the console. Set as ANVIL_TRUSTED_PROXIES. */
-@ConfigurationProperties("anvil.console")
+@ConfigurationProperties("anvil")
 record TrustedProxySettings(@DefaultValue List<String> trustedProxies) {
     TrustedProxySettings {
         trustedProxies = new TrustedProxies(trustedProxies).ranges();

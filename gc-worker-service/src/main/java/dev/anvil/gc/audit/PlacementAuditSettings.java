@@ -5,6 +5,7 @@ import static dev.anvil.runtime.setting.InvalidSettingException.throwIf;
 import java.time.Duration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.boot.context.properties.bind.Name;
 
 /**
  * Settings of the audit.
@@ -14,18 +15,18 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param askEvery the interval at which drives are asked for corrupt shards; 0 disables it
  * @param absence how long a drive may be absent before its shards are reconstructed elsewhere
  */
-@ConfigurationProperties("anvil.audit")
+@ConfigurationProperties("anvil")
 public record PlacementAuditSettings(
-        @DefaultValue("1h") Duration every,
-        @DefaultValue("1000") int page,
-        @DefaultValue("10s") Duration askEvery,
-        @DefaultValue("30m") Duration absence) {
+        @Name("audit.every") @DefaultValue("1h") Duration every,
+        @Name("audit.page") @DefaultValue("1000") int page,
+        @Name("audit.ask-every") @DefaultValue("10s") Duration askEvery,
+        @Name("drive-absence") @DefaultValue("30m") Duration absence) {
     private static final int MAX_PAGE = 1_000;
 
     public PlacementAuditSettings {
         throwIf(page < 1 || page > MAX_PAGE, "anvil.audit.page", page, "choose 1 to " + MAX_PAGE);
-        if (every.isNegative() || askEvery.isNegative() || absence.isNegative()) {
-            throw new IllegalArgumentException("the durations of anvil.audit must not be negative");
-        }
+        throwIf(every.isNegative(), "ANVIL_AUDIT_EVERY", every, "give a duration such as 1h");
+        throwIf(askEvery.isNegative(), "ANVIL_AUDIT_ASK_EVERY", askEvery, "give a duration such as 10s");
+        throwIf(absence.isNegative(), "ANVIL_DRIVE_ABSENCE", absence, "give a duration such as 30m");
     }
 }

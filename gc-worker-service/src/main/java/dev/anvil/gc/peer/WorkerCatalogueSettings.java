@@ -6,12 +6,13 @@ import dev.anvil.runtime.setting.RegionSettingParser;
 import java.util.List;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.boot.context.properties.bind.Name;
 
 /** The catalogue that the worker uses, set as {@code METADATA_ADDRS} and {@code REGION}. */
-@ConfigurationProperties("anvil.metadata")
+@ConfigurationProperties("anvil")
 record WorkerCatalogueSettings(
-        @DefaultValue("") String addresses,
-        @DefaultValue("") String region) {
+        @Name("metadata.addresses") @DefaultValue("") String addresses,
+        @Name("own-region") @DefaultValue("") String region) {
     List<HostPort> hosts() {
         return HostPort.parseRequiredList("METADATA_ADDRS", "metadata", addresses);
     }

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.boot.context.properties.bind.Name;
 
 /**
  * Settings of the cluster network.
@@ -25,22 +26,27 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param data the folder with the key
  * @param joinWithin the time after which this peer continues without the peers that it should join
  */
-@ConfigurationProperties("anvil.cluster")
+@ConfigurationProperties("anvil")
 record ClusterNetworkSettings(
-        @DefaultValue("/ip4/0.0.0.0/udp/7443/quic-v1") String listen,
-        @DefaultValue("") String announce,
-        @DefaultValue("") String publicGrpc,
-        @DefaultValue("") String bootstrap,
-        @DefaultValue("true") boolean mdns,
-        @DefaultValue("false") boolean initialise,
-        @DefaultValue("./anvil-membership") String data,
-        @DefaultValue("") String region,
+        @Name("cluster.listen") @DefaultValue("/ip4/0.0.0.0/udp/7443/quic-v1")
+        String listen,
+
+        @Name("cluster.announce") @DefaultValue("") String announce,
+        @Name("cluster.public-grpc") @DefaultValue("") String publicGrpc,
+        @Name("cluster.bootstrap") @DefaultValue("") String bootstrap,
+        @Name("cluster.mdns") @DefaultValue("true") boolean mdns,
+        @Name("cluster.initialise") @DefaultValue("false") boolean initialise,
+
+        @Name("membership.data") @DefaultValue("./anvil-membership")
+        String data,
+
+        @Name("own-region") @DefaultValue("") String region,
         @DefaultValue("1s") Duration gossipEvery,
         @DefaultValue("3s") Duration suspectAfter,
         @DefaultValue("10s") Duration downAfter,
         @DefaultValue("10m") Duration pruneAfter,
         @DefaultValue("1m") Duration clockTolerance,
-        @DefaultValue("10s") Duration joinWithin) {
+        @Name("cluster.join-within") @DefaultValue("10s") Duration joinWithin) {
     private static final String EXAMPLE = "/ip4/203.0.113.1/udp/7443/quic-v1";
 
     List<Multiaddr> listenAddresses() {

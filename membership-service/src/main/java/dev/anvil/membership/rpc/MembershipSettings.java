@@ -7,6 +7,7 @@ import dev.anvil.runtime.setting.RegionSettingParser;
 import java.time.Duration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.boot.context.properties.bind.Name;
 
 /**
  * Settings of the membership service.
@@ -14,17 +15,17 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param nodeName the name of the node for operators; blank for that of the machine
  * @param publicAddress HOST:PORT at which others reach this peer; blank for the address that it listens on
  */
-@ConfigurationProperties("anvil.membership")
+@ConfigurationProperties("anvil")
 record MembershipSettings(
-        @DefaultValue("") String region,
+        @Name("own-region") @DefaultValue("") String region,
         @DefaultValue("") String zone,
         @DefaultValue("") String nodeName,
-        @DefaultValue("") String publicAddress,
+        @Name("membership.public-addr") @DefaultValue("") String publicAddress,
         @DefaultValue("3s") Duration suspectAfter,
         @DefaultValue("10s") Duration downAfter,
         @DefaultValue("10m") Duration pruneAfter,
-        @DefaultValue("4s") Duration settleFor,
-        @DefaultValue("5s") Duration useEvery) {
+        @Name("membership.settle-for") @DefaultValue("4s") Duration settleFor,
+        @Name("membership.use-every") @DefaultValue("5s") Duration useEvery) {
 
     RegionName regionName() {
         return RegionSettingParser.parse(region);

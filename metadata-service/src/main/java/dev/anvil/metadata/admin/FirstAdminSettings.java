@@ -10,7 +10,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * The credentials of the first administrator, set as {@code ANVIL_ADMIN_CLIENT_ID} and
  * {@code ANVIL_ADMIN_CLIENT_SECRET}; either both or neither.
  */
-@ConfigurationProperties("anvil.first-admin")
+@ConfigurationProperties("anvil.admin")
 record FirstAdminSettings(
         @DefaultValue("") String clientId, @DefaultValue("") String clientSecret) {
     static final String ID_VARIABLE = "ANVIL_ADMIN_CLIENT_ID";

@@ -13,7 +13,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param sweepAge the minimum age at which an unreferenced shard is garbage
  * @param reclaimDelay how long the shards of a dead blob stay, for readers that have already read its placement
  */
-@ConfigurationProperties("anvil.blob")
+@ConfigurationProperties("anvil")
 public record ShardAgeSettings(
         @DefaultValue("24h") Duration commitAge,
         @DefaultValue("48h") Duration sweepAge,

@@ -4,6 +4,7 @@ import dev.anvil.runtime.setting.HostPort;
 import java.util.List;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.boot.context.properties.bind.Name;
 
 /**
  * Settings of the registration with membership.
@@ -12,10 +13,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param bind the host on which the service listens
  * @param nodeName blank for the name of the machine
  */
-@ConfigurationProperties("anvil.membership-link")
+@ConfigurationProperties("anvil")
 record RegistrationSettings(
-        @DefaultValue("") String addresses,
-        @DefaultValue("") String bind,
+        @Name("membership-link.addresses") @DefaultValue("") String addresses,
+        @Name("metadata.bind") @DefaultValue("0.0.0.0") String bind,
         @DefaultValue("") String zone,
         @DefaultValue("") String nodeName) {
     List<HostPort> peers() {

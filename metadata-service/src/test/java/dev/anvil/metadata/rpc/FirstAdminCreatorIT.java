@@ -21,11 +21,8 @@ class FirstAdminCreatorIT {
     @Test
     void firstAdministratorIsCreatedOnce() {
         for (int start = 0; start < 2; start++) {
-            Map<String, String> admin = Map.of(
-                    "anvil.first-admin.client-id",
-                    "FIRSTADMIN",
-                    "anvil.first-admin.client-secret",
-                    "a-secret-" + start);
+            Map<String, String> admin =
+                    Map.of("anvil.admin.client-id", "FIRSTADMIN", "anvil.admin.client-secret", "a-secret-" + start);
             try (RunningService service = RunningService.start(global.url(), regional.url(), admin)) {
                 Credential credential = UserCatalogueGrpc.newBlockingStub(service.channel())
                         .lookUpCredential(LookUpCredentialRequest.newBuilder()
@@ -41,7 +38,7 @@ class FirstAdminCreatorIT {
     @Test
     void incompleteCredentialsAreRefused() {
         assertThatThrownBy(() -> RunningService.start(
-                                global.url(), regional.url(), Map.of("anvil.first-admin.client-id", "FIRSTADMIN"))
+                                global.url(), regional.url(), Map.of("anvil.admin.client-id", "FIRSTADMIN"))
                         .close())
                 .hasStackTraceContaining("ANVIL_ADMIN_CLIENT_SECRET is (not set)");
     }

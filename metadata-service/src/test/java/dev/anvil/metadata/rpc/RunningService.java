@@ -67,7 +67,7 @@ public final class RunningService implements AutoCloseable {
                 CLUSTER_SECRET,
                 "anvil.secret-encryption-key",
                 KEY,
-                "anvil.region",
+                "anvil.own-region",
                 REGION,
                 "anvil.database.global-url",
                 globalUrl,

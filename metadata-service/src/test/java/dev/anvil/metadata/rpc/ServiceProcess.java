@@ -42,7 +42,7 @@ final class ServiceProcess implements AutoCloseable {
         command.add("--server.port=0");
         command.add("--anvil.cluster-secret=" + CLUSTER_SECRET);
         command.add("--anvil.secret-encryption-key=" + RunningService.KEY);
-        command.add("--anvil.region=" + RunningService.REGION);
+        command.add("--anvil.own-region=" + RunningService.REGION);
         command.add("--anvil.database.global-url=" + globalUrl);
         command.add("--anvil.database.regional-url=" + regionalUrl);
         channel = new ServiceChannelFactory(

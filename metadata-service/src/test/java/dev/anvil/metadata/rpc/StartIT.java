@@ -77,7 +77,8 @@ class StartIT {
 
     @Test
     void requiresARegion() {
-        assertThat(refusal(Map.of("anvil.region", "Not A Region"))).hasMessageContaining("REGION is 'Not A Region'");
+        assertThat(refusal(Map.of("anvil.own-region", "Not A Region")))
+                .hasMessageContaining("REGION is 'Not A Region'");
     }
 
     @Test

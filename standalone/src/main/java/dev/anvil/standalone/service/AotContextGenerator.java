@@ -69,7 +69,7 @@ final class AotContextGenerator extends ContextAotProcessor {
         System.setProperty("spring.aot.repositories.enabled", "false");
         UpSettings settings = UpSettings.read(new UpOptions(output.resolve("data"), Map.of()), Map.of());
         Secrets secrets = new Secrets("unused", "unused", "unused-cluster-secret", "unused", "");
-        ServiceVariables variables = new ServiceVariables(settings, secrets);
+        ServiceProperties variables = new ServiceProperties(settings, secrets);
         ServiceLauncher services = new ServiceLauncher(
                 variables,
                 settings,
@@ -77,7 +77,7 @@ final class AotContextGenerator extends ContextAotProcessor {
                 new CompletableFuture<>(),
                 new StartupProgress(System.out));
         DatabaseUrls databases = new DatabaseUrls("postgres://unused", "postgres://unused");
-        List<HostPort> unused = List.of(new HostPort(ServiceVariables.LOOPBACK, 1));
+        List<HostPort> unused = List.of(new HostPort(ServiceProperties.LOOPBACK, 1));
         RequiredServiceAddresses addresses = new RequiredServiceAddresses(unused, unused, "");
         Map<String, String> console = RunningConsole.variables(settings, secrets, Map.of());
 

@@ -6,18 +6,31 @@ import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEven
 import org.springframework.context.ApplicationListener;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /**
- * Gives Spring the node's settings in place of the variables of the process. Only in this source does Spring map names
- * such as {@code ANVIL_EVENTS_WEBHOOKS_0_URL} to properties.
+ * Gives a service its two property sources from the node.
+ *
+ * <p>The node's settings take the place of the variables of the process, because only in that source does Spring map
+ * names such as {@code ANVIL_EVENTS_WEBHOOKS_0_URL} to properties. They are one source, because Spring binds a list
+ * from only one, whereas the URL of a webhook may be in the file and its token in a variable.
  */
 final class NodeEnvironment implements ApplicationListener<ApplicationEnvironmentPreparedEvent>, Ordered {
-    private final Map<String, Object> variables;
+    private final Map<String, Object> settings;
+    private final Map<String, Object> properties;
 
-    NodeEnvironment(Map<String, String> variables) {
-        this.variables = new HashMap<>(variables);
+    /**
+     * @param service the name of the service's YAML
+     * @param properties what the start has decided, which overrides the settings
+     */
+    NodeEnvironment(String service, Map<String, String> settings, Map<String, String> properties) {
+        this.settings = new HashMap<>(settings);
+        this.properties = new HashMap<>(properties);
+        // With a name instead, Spring would search five places for four formats, and again for each profile.
+        this.properties.put("spring.config.location", "classpath:" + service + ".yml");
+        this.properties.put("spring.jmx.enabled", "false");
     }
 
     @Override
@@ -27,7 +40,8 @@ final class NodeEnvironment implements ApplicationListener<ApplicationEnvironmen
 
     void applyTo(ConfigurableEnvironment environment) {
         String name = StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
-        environment.getPropertySources().replace(name, new SystemEnvironmentPropertySource(name, variables));
+        environment.getPropertySources().replace(name, new SystemEnvironmentPropertySource(name, settings));
+        environment.getPropertySources().addFirst(new MapPropertySource("node", properties));
     }
 
     @Override

@@ -25,8 +25,8 @@ import org.springframework.web.context.support.RequestHandledEvent;
 
 /** The web console inside its own process: starts it, and checks that it answers. */
 public final class RunningConsole implements AutoCloseable {
-    private static final String BIND = "ANVIL_CONSOLE_BIND";
-    private static final String PORT = "ANVIL_CONSOLE_PORT";
+    private static final String BIND = "server.address";
+    private static final String PORT = "server.port";
 
     private static final String SESSION_KEY = "ANVIL_CONSOLE_SESSION_KEY";
 
@@ -41,7 +41,7 @@ public final class RunningConsole implements AutoCloseable {
     }
 
     /**
-     * Returns the variables that depend on the instance. The only secret is the key of the cookies.
+     * Returns the properties that depend on the instance. The only secret is the key of the cookies.
      *
      * @param environment contains the settings of the user
      */
@@ -52,17 +52,18 @@ public final class RunningConsole implements AutoCloseable {
                 address.host(),
                 PORT,
                 String.valueOf(address.port()),
-                "ANVIL_CONSOLE_S3_ENDPOINT",
+                "anvil.console.s3-endpoint",
                 settings.s3Url(),
-                "ANVIL_CONSOLE_API_ENDPOINT",
+                "anvil.console.api-endpoint",
                 settings.apiUrl(),
-                "REGION",
+                "anvil.console.region",
                 settings.region().value()));
         variables.putAll(settings.https().variables(settings.folder()));
         variables.put(InstanceVariables.PUBLIC_URL, settings.publicUrl().orElse(""));
         if (environment.getOrDefault(SESSION_KEY, "").isEmpty()) {
             variables.put(
-                    SESSION_KEY, HexFormat.of().formatHex(SessionKey.derivedFrom(ClusterSecret.of(secrets.cluster()))));
+                    "anvil.console.session-key",
+                    HexFormat.of().formatHex(SessionKey.derivedFrom(ClusterSecret.of(secrets.cluster()))));
         }
         return variables;
     }

@@ -3,11 +3,9 @@ package dev.anvil.standalone.service;
 import dev.anvil.runtime.setting.UnknownSettingLogger;
 import dev.anvil.standalone.meter.MetricSource;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.springframework.aot.AotDetector;
 import org.springframework.beans.factory.aot.BeanRegistrationAotProcessor;
 import org.springframework.boot.SpringApplication;
@@ -19,19 +17,16 @@ import org.springframework.grpc.server.lifecycle.GrpcServerLifecycle;
 
 /** A service in a Spring context of its own. */
 record RunningService(String name, ConfigurableApplicationContext context) implements AutoCloseable, MetricSource {
-    private static final List<String> COMMON_ARGUMENTS =
-            List.of("--spring.jmx.enabled=false", "--spring.main.banner-mode=off");
-
     /**
      * @param environment replaces the variables of the process
-     * @param variables the service's environment variables, which take precedence over those of the process
+     * @param properties take precedence over these variables
      * @param additions beans that are needed only if several services share a process
      */
     static RunningService start(
             String name,
             Class<?> application,
             Map<String, String> environment,
-            Map<String, String> variables,
+            Map<String, String> properties,
             ApplicationContextInitializer<GenericApplicationContext> additions) {
         SpringApplication spring = new SpringApplication(application);
         // Without this, Spring searches the manifests of all jars for the main class and verifies signed ones.
@@ -42,17 +37,12 @@ record RunningService(String name, ConfigurableApplicationContext context) imple
                 // The node reports unknown names once for all services.
                 .filter(listener -> !(listener instanceof UnknownSettingLogger))
                 .toList());
-        spring.addListeners(new NodeEnvironment(environment));
+        spring.addListeners(new NodeEnvironment(name, environment, properties));
         spring.addInitializers(additions);
         if (AotDetector.useGeneratedArtifacts()) {
             spring.addInitializers(AotContexts.initializerOf(application));
         }
-        String[] arguments = Stream.concat(
-                        Stream.concat(Stream.of("--spring.config.name=" + name), COMMON_ARGUMENTS.stream()),
-                        variables.entrySet().stream()
-                                .map(variable -> "--" + variable.getKey() + "=" + variable.getValue()))
-                .toArray(String[]::new);
-        return new RunningService(name, spring.run(arguments));
+        return new RunningService(name, spring.run());
     }
 
     /** Registers an object that exists only in this process, so that generated code cannot contain it. */

@@ -99,7 +99,7 @@ public final class ServiceLauncher implements AutoCloseable {
     private final RotationGrpcService rotations = new RotationGrpcService();
     private final AdminKeyWatcher adminKeyWatcher = new AdminKeyWatcher();
     private final ConsoleMetrics consoleMetrics = new ConsoleMetrics();
-    private final ServiceVariables variables;
+    private final ServiceProperties variables;
     private final UpSettings settings;
     private final CompletableFuture<InstanceDatabases> databases;
     private final StartupProgress progress;
@@ -116,7 +116,7 @@ public final class ServiceLauncher implements AutoCloseable {
     private volatile boolean firstStartCompleted;
 
     ServiceLauncher(
-            ServiceVariables variables,
+            ServiceProperties variables,
             UpSettings settings,
             NodeNetwork network,
             CompletableFuture<InstanceDatabases> databases,
@@ -146,7 +146,7 @@ public final class ServiceLauncher implements AutoCloseable {
             CertificateRenewal renewal,
             StartupProgress progress) {
         ServiceLauncher services =
-                new ServiceLauncher(new ServiceVariables(settings, secrets), settings, network, databases, progress);
+                new ServiceLauncher(new ServiceProperties(settings, secrets), settings, network, databases, progress);
         services.renewal = renewal;
         try (ExecutorService executor = Executors.newFixedThreadPool(STOP_ORDER.size())) {
             services.startAll(executor);
@@ -456,7 +456,7 @@ public final class ServiceLauncher implements AutoCloseable {
         if (service == null) {
             throw new IllegalStateException(name + " is not running");
         }
-        return new HostPort(ServiceVariables.LOOPBACK, service.grpcPort());
+        return new HostPort(ServiceProperties.LOOPBACK, service.grpcPort());
     }
 
     /** The addresses of the services, for the status command. */

@@ -12,7 +12,7 @@ import dev.anvil.runtime.tls.TrustedAuthorities;
 import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.setting.UpSettings;
 import java.security.SecureRandom;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -20,25 +20,20 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcessor;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.context.properties.source.ConfigurationProperty;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
 import org.springframework.core.NestedExceptionUtils;
-import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.type.filter.AnnotationTypeFilter;
 import org.springframework.util.ClassUtils;
 
 /** Creates the records with the settings of each service, which validate themselves, without starting anything. */
 public final class ServiceSettingsCheck {
-    private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([A-Z0-9_]+)");
-
     private final UpSettings settings;
     private final Map<String, InvalidSettingException> invalid = new TreeMap<>();
 
@@ -67,16 +62,16 @@ public final class ServiceSettingsCheck {
     private void services() {
         String secret = Secrets.generate(new SecureRandom());
         Secrets secrets = new Secrets(secret, secret, secret, secret, "");
-        ServiceVariables variables = new ServiceVariables(settings, secrets);
-        List<HostPort> address = List.of(new HostPort(ServiceVariables.LOOPBACK, 1));
+        ServiceProperties properties = new ServiceProperties(settings, secrets);
+        List<HostPort> address = List.of(new HostPort(ServiceProperties.LOOPBACK, 1));
         RequiredServiceAddresses addresses = new RequiredServiceAddresses(address, address, "");
         DatabaseUrls databases =
                 new DatabaseUrls("postgres://anvil@localhost/global", "postgres://anvil@localhost/regional");
-        service(ServiceLauncher.MEMBERSHIP, variables::membership);
-        service(ServiceLauncher.METADATA, () -> variables.metadata(databases));
-        service(ServiceLauncher.STORAGE, () -> variables.storage(addresses));
-        service(ServiceLauncher.GC_WORKER, () -> variables.worker(addresses));
-        service(ServiceLauncher.GATEWAY, () -> variables.gateway(addresses));
+        service(ServiceLauncher.MEMBERSHIP, properties::membership);
+        service(ServiceLauncher.METADATA, () -> properties.metadata(databases));
+        service(ServiceLauncher.STORAGE, () -> properties.storage(addresses));
+        service(ServiceLauncher.GC_WORKER, () -> properties.worker(addresses));
+        service(ServiceLauncher.GATEWAY, () -> properties.gateway(addresses));
     }
 
     private void console() {
@@ -94,32 +89,35 @@ public final class ServiceSettingsCheck {
         });
     }
 
-    private void service(String name, Supplier<Map<String, String>> variables) {
+    private void service(String name, Supplier<Map<String, String>> properties) {
         if (settings.roles().runs(ServiceLauncher.roleOf(name))) {
-            bind(name, variables.get(), ServiceLauncher.applicationOf(name).getPackageName(), "dev.anvil.runtime");
+            bind(name, properties.get(), ServiceLauncher.applicationOf(name).getPackageName(), "dev.anvil.runtime");
         }
     }
 
     /** @param roots the packages below which the records are */
-    private void bind(String service, Map<String, String> variables, String... roots) {
+    private void bind(String service, Map<String, String> properties, String... roots) {
         StandardEnvironment environment = new StandardEnvironment();
-        new NodeEnvironment(settings.environment()).applyTo(environment);
-        Map<String, Object> own = new HashMap<>(variables);
-        own.put("spring.config.name", service);
-        environment.getPropertySources().addFirst(new MapPropertySource(service, own));
+        new NodeEnvironment(service, settings.environment(), properties).applyTo(environment);
         ConfigDataEnvironmentPostProcessor.applyTo(environment);
         Binder binder = Binder.get(environment);
-        var scanner = new ClassPathScanningCandidateComponentProvider(false, environment);
+        for (String root : roots) {
+            recordsIn(root).forEach((type, prefix) -> attempt(() -> binder.bindOrCreate(prefix, type)));
+        }
+    }
+
+    /** Returns the records with settings below a package, and the prefixes of their properties. */
+    static Map<Class<?>, String> recordsIn(String root) {
+        var scanner = new ClassPathScanningCandidateComponentProvider(false);
         scanner.setResourcePattern("**/*Settings.class");
         scanner.addIncludeFilter(new AnnotationTypeFilter(ConfigurationProperties.class));
-        for (String root : roots) {
-            for (BeanDefinition found : scanner.findCandidateComponents(root)) {
-                Class<?> type = ClassUtils.resolveClassName(Objects.requireNonNull(found.getBeanClassName()), null);
-                String prefix = Objects.requireNonNull(type.getAnnotation(ConfigurationProperties.class))
-                        .value();
-                attempt(() -> binder.bindOrCreate(prefix, type));
-            }
+        Map<Class<?>, String> records = new LinkedHashMap<>();
+        for (BeanDefinition found : scanner.findCandidateComponents(root)) {
+            Class<?> type = ClassUtils.resolveClassName(Objects.requireNonNull(found.getBeanClassName()), null);
+            ConfigurationProperties prefix = Objects.requireNonNull(type.getAnnotation(ConfigurationProperties.class));
+            records.put(type, prefix.value());
         }
+        return records;
     }
 
     private void attempt(Supplier<?> creation) {
@@ -145,16 +143,14 @@ public final class ServiceSettingsCheck {
         return found;
     }
 
-    /** Spring names its own property, whose text in the service's YAML has the variable. */
-    private static InvalidSettingException explain(BindException failure) {
-        ConfigurationProperty property = failure.getProperty();
-        Matcher placeholder = PLACEHOLDER.matcher(
-                property != null && property.getName().equals(failure.getName())
-                        ? property.getValue().toString()
-                        : "");
-        String name = failure.getName().toString().toUpperCase(Locale.ROOT).replace('.', '_');
+    /** Spring accepts a variable with or without an underscore for each dash. This returns the documented one. */
+    static String variableOf(ConfigurationPropertyName property) {
+        String name = property.toString().toUpperCase(Locale.ROOT).replace('.', '_');
         String joined = name.replace("-", "");
-        String derived = KnownSetting.named(joined).isPresent() ? joined : name.replace('-', '_');
+        return KnownSetting.named(joined).isPresent() ? joined : name.replace('-', '_');
+    }
+
+    private static InvalidSettingException explain(BindException failure) {
         Class<?> type = ClassUtils.resolvePrimitiveIfNecessary(
                 failure.getTarget().getType().toClass());
         String fix = switch (type.getSimpleName()) {
@@ -165,6 +161,6 @@ public final class ServiceSettingsCheck {
             case "Boolean" -> "give true or false";
             default -> FailureMessage.of(NestedExceptionUtils.getMostSpecificCause(failure));
         };
-        return new InvalidSettingException(placeholder.lookingAt() ? placeholder.group(1) : derived, "not valid", fix);
+        return new InvalidSettingException(variableOf(failure.getName()), "not valid", fix);
     }
 }

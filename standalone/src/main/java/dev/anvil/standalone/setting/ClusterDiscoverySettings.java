@@ -3,7 +3,6 @@ package dev.anvil.standalone.setting;
 import dev.anvil.runtime.port.PortBinding;
 import dev.anvil.runtime.setting.HostPort;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -70,20 +69,5 @@ public record ClusterDiscoverySettings(
             return Optional.of(HostPort.parse("PUBLIC_API_ADDR", publicApi).host());
         }
         return announced.stream().map(QuicMultiaddr::host).findFirst();
-    }
-
-    /** Returns the environment variables for the services. */
-    public Map<String, String> variables() {
-        return Map.of(
-                "CLUSTER_LISTEN_ADDR", listen.text(),
-                "INIT_CLUSTER", Boolean.toString(initialise),
-                "BOOTSTRAP_ADDRS", joined(bootstrap),
-                "ENABLE_MDNS", Boolean.toString(mdns),
-                "PUBLIC_CLUSTER_ADDRS", joined(announced),
-                "PUBLIC_API_ADDR", publicApi);
-    }
-
-    private static String joined(List<QuicMultiaddr> addresses) {
-        return String.join(",", addresses.stream().map(QuicMultiaddr::text).toList());
     }
 }

@@ -94,9 +94,8 @@ class UpSettingsTest {
         assertThat(settings.cluster().bootstrap()).hasSize(2);
         assertThat(settings.cluster().initialise()).isTrue();
         assertThat(settings.cluster().mdns()).isFalse();
-        assertThat(settings.cluster().variables())
-                .containsEntry("PUBLIC_API_ADDR", "203.0.113.2:50051")
-                .containsEntry("PUBLIC_CLUSTER_ADDRS", "/ip4/203.0.113.2/udp/7443/quic-v1");
+        assertThat(settings.cluster().publicApi()).isEqualTo("203.0.113.2:50051");
+        assertThat(settings.cluster().announced()).singleElement().hasToString("/ip4/203.0.113.2/udp/7443/quic-v1");
         assertThat(settings.databases()).isPresent();
         assertThat(settings.secrets().values())
                 .containsOnlyKeys("JWT_SECRET", "ANVIL_SECRET_ENCRYPTION_KEY", "ANVIL_CLUSTER_SECRET");
@@ -114,10 +113,11 @@ class UpSettingsTest {
         assertThat(settings.nodeAddress()).contains(announced);
         assertThat(settings.separateNodePort()).isEmpty();
         int gossip = settings.cluster().listen().port();
-        assertThat(settings.cluster().variables())
-                .containsEntry("CLUSTER_LISTEN_ADDR", "/ip4/0.0.0.0/udp/" + gossip + "/quic-v1")
-                .containsEntry("PUBLIC_CLUSTER_ADDRS", "/ip4/203.0.113.2/udp/" + gossip + "/quic-v1")
-                .containsEntry("PUBLIC_API_ADDR", announced.toString());
+        assertThat(settings.cluster().listen()).hasToString("/ip4/0.0.0.0/udp/" + gossip + "/quic-v1");
+        assertThat(settings.cluster().announced())
+                .singleElement()
+                .hasToString("/ip4/203.0.113.2/udp/" + gossip + "/quic-v1");
+        assertThat(settings.cluster().publicApi()).isEqualTo(announced.toString());
     }
 
     @Test

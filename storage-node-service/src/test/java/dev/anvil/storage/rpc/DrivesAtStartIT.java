@@ -70,7 +70,7 @@ class DrivesAtStartIT {
                 .extracting(DriveStatus::getProblem)
                 .anyMatch(problem -> problem.contains("belongs to node"));
         node.close();
-        node = RunningNode.start(root, 3, "--ANVIL_STORAGE_ADOPT_DRIVES=true");
+        node = RunningNode.start(root, 3, "--anvil.storage.adopt-drives=true");
         assertThat(node.drives()).extracting(DriveStatus::getState).containsOnly(DriveState.DRIVE_STATE_UP);
     }
 
@@ -107,7 +107,7 @@ class DrivesAtStartIT {
                 root,
                 2,
                 "--MEMBERSHIP_ADDRS=127.0.0.1:1",
-                "--ANVIL_STORAGE_DRIVES=" + root.resolve("drive-1") + "," + root.resolve("drive-2"));
+                "--anvil.storage.drives=" + root.resolve("drive-1") + "," + root.resolve("drive-2"));
 
         assertThat(node.bean(AnnouncementSource.class).describe().orElseThrow().drives())
                 .extracting(view -> view.id().toString(), DriveView::writable, DriveView::readable)

@@ -64,7 +64,7 @@ class NodeShutdownIT {
     @Test
     @TimingSensitive("The requests must arrive within the drain delay.")
     void servesRequestsDuringTheDrainDelay() throws Exception {
-        RunningNode node = RunningNode.start(root, 1, "--ANVIL_DRAIN_DELAY=3s");
+        RunningNode node = RunningNode.start(root, 1, "--anvil.drain.delay=3s");
         ApplicationAvailability availability = node.bean(ApplicationAvailability.class);
         ServiceChannelFactory channels = node.bean(ServiceChannelFactory.class);
         int port = node.port();

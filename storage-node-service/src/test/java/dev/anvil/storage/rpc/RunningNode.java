@@ -35,10 +35,10 @@ final class RunningNode implements AutoCloseable {
                 "--ANVIL_STORAGE_BIND=127.0.0.1",
                 "--ANVIL_STORAGE_PORT=0",
                 "--ANVIL_STORAGE_MANAGEMENT_PORT=0",
-                "--ANVIL_CLUSTER_SECRET=a-secret-for-tests-only",
-                "--ANVIL_STORAGE_DRIVES_ROOT=" + root,
-                "--ANVIL_STORAGE_DRIVE_COUNT=" + drives,
-                "--ANVIL_STORAGE_RESERVE=0B"));
+                "--anvil.cluster-secret=a-secret-for-tests-only",
+                "--anvil.storage.drives-root=" + root,
+                "--anvil.storage.drive-count=" + drives,
+                "--anvil.storage.reserve=0B"));
         args.addAll(List.of(more));
         return new RunningNode(new SpringApplication(StorageNodeApplication.class).run(args.toArray(String[]::new)));
     }

@@ -123,10 +123,10 @@ class VaultIT {
                 .run(
                         "--spring.config.name=gateway",
                         "--spring.main.web-application-type=none",
-                        "--" + KEY + "=" + wrapped,
+                        "--anvil.secret-encryption-key=" + wrapped,
                         "--ANVIL_VAULT_ADDRESS=http://" + address,
                         "--ANVIL_VAULT_TOKEN=root")) {
-            assertThat(context.getEnvironment().getProperty("anvil.gateway.encryption.installation-key"))
+            assertThat(context.getEnvironment().getProperty("anvil.secret-encryption-key"))
                     .isEqualTo(clearKey);
         }
     }

@@ -7,7 +7,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /** @param allowedLocalHosts the exceptions of {@link LocalAddressFilter}; set as {@code ANVIL_ALLOWED_LOCAL_HOSTS} */
-@ConfigurationProperties("anvil.gateway.outbound")
+@ConfigurationProperties("anvil")
 record OutboundSettings(@DefaultValue Set<String> allowedLocalHosts) {
     private static final String NAME_OR_IPV4 = "[\\w.-]+";
     private static final String IPV6 = "\\[?(\\p{XDigit}*:){2,7}[\\p{XDigit}.]*]?";

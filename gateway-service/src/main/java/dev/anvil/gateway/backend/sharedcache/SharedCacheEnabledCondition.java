@@ -9,7 +9,7 @@ final class SharedCacheEnabledCondition implements Condition {
     @Override
     public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
         return !context.getEnvironment()
-                .getProperty("anvil.gateway.shared-cache.url", "")
+                .getProperty("anvil.shared-cache.url", "")
                 .isBlank();
     }
 }

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.HexFormat;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.boot.context.properties.bind.Name;
 
 /**
  * Settings of the shared cache.
@@ -20,12 +21,12 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param ca a PEM file with the authority that signed the certificate of Redis; set as {@code ANVIL_SHARED_CACHE_CA}
  * @param key {@code ANVIL_SECRET_ENCRYPTION_KEY}, which all gateways of an installation share
  */
-@ConfigurationProperties("anvil.gateway.shared-cache")
+@ConfigurationProperties("anvil")
 record SharedCacheSettings(
-        @DefaultValue("") String url,
-        @DefaultValue("500ms") Duration fresh,
-        @DefaultValue("") String ca,
-        @DefaultValue("") String key) {
+        @Name("shared-cache.url") @DefaultValue("") String url,
+        @Name("shared-cache.fresh") @DefaultValue("500ms") Duration fresh,
+        @Name("shared-cache.ca") @DefaultValue("") String ca,
+        @Name("secret-encryption-key") @DefaultValue("") String key) {
     static final String CA_SETTING = "ANVIL_SHARED_CACHE_CA";
 
     private static final Duration MAX_FRESH = Duration.ofMinutes(1);

@@ -12,7 +12,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * each store at the same time; 0 leaves the work to other gateways
  * @param ca set as {@code ANVIL_REPLICATION_CA}: a PEM file with authorities to trust in addition to those of Java
  */
-@ConfigurationProperties("anvil.gateway.replication")
+@ConfigurationProperties("anvil.replication")
 record ReplicationSettings(
         @DefaultValue("16") int concurrency,
         @DefaultValue("") String ca) {

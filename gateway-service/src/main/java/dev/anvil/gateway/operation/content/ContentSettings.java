@@ -10,7 +10,7 @@ import org.springframework.util.unit.DataSize;
  * @param coder the erasure coding implementation, set as {@code ANVIL_CODER}; by default the fastest one available
  * @param keptBuffers the size of the buffers that are kept for later requests
  */
-@ConfigurationProperties("anvil.gateway.content")
+@ConfigurationProperties("anvil")
 record ContentSettings(
         @DefaultValue("AUTO") String coder,
         @DefaultValue("64MB") DataSize keptBuffers) {}

@@ -13,17 +13,20 @@ import java.util.Optional;
 import java.util.Set;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.boot.context.properties.bind.Name;
 
 /**
  * The key that wraps the data keys of objects, set as {@code ANVIL_SECRET_ENCRYPTION_KEY}, previous ones for
  * decryption, set as {@code ANVIL_SECRET_DECRYPTION_KEYS}, and the names of keys that clients may use.
  */
-@ConfigurationProperties("anvil.gateway.encryption")
+@ConfigurationProperties("anvil")
 record EncryptionSettings(
-        @DefaultValue("") String installationKey,
-        @DefaultValue("") String formerKeys,
-        @DefaultValue("") String keyNames,
-        @DefaultValue(DEFAULT_KEY_NAME) String defaultKeyName) {
+        @Name("secret-encryption-key") @DefaultValue("") String installationKey,
+        @Name("secret-decryption-keys") @DefaultValue("") String formerKeys,
+        @Name("kms.keys") @DefaultValue("") String keyNames,
+
+        @Name("kms.default-key") @DefaultValue(DEFAULT_KEY_NAME)
+        String defaultKeyName) {
     /** AWS's name for the default key. */
     static final String DEFAULT_KEY_NAME = "aws/s3";
 

@@ -76,7 +76,7 @@ class ApiConfiguration {
 
     /** Not every gateway should expose the administration API to clients, so it must be enabled explicitly. */
     @Bean
-    @ConditionalOnBooleanProperty("anvil.gateway.api.admin")
+    @ConditionalOnBooleanProperty("anvil.admin-api")
     AdminGrpcService adminGrpcService(
             AdminBackendClients backends,
             LockedDataGuard lockedData,

@@ -15,19 +15,24 @@ import java.util.List;
 import java.util.Locale;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.boot.context.properties.bind.Name;
 
 /**
  * Settings of the gateway's ports and limits. Set as HTTP_BIND_ADDR, API_LISTEN_ADDR, REGION, ANVIL_S3_DOMAIN,
  * ANVIL_WEBSITE_DOMAIN, ANVIL_MAX_REQUESTS, ANVIL_MAX_CONNECTIONS, ANVIL_USER_REQUESTS_PER_SECOND,
  * ANVIL_CLIENT_SILENCE, ANVIL_CLIENT_MIN_RATE, ANVIL_SIGV2 and ANVIL_TRUSTED_PROXIES.
  */
-@ConfigurationProperties("anvil.gateway")
+@ConfigurationProperties("anvil")
 record HttpSettings(
-        @DefaultValue("0.0.0.0:9000") String s3Address,
-        @DefaultValue("0.0.0.0:50051") String apiAddress,
-        @DefaultValue("") String s3Domain,
+        @Name("gateway.s3-address") @DefaultValue("0.0.0.0:9000")
+        String s3Address,
+
+        @Name("gateway.api-address") @DefaultValue("0.0.0.0:50051")
+        String apiAddress,
+
+        @DefaultValue("localhost") String s3Domain,
         @DefaultValue("") String websiteDomain,
-        @DefaultValue("") String region,
+        @Name("own-region") @DefaultValue("") String region,
         @DefaultValue("0") int maxRequests,
         @DefaultValue("0") int maxConnections,
         @DefaultValue("0") int userRequestsPerSecond,

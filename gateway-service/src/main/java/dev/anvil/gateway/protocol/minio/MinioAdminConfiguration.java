@@ -17,14 +17,14 @@ class MinioAdminConfiguration {
 
     /** Not every gateway should let clients administer the installation, so it must be enabled explicitly. */
     @Bean
-    @ConditionalOnBooleanProperty("anvil.gateway.api.admin")
+    @ConditionalOnBooleanProperty("anvil.admin-api")
     MinioAdminApi minioAdminApi(AwsQueryApi iamApi, CredentialLookup credentials, AdminInfoOperation info) {
         return new MinioAdminOperations(
                 iamApi, credentials, new PayloadCipher(new SecureRandom(), MAX_WAIT_FOR_KEY), info);
     }
 
     @Bean
-    @ConditionalOnBooleanProperty("anvil.gateway.api.admin")
+    @ConditionalOnBooleanProperty("anvil.admin-api")
     MinioMetricsEndpoint minioMetricsEndpoint(
             CredentialLookup credentials, ObjectProvider<PrometheusMeterRegistry> registry, InstantSource clock) {
         return new MinioMetricsEndpoint(credentials, () -> registry.getObject().scrape(), clock);

@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.boot.context.properties.bind.Name;
 
 /**
  * Settings of forwarding between regions.
@@ -17,13 +18,15 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param secret {@code JWT_SECRET}, which must be equal in all regions
  * @param secretAlsoAccepted {@code JWT_SECRET_ALSO_ACCEPTED}
  */
-@ConfigurationProperties("anvil.gateway.forward")
+@ConfigurationProperties("anvil")
 record ForwardSettings(
-        @Nullable Boolean enabled,
-        @DefaultValue("") String domain,
+        @Name("forward-to-regions") @Nullable Boolean enabled,
+        @Name("s3-domain") @DefaultValue("localhost") String domain,
         @DefaultValue("") String websiteDomain,
-        @DefaultValue("") String secret,
-        @DefaultValue("") String secretAlsoAccepted) {
+        @Name("gateway.forward.secret") @DefaultValue("") String secret,
+
+        @Name("gateway.forward.secret-also-accepted") @DefaultValue("")
+        String secretAlsoAccepted) {
     ForwardSettings {
         if (enabled != null && enabled && secret.isBlank()) {
             throw new InvalidSettingException(

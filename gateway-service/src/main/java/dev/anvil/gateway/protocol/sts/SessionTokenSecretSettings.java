@@ -12,7 +12,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param secret {@code JWT_SECRET}
  * @param secretAlsoAccepted {@code JWT_SECRET_ALSO_ACCEPTED}, for a rotation
  */
-@ConfigurationProperties("anvil.gateway.sts")
+@ConfigurationProperties("jwt")
 record SessionTokenSecretSettings(
         @DefaultValue("") String secret, @DefaultValue("") String secretAlsoAccepted) {
     SessionTokenSecretSettings {

@@ -35,7 +35,7 @@ class AdmissionIT {
 
     @BeforeAll
     static void start() {
-        gateway = TestGateway.start("--anvil.gateway.max-requests=" + PLACES);
+        gateway = TestGateway.start("--anvil.max-requests=" + PLACES);
         Credential user = gateway.store().addUser("ANVILPLACESACCESSKEY", "secret", "*|*");
         gateway.store().addBucket("public", user.tenant().id(), Map.of("policy", """
                 {"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Principal": "*", "Action": "s3:*",

@@ -40,7 +40,6 @@ import software.amazon.awssdk.services.s3.presigner.S3Presigner;
 @RunsIn(Level.CI)
 class ForwardIT {
     private static final RegionName REMOTE = new RegionName("us-test-2");
-    private static final String SECRET = "--anvil.gateway.forward.secret=0123456789abcdef";
     private static final String KEY = "AKIAFORWARD";
     private static final String KEY_SECRET = "forward-secret";
 
@@ -51,8 +50,8 @@ class ForwardIT {
 
     @BeforeAll
     static void start() {
-        local = TestGateway.start(SECRET);
-        remote = TestGateway.startIn(REMOTE, SECRET);
+        local = TestGateway.start();
+        remote = TestGateway.startIn(REMOTE);
         user = local.store().addUser(KEY, KEY_SECRET, "*|*");
         local.store().addBucket("remote-bucket", user.tenant().id(), Map.of(), REMOTE);
         remote.store().addBucket("remote-bucket", user.tenant().id(), Map.of(), REMOTE);

@@ -37,7 +37,7 @@ class ForwardedHeadersIT {
 
     @Test
     void schemeAndClientAddressComeFromATrustedProxy() throws Exception {
-        try (TestGateway gateway = TestGateway.start("--anvil.gateway.trusted-proxies=127.0.0.0/8,10.0.0.0/8")) {
+        try (TestGateway gateway = TestGateway.start("--anvil.trusted-proxies=127.0.0.0/8,10.0.0.0/8")) {
             assertThat(put(gateway, "198.51.100.1, 192.0.2.7, 10.1.2.3")).isEqualTo(200);
             assertThat(Objects.requireNonNull(gateway.store().object("photos", "cat"))
                             .client())

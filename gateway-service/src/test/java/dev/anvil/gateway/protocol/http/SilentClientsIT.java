@@ -25,7 +25,7 @@ class SilentClientsIT {
 
     @BeforeAll
     static void start() {
-        gateway = TestGateway.start("--anvil.gateway.client-silence=1s");
+        gateway = TestGateway.start("--anvil.client-silence=1s");
         Credential user = gateway.store().addUser(KEY, SECRET, "*|*");
         gateway.store().addBucket("photos", user.tenant().id());
     }

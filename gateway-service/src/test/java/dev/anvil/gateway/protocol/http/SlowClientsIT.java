@@ -37,9 +37,9 @@ class SlowClientsIT {
     @BeforeAll
     static void start() {
         gateway = TestGateway.start(
-                "--anvil.gateway.client-silence=5s",
-                "--anvil.gateway.max-connections=" + CONNECTIONS,
-                "--anvil.gateway.max-requests=" + REQUESTS);
+                "--anvil.client-silence=5s",
+                "--anvil.max-connections=" + CONNECTIONS,
+                "--anvil.max-requests=" + REQUESTS);
         Credential user = gateway.store().addUser(KEY, SECRET, "*|*");
         gateway.store().addBucket("photos", user.tenant().id());
     }

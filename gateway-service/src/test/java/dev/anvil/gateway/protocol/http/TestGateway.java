@@ -75,13 +75,13 @@ final class TestGateway implements AutoCloseable {
         List<String> arguments = new ArrayList<>(List.of(
                 "--spring.config.name=gateway",
                 "--anvil.cluster-secret=0123456789abcdef0123456789abcdef",
-                "--anvil.gateway.region=" + region,
-                "--anvil.gateway.sts.secret=0123456789abcdef",
+                "--anvil.own-region=" + region,
+                "--jwt.secret=0123456789abcdef",
                 "--anvil.gateway.s3-address=127.0.0.1:0",
                 "--anvil.gateway.api-address=127.0.0.1:0",
-                "--anvil.gateway.s3-domain=" + DOMAIN,
-                "--anvil.gateway.website-domain=" + WEBSITE_DOMAIN,
-                "--anvil.gateway.outbound.allowed-local-hosts=127.0.0.1",
+                "--anvil.s3-domain=" + DOMAIN,
+                "--anvil.website-domain=" + WEBSITE_DOMAIN,
+                "--anvil.allowed-local-hosts=127.0.0.1",
                 "--management.server.address=127.0.0.1",
                 "--management.server.port=0"));
         arguments.addAll(List.of(more));

@@ -31,8 +31,8 @@ import java.util.stream.Stream;
 
 /**
  * Every setting of a service or a node, with its description in Markdown. {@code SettingsReferenceTest} generates the
- * reference from this table, and compares it with the variables that the code reads. A 0 in a name stands for any
- * number.
+ * reference from this table, and compares it with the variables that the code names; {@code SettingRecordsTest}
+ * compares it with the records to which Spring binds them. A 0 in a name stands for any number.
  */
 public enum KnownSetting {
     ANVIL_CLUSTER_SECRET(SECRETS, "all", LOCAL_SECRET, "", """

@@ -19,7 +19,8 @@ import java.util.stream.Collectors;
  * where the vault has wrapped them. The vault is asked once for each key, so files can be written again without it.
  */
 public final class WrappedKeys {
-    static final List<String> VARIABLES = List.of("ANVIL_SECRET_ENCRYPTION_KEY", "ANVIL_SECRET_DECRYPTION_KEYS");
+    private static final List<String> VARIABLES =
+            List.of("ANVIL_SECRET_ENCRYPTION_KEY", "ANVIL_SECRET_DECRYPTION_KEYS");
 
     private final VaultSettings settings;
     private final Map<String, String> wrappedByKey = new HashMap<>();

@@ -40,7 +40,7 @@ class SettingsReferenceTest {
         Map<String, String> read = new TreeMap<>();
         LITERAL.matcher(sources(".java")).results().forEach(name -> read.put(name.group(1), ""));
         PLACEHOLDER.matcher(sources(".yml")).results().forEach(name -> read.put(name.group(1), ""));
-        assertThat(read).containsKeys("ANVIL_BACKUP_TO", "ANVIL_SWEEP_EVERY");
+        assertThat(read).containsKeys("ANVIL_COMMIT_AGE", "ANVIL_METADATA_PORT");
         assertThat(UnknownSetting.among(read))
                 .as("variables that are missing in KnownSetting")
                 .isEmpty();

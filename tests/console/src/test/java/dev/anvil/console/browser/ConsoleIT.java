@@ -368,7 +368,7 @@ class ConsoleIT {
                         .run(
                                 "--server.address=127.0.0.1",
                                 "--server.port=0",
-                                "--anvil.console.trusted-proxies=127.0.0.1",
+                                "--anvil.trusted-proxies=127.0.0.1",
                                 "--anvil.console.cluster-secret=" + store.value("ANVIL_CLUSTER_SECRET"),
                                 "--anvil.console.s3-endpoint=" + store.value("ANVIL_S3_ENDPOINT"),
                                 "--anvil.console.api-endpoint=" + store.value("ANVIL_ENDPOINT"));
