@@ -16,6 +16,7 @@ import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.standalone.setting.BackupSettings;
 import dev.anvil.standalone.setting.DriveSelection;
 import dev.anvil.standalone.setting.RememberedOptions;
+import dev.anvil.standalone.setting.SettingSources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,7 +98,8 @@ public final class BackupCommands {
 
         static Optional<String> place(BackupVariables environment, String option, @Nullable String value) {
             return value == null
-                    ? BackupSettings.read(null, environment.variables()).place()
+                    ? BackupSettings.read(SettingSources.ofVariables(environment.variables()))
+                            .place()
                     : Optional.of(BackupSettings.parsePlace(option, value));
         }
 

@@ -2,12 +2,11 @@ package dev.anvil.standalone.setting;
 
 import dev.anvil.model.HumanDurationFormat;
 import dev.anvil.runtime.setting.InvalidSettingException;
+import dev.anvil.runtime.setting.KnownSetting;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Where backups are stored, and their schedule. These settings are not in the catalogue, so that no key of the API can
@@ -17,23 +16,21 @@ import org.jspecify.annotations.Nullable;
  * @param turnedOff whether an earlier schedule was ended on purpose
  */
 public record BackupSettings(Optional<String> place, boolean turnedOff, Duration every, int keep) {
-    static final String PLACE = "ANVIL_BACKUP_TO";
-
     private static final int MAX_KEEP = 1_000;
     private static final Pattern BUCKET = Pattern.compile("https?://[\\w.:\\[\\]-]+(/\\w[\\w.-]*)+/?");
     private static final Duration MIN_EVERY = Duration.ofMinutes(1);
 
-    public static BackupSettings read(@Nullable String option, Map<String, String> environment) {
-        Optional<SettingValue> place = SettingValue.of("--backup-to", option, environment, PLACE);
+    public static BackupSettings read(SettingSources sources) {
+        Optional<SettingValue> place = sources.get(KnownSetting.ANVIL_BACKUP_TO);
         boolean off =
                 place.filter(setting -> setting.value().equals(UpSettings.OFF)).isPresent();
         return new BackupSettings(
                 place.filter(_ -> !off).map(setting -> parsePlace(setting.name(), setting.value())),
                 off,
-                SettingValue.of(environment, "ANVIL_BACKUP_EVERY")
+                sources.get(KnownSetting.ANVIL_BACKUP_EVERY)
                         .map(BackupSettings::parseInterval)
                         .orElse(Duration.ofDays(1)),
-                SettingValue.of(environment, "ANVIL_BACKUP_KEEP")
+                sources.get(KnownSetting.ANVIL_BACKUP_KEEP)
                         .map(setting -> setting.number(1, MAX_KEEP))
                         .orElse(7));
     }

@@ -3,9 +3,9 @@ package dev.anvil.standalone.setting;
 import static dev.anvil.runtime.setting.InvalidSettingException.throwIf;
 
 import dev.anvil.datafolder.DataFolder;
-import dev.anvil.datafolder.InstanceVariables;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.InvalidSettingException;
+import dev.anvil.runtime.setting.KnownSetting;
 import dev.anvil.runtime.setting.UrlValidator;
 import dev.anvil.runtime.tls.TrustedAuthorities;
 import dev.anvil.standalone.https.AcmeSettings;
@@ -23,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * How clients reach this node.
@@ -46,14 +45,13 @@ public record HttpsSettings(
     private static final Pattern HOST_NAME =
             Pattern.compile("([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\\.){0,20}[a-z][a-z0-9-]{0,61}[a-z0-9]");
 
-    static HttpsSettings read(UpOptions options, Map<String, String> environment) {
-        Optional<URI> url = enabled("--public-url", options.publicUrl, environment, InstanceVariables.PUBLIC_URL)
-                .map(HttpsSettings::parseUrl);
-        var certificate = enabled("--tls-certificate", options.tlsCertificate, environment, CERTIFICATE);
-        var key = enabled("--tls-key", options.tlsKey, environment, KEY);
-        var domain = enabled("--domain", options.domain, environment, DOMAIN);
+    static HttpsSettings read(SettingSources sources, DataFolder folder) {
+        Optional<URI> url = enabled(sources, KnownSetting.ANVIL_PUBLIC_URL).map(HttpsSettings::parseUrl);
+        var certificate = enabled(sources, KnownSetting.ANVIL_TLS_CERTIFICATE);
+        var key = enabled(sources, KnownSetting.ANVIL_TLS_KEY);
+        var domain = enabled(sources, KnownSetting.ANVIL_TLS_DOMAIN);
         if (certificate.isEmpty() && key.isEmpty()) {
-            Optional<AcmeSettings> acme = domain.map(setting -> parseAcme(setting, environment));
+            Optional<AcmeSettings> acme = domain.map(setting -> parseAcme(setting, sources));
             return new HttpsSettings(
                     acme.map(CertificateSource.class::cast),
                     acme.map(found -> found.domains().getFirst()),
@@ -75,9 +73,7 @@ public record HttpsSettings(
                 Path.of(key.get().value()).toAbsolutePath());
         try {
             return new HttpsSettings(
-                    Optional.of(files),
-                    certificateAtStart(files, options.folder()).host(),
-                    url);
+                    Optional.of(files), certificateAtStart(files, folder).host(), url);
         } catch (CertificateException e) {
             throw invalid(certificate.get(), e.getMessage() + ". Give a valid certificate and its key");
         }
@@ -93,7 +89,7 @@ public record HttpsSettings(
         }
     }
 
-    private static AcmeSettings parseAcme(SettingValue setting, Map<String, String> environment) {
+    private static AcmeSettings parseAcme(SettingValue setting, SettingSources sources) {
         List<String> domains = Stream.of(
                         setting.value().toLowerCase(Locale.ROOT).split(",", -1))
                 .map(String::strip)
@@ -105,13 +101,13 @@ public record HttpsSettings(
                     "give host names such as s3.example.com, separated by commas. For a wildcard or an IP address,"
                             + " use --tls-certificate");
         }
-        String directory = value(environment, DIRECTORY, LETS_ENCRYPT);
+        String directory = sources.text(KnownSetting.ANVIL_ACME_DIRECTORY, LETS_ENCRYPT);
         throwIf(!UrlValidator.isValid(directory, "https"), DIRECTORY, directory, "give a URL such as " + LETS_ENCRYPT);
         return new AcmeSettings(
                 domains,
                 URI.create(directory),
-                new TrustedAuthorities(AUTHORITY, value(environment, AUTHORITY, "")),
-                HostPort.parse(CHALLENGES, value(environment, CHALLENGES, "0.0.0.0:80")));
+                new TrustedAuthorities(AUTHORITY, sources.text(KnownSetting.ANVIL_ACME_CA, "")),
+                HostPort.parse(CHALLENGES, sources.text(KnownSetting.ANVIL_ACME_BIND_ADDR, "0.0.0.0:80")));
     }
 
     private static URI parseUrl(SettingValue setting) {
@@ -122,14 +118,8 @@ public record HttpsSettings(
         return URI.create(url);
     }
 
-    private static Optional<SettingValue> enabled(
-            String option, @Nullable String value, Map<String, String> environment, String variable) {
-        return SettingValue.of(option, value, environment, variable)
-                .filter(setting -> !setting.value().equals(UpSettings.OFF));
-    }
-
-    private static String value(Map<String, String> environment, String variable, String fallback) {
-        return SettingValue.of(environment, variable).map(SettingValue::value).orElse(fallback);
+    private static Optional<SettingValue> enabled(SettingSources sources, KnownSetting setting) {
+        return sources.get(setting).filter(given -> !given.value().equals(UpSettings.OFF));
     }
 
     private static InvalidSettingException invalid(SettingValue setting, String fix) {

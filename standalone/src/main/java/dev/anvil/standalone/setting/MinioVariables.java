@@ -27,7 +27,7 @@ public final class MinioVariables {
         EQUIVALENTS.put("MINIO_SITE_REGION", "REGION");
         EQUIVALENTS.put("MINIO_DOMAIN", "ANVIL_S3_DOMAIN");
         EQUIVALENTS.put("MINIO_SERVER_URL", "ANVIL_PUBLIC_URL");
-        EQUIVALENTS.put("MINIO_DEFAULT_BUCKETS", UpSettings.BUCKETS_VARIABLE);
+        EQUIVALENTS.put("MINIO_DEFAULT_BUCKETS", "ANVIL_BUCKETS");
     }
 
     private MinioVariables() {}

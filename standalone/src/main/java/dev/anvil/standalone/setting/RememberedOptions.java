@@ -1,15 +1,14 @@
 package dev.anvil.standalone.setting;
 
 import dev.anvil.datafolder.DataFolder;
-import dev.anvil.datafolder.InstanceVariables;
 import dev.anvil.runtime.setting.KnownSetting;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The values of the {@link SettingsFile}: the operator's settings, the options of earlier starts, and the settings of a
@@ -17,15 +16,13 @@ import org.jspecify.annotations.Nullable;
  */
 public record RememberedOptions(Map<String, String> values) {
     public static final String NETWORK = "ANVIL_NETWORK";
-    static final String API = "API_LISTEN_ADDR";
-    static final String S3 = "HTTP_BIND_ADDR";
-    static final String CLUSTER = "CLUSTER_LISTEN_ADDR";
-    static final String MANAGEMENT = "MANAGEMENT_BIND_ADDR";
-    static final String CONSOLE = "CONSOLE_BIND_ADDR";
-    static final String REGION = "REGION";
     public static final String METADATA = "METADATA_ADDRS";
     public static final String ROLES = "ANVIL_ROLES";
     public static final String CATALOGUE = "ANVIL_CATALOGUE_ADDRS";
+
+    /** The data folder has its own list of the drives, and the other two request an action of this start only. */
+    private static final Set<KnownSetting> NOT_REMEMBERED =
+            Set.of(KnownSetting.ANVIL_DRIVES, KnownSetting.ANVIL_BUCKETS, KnownSetting.INIT_CLUSTER);
 
     public RememberedOptions {
         values = Map.copyOf(values);
@@ -35,41 +32,27 @@ public record RememberedOptions(Map<String, String> values) {
         return new RememberedOptions(SettingsFile.read(folder).values());
     }
 
-    /** Replaces the values of the options that are given. */
-    RememberedOptions with(UpOptions options) {
-        Map<String, String> merged = new HashMap<>(values);
-        put(merged, NETWORK, options.network);
-        put(merged, HttpsSettings.DOMAIN, options.domain);
-        put(merged, HttpsSettings.CERTIFICATE, absolute(options.tlsCertificate));
-        put(merged, HttpsSettings.KEY, absolute(options.tlsKey));
-        put(merged, InstanceVariables.PUBLIC_URL, options.publicUrl);
-        put(merged, API, options.api);
-        put(merged, S3, options.s3);
-        put(merged, CLUSTER, options.cluster);
-        put(merged, MANAGEMENT, options.management);
-        put(merged, CONSOLE, options.console);
-        put(merged, REGION, options.region);
-        put(merged, ROLES, options.roles);
-        if (options.backupTo != null) {
-            // As an absolute path, because a later start may have another working directory.
-            merged.put(
-                    BackupSettings.PLACE,
-                    BackupSettings.read(options.backupTo, Map.of()).place().orElse(UpSettings.OFF));
-        }
+    /** Returns the values of the file, replaced by those of the options that are given. */
+    static RememberedOptions of(SettingSources sources) {
+        Map<String, String> merged = new HashMap<>(sources.file());
+        sources.options().forEach((name, value) -> {
+            KnownSetting setting = KnownSetting.valueOf(name);
+            if (!NOT_REMEMBERED.contains(setting)) {
+                setting.names().forEach(merged::remove);
+                merged.put(name, value.equals(UpSettings.OFF) ? value : withAbsolutePath(setting, value));
+            }
+        });
         return new RememberedOptions(merged);
     }
 
-    private static @Nullable String absolute(@Nullable String file) {
-        return file == null || file.equals(UpSettings.OFF)
-                ? file
-                : Path.of(file.strip()).toAbsolutePath().toString();
-    }
-
-    private static void put(Map<String, String> settings, String name, @Nullable String value) {
-        if (value != null) {
-            KnownSetting.synonyms(name).forEach(settings::remove);
-            settings.put(name, value.strip());
-        }
+    /** A later start may have another working directory. */
+    private static String withAbsolutePath(KnownSetting setting, String value) {
+        return switch (setting) {
+            case ANVIL_TLS_CERTIFICATE, ANVIL_TLS_KEY ->
+                Path.of(value).toAbsolutePath().toString();
+            case ANVIL_BACKUP_TO -> BackupSettings.parsePlace(setting.option().orElseThrow(), value);
+            default -> value;
+        };
     }
 
     public RememberedOptions with(String name, String value) {

@@ -2,13 +2,12 @@ package dev.anvil.standalone.setting;
 
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.InvalidSettingException;
+import dev.anvil.runtime.setting.KnownSetting;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The services that this node runs, and the addresses of those that it needs but does not run.
@@ -26,28 +25,33 @@ public record ServiceRoles(
         catalogue = List.copyOf(catalogue);
     }
 
-    static ServiceRoles read(@Nullable String option, Map<String, String> environment) {
-        Optional<SettingValue> setting = SettingValue.of("--roles", option, environment, "ANVIL_ROLES");
+    static ServiceRoles read(SettingSources sources) {
+        Optional<SettingValue> setting = sources.get(KnownSetting.ANVIL_ROLES);
         Set<ServiceRole> running = setting.map(ServiceRole::parse).orElse(EnumSet.allOf(ServiceRole.class));
         boolean usesMetadata = running.contains(ServiceRole.GATEWAY) || running.contains(ServiceRole.WORKER);
         boolean usesMembership = usesMetadata || running.contains(ServiceRole.STORAGE);
         return new ServiceRoles(
                 running,
-                addresses("METADATA_ADDRS", usesMetadata, running.contains(ServiceRole.METADATA), environment),
-                addresses("MEMBERSHIP_ADDRS", usesMembership, running.contains(ServiceRole.MEMBERSHIP), environment),
-                HostPort.parseList(
-                        RememberedOptions.CATALOGUE, environment.getOrDefault(RememberedOptions.CATALOGUE, "")));
+                usesMetadata && !running.contains(ServiceRole.METADATA)
+                        ? required(KnownSetting.METADATA_ADDRS, sources)
+                        : List.of(),
+                usesMembership && !running.contains(ServiceRole.MEMBERSHIP)
+                        ? required(KnownSetting.MEMBERSHIP_ADDRS, sources)
+                        : List.of(),
+                addresses(KnownSetting.ANVIL_CATALOGUE_ADDRS, sources));
     }
 
-    private static List<HostPort> addresses(
-            String variable, boolean isUsed, boolean isLocal, Map<String, String> environment) {
-        if (!isUsed || isLocal) {
-            return List.of();
-        }
-        List<HostPort> addresses = HostPort.parseList(variable, environment.getOrDefault(variable, ""));
+    private static List<HostPort> addresses(KnownSetting setting, SettingSources sources) {
+        return HostPort.parseList(setting.name(), sources.text(setting, ""));
+    }
+
+    private static List<HostPort> required(KnownSetting setting, SettingSources sources) {
+        List<HostPort> addresses = addresses(setting, sources);
         if (addresses.isEmpty()) {
             throw new InvalidSettingException(
-                    variable, "(not set)", "give the address of that service as HOST:PORT, or add its role to --roles");
+                    setting.name(),
+                    "(not set)",
+                    "give the address of that service as HOST:PORT, or add its role to --roles");
         }
         return addresses;
     }

@@ -14,10 +14,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The values of a node's settings by their origin, in the order of precedence.
+ *
+ * <p>These are maps instead of Spring's property sources, in which an empty value would override, and a second name
+ * would not (ADR 44). Spring gets the result, {@link #environment()}.
  *
  * @param options by the names of their variables
  * @param defaults those that differ from the reference, as in a container
@@ -35,11 +39,16 @@ public record SettingSources(
         variables.entrySet().removeIf(UnknownSetting::isServiceLink);
         Map<String, String> defaults = new HashMap<>(options.defaults);
         SettingValue.of(over(variables, file.values()), "ANVIL_DEFAULT_BIND").ifPresent(host -> {
-            defaults.put(RememberedOptions.S3, new HostPort(host.value(), 9_000).toString());
-            defaults.put(RememberedOptions.API, new HostPort(host.value(), 50_051).toString());
-            defaults.put(RememberedOptions.CONSOLE, new HostPort(host.value(), 9_001).toString());
+            defaults.put(KnownSetting.HTTP_BIND_ADDR.name(), new HostPort(host.value(), 9_000).toString());
+            defaults.put(KnownSetting.API_LISTEN_ADDR.name(), new HostPort(host.value(), 50_051).toString());
+            defaults.put(KnownSetting.CONSOLE_BIND_ADDR.name(), new HostPort(host.value(), 9_001).toString());
         });
         return new SettingSources(options.byVariable(), variables, file.values(), defaults);
+    }
+
+    /** For commands that have merged the variables and the file already. */
+    public static SettingSources ofVariables(Map<String, String> variables) {
+        return new SettingSources(Map.of(), variables, Map.of(), Map.of());
     }
 
     /** Returns empty if the node does not run, or has a version that does not record its settings. */
@@ -66,9 +75,33 @@ public record SettingSources(
         return masked;
     }
 
+    /** Returns the value in effect, with the option or the name by which it was given. */
+    Optional<SettingValue> get(KnownSetting setting) {
+        String option = options.get(setting.name());
+        if (option != null) {
+            return Optional.of(new SettingValue(setting.option().orElseThrow(), option));
+        }
+        return belowOptions()
+                .filter(source -> isSet(source, setting.name()))
+                .findFirst()
+                .flatMap(source -> SettingValue.of(source, setting.names().toArray(String[]::new)));
+    }
+
+    String text(KnownSetting setting, String fallback) {
+        return get(setting).map(SettingValue::value).orElse(fallback);
+    }
+
+    boolean flag(KnownSetting setting, boolean fallback) {
+        return get(setting).map(SettingValue::isTrue).orElse(fallback);
+    }
+
     /** Returns the variables with the values of the file and the defaults that they do not override. */
     public Map<String, String> environment() {
-        return over(over(variables, file), defaults);
+        return belowOptions().reduce(SettingSources::over).orElseThrow();
+    }
+
+    private Stream<Map<String, String>> belowOptions() {
+        return Stream.of(variables, file, defaults);
     }
 
     /** An empty value overrides nothing, because compose files pass unset variables like that. */

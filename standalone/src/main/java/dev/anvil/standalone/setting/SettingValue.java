@@ -4,17 +4,9 @@ import dev.anvil.runtime.setting.InvalidSettingException;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** The value of a setting and its origin, an option or an environment variable, for error messages. */
 record SettingValue(String name, String value) {
-    static Optional<SettingValue> of(
-            String option, @Nullable String optionValue, Map<String, String> environment, String... variables) {
-        return optionValue == null
-                ? of(environment, variables)
-                : Optional.of(new SettingValue(option, optionValue.strip()));
-    }
-
     /** Several variables may have the same meaning. Different values are an error. */
     static Optional<SettingValue> of(Map<String, String> environment, String... variables) {
         SettingValue found = null;

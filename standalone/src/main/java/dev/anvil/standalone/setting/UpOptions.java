@@ -4,14 +4,12 @@ import dev.anvil.datafolder.DataFolder;
 import dev.anvil.runtime.setting.KnownSetting;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
-/** The options of {@code up}. */
+/** The options of {@code up}. {@link KnownSetting} assigns each to a variable, by which the code reads it. */
 public final class UpOptions {
     @Option(
             names = "--data",
@@ -158,11 +156,8 @@ public final class UpOptions {
                     .filter(_ -> setting != KnownSetting.ANVIL_DATA)
                     .map(command::findOption)
                     .map(option -> option.<@Nullable Object>getValue())
-                    .map(value -> value instanceof List<?> list
-                            ? list.stream().map(String::valueOf).collect(Collectors.joining(","))
-                            : value.toString())
-                    .filter(value -> !value.isEmpty())
-                    .ifPresent(value -> given.put(setting.name(), value));
+                    .ifPresent(
+                            value -> given.put(setting.name(), value.toString().strip()));
         }
         return given;
     }

@@ -10,6 +10,7 @@ import dev.anvil.runtime.membership.NodeName;
 import dev.anvil.runtime.port.PortBinding;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.InvalidSettingException;
+import dev.anvil.runtime.setting.KnownSetting;
 import java.net.URI;
 import java.util.Arrays;
 import java.util.List;
@@ -52,8 +53,6 @@ public record UpSettings(
     /** The value of the console's address that disables the console. */
     public static final String OFF = "off";
 
-    static final String BUCKETS_VARIABLE = "ANVIL_BUCKETS";
-
     public static UpSettings read(UpOptions options, Map<String, String> variables) {
         SettingsFile file = SettingsFile.read(options.folder());
         try {
@@ -66,29 +65,21 @@ public record UpSettings(
     public static UpSettings read(UpOptions options, Map<String, String> variables, SettingsFile file) {
         file.requireWellFormed();
         DataFolder folder = options.folder();
-        RememberedOptions remembered = new RememberedOptions(file.values());
         SettingSources sources = SettingSources.of(options, variables, file);
         Map<String, String> environment = sources.environment();
-        HttpsSettings https = HttpsSettings.read(options, environment);
-        Optional<SettingValue> management =
-                SettingValue.of("--management", options.management, environment, "MANAGEMENT_BIND_ADDR");
-        Optional<SettingValue> console =
-                SettingValue.of("--console", options.console, environment, "CONSOLE_BIND_ADDR");
-        Optional<NetworkAddress> network = SettingValue.of(
-                        "--network", options.network, environment, RememberedOptions.NETWORK)
-                .map(NetworkAddress::parse);
-        HostPort api = address(
-                SettingValue.of("--api", options.api, environment, "API_LISTEN_ADDR", "GRPC_BIND_ADDR"),
-                https.defaultAddress(50_051));
+        HttpsSettings https = HttpsSettings.read(sources, folder);
+        Optional<SettingValue> management = sources.get(KnownSetting.MANAGEMENT_BIND_ADDR);
+        Optional<SettingValue> console = sources.get(KnownSetting.CONSOLE_BIND_ADDR);
+        Optional<NetworkAddress> network =
+                sources.get(KnownSetting.ANVIL_NETWORK).map(NetworkAddress::parse);
+        HostPort api = address(sources.get(KnownSetting.API_LISTEN_ADDR), https.defaultAddress(50_051));
         HostPort s3 = address(
-                SettingValue.of("--s3", options.s3, environment, "HTTP_BIND_ADDR"),
+                sources.get(KnownSetting.HTTP_BIND_ADDR),
                 https.defaultAddress(https.acme().isPresent() ? HttpsSettings.PORT : 9_000));
         UpSettings settings = new UpSettings(
                 folder,
-                remembered.with(options),
-                SettingValue.of(environment, "ANVIL_INVITE_FROM_CONSOLE")
-                        .map(SettingValue::isTrue)
-                        .orElse(false),
+                RememberedOptions.of(sources),
+                sources.flag(KnownSetting.ANVIL_INVITE_FROM_CONSOLE, false),
                 network,
                 https,
                 network.map(address -> address.reachable(api)).orElse(api),
@@ -99,20 +90,18 @@ public record UpSettings(
                         ? Optional.empty()
                         : Optional.of(address(console, https.defaultAddress(9_001))),
                 console.isPresent(),
-                cluster(options, environment, network),
-                ServiceRoles.read(options.roles, environment),
+                cluster(sources, network),
+                ServiceRoles.read(sources),
                 DriveSelection.read(
                         folder,
-                        SettingValue.of("--drives", options.drives, environment, "ANVIL_DRIVES"),
-                        SettingValue.of(environment, "ANVIL_STORAGE_ADOPT_DRIVES")
-                                .filter(SettingValue::isTrue)
-                                .isPresent()),
-                region(SettingValue.of("--region", options.region, environment, "REGION")),
+                        sources.get(KnownSetting.ANVIL_DRIVES),
+                        sources.flag(KnownSetting.ANVIL_STORAGE_ADOPT_DRIVES, false)),
+                region(sources.get(KnownSetting.REGION)),
                 DatabaseUrls.of(environment),
                 EnvironmentSecrets.of(environment),
-                InitialBucket.parseList(SettingValue.of("--buckets", options.buckets, environment, BUCKETS_VARIABLE)),
-                BackupSettings.read(options.backupTo, environment),
-                LogFormat.of(SettingValue.of(environment, "ANVIL_LOG_FORMAT")),
+                InitialBucket.parseList(sources.get(KnownSetting.ANVIL_BUCKETS)),
+                BackupSettings.read(sources),
+                LogFormat.of(sources.get(KnownSetting.ANVIL_LOG_FORMAT)),
                 LogLevel.read(name -> environment.getOrDefault(name, "")),
                 sources);
         settings.requireReachableAddresses();
@@ -135,7 +124,8 @@ public record UpSettings(
                                     cluster.bootstrap().stream().map(QuicMultiaddr::host),
                                     roles.membership().stream().map(HostPort::host))
                             .toList(),
-                    "use `anvil join`, or give the address of this machine with --network, or with QUIC_BIND_ADDR and PUBLIC_GRPC_ADDR");
+                    "use `anvil join`, or give the address of this machine with --network,"
+                            + " or with QUIC_BIND_ADDR and PUBLIC_GRPC_ADDR");
         }
     }
 
@@ -271,15 +261,8 @@ public record UpSettings(
         return setting.map(found -> HostPort.parse(found.name(), found.value())).orElse(fallback);
     }
 
-    private static ClusterDiscoverySettings cluster(
-            UpOptions options, Map<String, String> environment, Optional<NetworkAddress> network) {
-        boolean initialise = options.initCluster != null
-                ? options.initCluster
-                : SettingValue.of(environment, "INIT_CLUSTER")
-                        .map(SettingValue::isTrue)
-                        .orElse(false);
-        Optional<SettingValue> listen =
-                SettingValue.of("--cluster", options.cluster, environment, "CLUSTER_LISTEN_ADDR", "QUIC_BIND_ADDR");
+    private static ClusterDiscoverySettings cluster(SettingSources sources, Optional<NetworkAddress> network) {
+        Optional<SettingValue> listen = sources.get(KnownSetting.CLUSTER_LISTEN_ADDR);
         QuicMultiaddr requested = listen.map(setting -> QuicMultiaddr.parse(setting.name(), setting.value()))
                 .orElse(QuicMultiaddr.of("ip4", "127.0.0.1", 7_443));
         QuicMultiaddr actual = network.filter(_ -> requested.isLoopback())
@@ -289,15 +272,13 @@ public record UpSettings(
                 actual,
                 // Other nodes remember the port.
                 listen.isPresent() || network.isPresent(),
-                SettingValue.of(environment, "ANVIL_STORAGE_PORT").map(setting -> setting.number(0, 65_535)),
-                initialise,
-                addresses(SettingValue.of(environment, "BOOTSTRAP_ADDRS")),
+                sources.get(KnownSetting.ANVIL_STORAGE_PORT).map(setting -> setting.number(0, 65_535)),
+                sources.flag(KnownSetting.INIT_CLUSTER, false),
+                addresses(sources.get(KnownSetting.BOOTSTRAP_ADDRS)),
                 // A node that other machines cannot reach would only find unrelated instances.
-                SettingValue.of(environment, "ENABLE_MDNS")
-                        .map(SettingValue::isTrue)
-                        .orElse(!actual.isLoopback()),
-                addresses(SettingValue.of(environment, "PUBLIC_CLUSTER_ADDRS", "PUBLIC_ADDRS")),
-                SettingValue.of(environment, "PUBLIC_API_ADDR", "PUBLIC_GRPC_ADDR")
+                sources.flag(KnownSetting.ENABLE_MDNS, !actual.isLoopback()),
+                addresses(sources.get(KnownSetting.PUBLIC_CLUSTER_ADDRS)),
+                sources.get(KnownSetting.PUBLIC_API_ADDR)
                         .map(setting ->
                                 HostPort.parse(setting.name(), setting.value()).toString())
                         .orElse(""));

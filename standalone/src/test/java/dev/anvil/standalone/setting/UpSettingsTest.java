@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.InvalidSettingException;
+import dev.anvil.runtime.setting.KnownSetting;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -146,6 +147,35 @@ class UpSettingsTest {
         assertThat(later.region()).hasToString("europe-west-2");
         assertThat(later.remembered())
                 .hasToString("API_LISTEN_ADDR=127.0.0.1:9101 HTTP_BIND_ADDR=127.0.0.1:9100 REGION=europe-west-2");
+    }
+
+    @Test
+    void everyOptionBelongsToASetting() {
+        assertThat(new CommandLine(new UpOptions()).getCommandSpec().optionsMap())
+                .containsOnlyKeys(Stream.of(KnownSetting.values())
+                        .flatMap(setting -> setting.option().stream())
+                        .toList());
+    }
+
+    @Test
+    void pathsAreRememberedAsAbsoluteOnesAndActionsAreNotRemembered() {
+        UpSettings settings = read(
+                Map.of(),
+                "--backup-to=backups",
+                "--tls-key=off",
+                "--buckets=photos",
+                "--drives",
+                "2",
+                "--init-cluster");
+        assertThat(settings.remembered().values())
+                .isEqualTo(Map.of(
+                        "ANVIL_BACKUP_TO", Path.of("backups").toAbsolutePath().toString(), "ANVIL_TLS_KEY", "off"));
+    }
+
+    @Test
+    void emptyOptionOverridesAVariable() {
+        assertThat(read(Map.of("ANVIL_BUCKETS", "photos"), "--buckets", "").buckets())
+                .isEmpty();
     }
 
     @Test
