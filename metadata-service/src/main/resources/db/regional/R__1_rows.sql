@@ -65,7 +65,7 @@ begin
         version_id = excluded.version_id, commit_id = excluded.commit_id, origin = excluded.origin,
         ordinal = excluded.ordinal, modified = excluded.modified, since = excluded.since,
         author = excluded.author, removed_by = excluded.removed_by, by_form = excluded.by_form,
-        written_by = excluded.written_by, delete_marker = excluded.delete_marker, copied = excluded.copied,
+        delete_marker = excluded.delete_marker, copied = excluded.copied,
         blob_id = excluded.blob_id, part_count = excluded.part_count, size = excluded.size, etag = excluded.etag,
         checksums = excluded.checksums, encryption = excluded.encryption, attributes = excluded.attributes,
         tags = excluded.tags, tags_changed = excluded.tags_changed,

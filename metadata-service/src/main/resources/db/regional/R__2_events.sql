@@ -94,23 +94,3 @@ begin
             where was_set));
     end if;
 end $$;
-
--- During a rolling upgrade, services from before version 27 call their own overloads, which have long lists of
--- parameters and write rows themselves. They must neither bypass the feed nor keep the author of another row.
-do $$
-declare
-    patch record;
-begin
-    for patch in
-        select oid, former, replacement from pg_proc join (values
-            ('commit_objects', 'and is_ordinary(k)', 'and (is_ordinary(k) and not k.has_feed)'),
-            ('commit_objects', '_changed = null, origin = null', '_changed = null, author = null, origin = null'),
-            ('copy_object', 'fresh.written_by := p_written_by;', 'fresh.author := null; fresh.removed_by := null;'),
-            ('delete_objects', 'notifications is null', 'not has_feed'),
-            ('delete_object', 'add_event(gone, true)', 'add_deletion_event(gone, null, changed)')
-        ) as change (name, former, replacement) on proname = name
-        where pronargs > 10 and pg_function_is_visible(oid)
-    loop
-        execute replace(pg_get_functiondef(patch.oid), patch.former, patch.replacement);
-    end loop;
-end $$;

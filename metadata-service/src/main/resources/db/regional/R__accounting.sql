@@ -135,24 +135,24 @@ declare
     held timestamptz;
 begin
     select versioning <> versioning_off() into versioned from bucket
-    where bucket_id = p_row.bucket_id and cut >= since_of(p_row);
+    where bucket_id = p_row.bucket_id and cut >= p_row.since;
     if not found then
         return '-infinity';
     end if;
     while p_until is not null loop
         held := last_held_time(p_row.bucket_id, p_until);
-        if held = '-infinity' or held < since_of(p_row) then
+        if held = '-infinity' or held < p_row.since then
             return '-infinity';
         end if;
         exit when not versioned;
         -- If a newer version existed then, the search continues before its beginning.
         p_until := coalesce(
-            (select since_of(o) from object_version o
+            (select o.since from object_version o
             where o.bucket_id = p_row.bucket_id and o.key = p_row.key and o.latest and o.ordinal > p_row.ordinal
-                and since_of(o) <= held),
-            (select since_of(o) from object_version o
+                and o.since <= held),
+            (select o.since from object_version o
             where o.bucket_id = p_row.bucket_id and o.key = p_row.key and not o.latest and o.ordinal > p_row.ordinal
-                and since_of(o) <= held
+                and o.since <= held
             order by o.ordinal limit 1),
             (select h.since from object_history h
             where h.bucket_id = p_row.bucket_id and h.key = p_row.key and h.until > held and h.since <= held

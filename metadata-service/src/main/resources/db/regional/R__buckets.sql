@@ -4,7 +4,7 @@
 --
 -- A branch may have delete markers. The caller has found that it inherits no object up to the key p_after, which stays
 -- true, because a marker that hides an inherited object is only replaced, never removed.
-create or replace function close_bucket(p_bucket uuid, p_after text default '') returns boolean
+create or replace function close_bucket(p_bucket uuid, p_after text) returns boolean
 language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 declare
     b bucket;

@@ -10,7 +10,7 @@
 
 -- Returns the id of the new change, or null if another one is running.
 create or replace function begin_change(
-    r change_request, p_authors change_authors, p_retention_mode smallint, p_retain_until timestamptz,
+    r change_request, p_retention_mode smallint, p_retain_until timestamptz,
     p_most_bytes bigint, p_most_objects bigint
 ) returns uuid
 language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
@@ -27,7 +27,7 @@ begin
         return null;
     end if;
     source_cut := case when r.source_id = r.bucket_id then bucket_cut else cut_bucket(r.source_id) end;
-    c := new_change(r, p_authors);
+    c := new_change(r);
     if r.kind = 'RESTORE' and r.source_id <> r.bucket_id and exists (
             select from list_layers(r.bucket_id, null, r.prefix, '', '', 1, 10000) l where l.key < c.below_key) then
         perform refuse('BUCKET_NOT_EMPTY', 'the target already has objects with this prefix: choose an empty bucket');
@@ -46,7 +46,7 @@ begin
 end $$;
 
 -- Checks a request, and returns its change without storing it. The caller sets the cut.
-create or replace function new_change(r change_request, p_authors change_authors) returns bucket_change
+create or replace function new_change(r change_request) returns bucket_change
 language plpgsql stable as $$
 declare
     c bucket_change;
@@ -72,9 +72,9 @@ begin
         else require_reliable_time(r.source_id, coalesce(r.source_at::timestamptz, '-infinity')) end;
     c.overwrite := r.overwrite;
     c.restrictions := r.restrictions;
-    c.author := p_authors.author;
+    c.author := r.author;
     if r.kind = 'UNDO' then
-        c := new_undo(c, r.source_at, p_authors);
+        c := new_undo(c, r);
     end if;
     return c;
 end $$;
@@ -107,7 +107,7 @@ end $$;
 -- rows holds the lock of the bucket alone, and is followed by a pause. Nothing happens during the pause, or if another
 -- process is executing a step. Without p_may_publish the change stops when all its rows are staged.
 create or replace function advance_change(
-    p_change uuid, p_limit integer, p_step interval, p_reclaim_delay interval, p_may_publish boolean default true
+    p_change uuid, p_limit integer, p_step interval, p_reclaim_delay interval, p_may_publish boolean
 ) returns boolean
 language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 declare
@@ -540,7 +540,7 @@ begin
                 last_held > '-infinity' and coalesce(o.since, o.modified) <= last_held as held
         ), kept as (
             insert into object_history (bucket_id, since, until, held_at, key, version)
-            select p_bucket, since_of(version), p_until,
+            select p_bucket, (version).since, p_until,
                 case when held then last_held else '-infinity' end, key, jsonb_populate_record(version, removal)
             from gone
         )

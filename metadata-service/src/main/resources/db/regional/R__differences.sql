@@ -6,7 +6,7 @@
 create or replace function replaced_by_markers(p_bucket uuid, p_key text) returns object_version
 language plpgsql stable as $$
 declare
-    replaced timestamptz := since_of(find_version(p_bucket, p_key, null_version()));
+    replaced timestamptz := (find_version(p_bucket, p_key, null_version())).since;
     former record;
 begin
     for former in
@@ -58,7 +58,7 @@ declare
 begin
     if is_purge_marker(marker) then
         return null;
-    elsif since_of(marker) > p_after then
+    elsif marker.since > p_after then
         select * into last from object_version
         where bucket_id = p_bucket.bucket_id and key = p_key and not latest and not delete_marker
         order by ordinal desc limit 1;
@@ -75,7 +75,7 @@ begin
         if former.key is not null and p_bucket.versioning <> versioning_off() then
             -- A lifecycle rule removes a version long after the deletion of its key.
             hiding := version_in(layers_of(p_bucket.bucket_id, former.until - interval '1 microsecond'), p_key);
-            if hiding.delete_marker and since_of(hiding) <= p_after then
+            if hiding.delete_marker and hiding.since <= p_after then
                 return null;
             end if;
         elsif p_bucket.unreliable_times @> former.until
@@ -84,9 +84,9 @@ begin
         end if;
     end if;
     if last.key is null and p_bucket.base_id is not null
-            and since_of(marker) > greatest(p_after, p_bucket.history_from) then
+            and marker.since > greatest(p_after, p_bucket.history_from) then
         -- A restore or a merge hides an inherited object without a row in the history.
-        last := version_in(layers_of(p_bucket.bucket_id, since_of(marker) - interval '1 microsecond'), p_key);
+        last := version_in(layers_of(p_bucket.bucket_id, marker.since - interval '1 microsecond'), p_key);
     end if;
     return last;
 end $$;
@@ -216,7 +216,7 @@ begin
 end $$;
 
 -- A dry run: the differences that a change would make, from a key on. Undos and undeletions name the last edit.
-create or replace function preview_differences(r change_request, p_authors change_authors, p_from text, p_limit integer)
+create or replace function preview_differences(r change_request, p_from text, p_limit integer)
 returns table (
     key text, kind text, size bigint, conflict boolean, encryption_refused boolean, grants_removed boolean,
     author text, edited timestamptz)
@@ -225,7 +225,7 @@ set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bit
 declare
     searched_edits constant integer := 20;
     b bucket := (select k from bucket k where k.bucket_id = r.bucket_id);
-    c bucket_change := new_change(r, p_authors);
+    c bucket_change := new_change(r);
 begin
     c.cut := resolve_time(r.bucket_id, r.bucket_at);
     c.from_key := greatest(c.from_key, p_from);

@@ -10,15 +10,15 @@ language plpgsql stable as $$
 begin
     return query
     with kept (since, until, version) as (
-        select since_of(o), null::timestamptz, o::object_version from object_version o
+        select o.since, null::timestamptz, o::object_version from object_version o
         where o.bucket_id = b.bucket_id and o.key = p_key and o.latest
         union all
         select b.published, null, o::object_version from object_version o
         where b.published is not null and o.bucket_id = b.change_id and o.key = p_key and o.latest
         union all
-        (select since_of(o), null, o::object_version from object_version o
+        (select o.since, null, o::object_version from object_version o
         where b.versioning <> versioning_off() and o.bucket_id = b.bucket_id and o.key = p_key and not o.latest
-            and since_of(o) > p_after
+            and o.since > p_after
         order by o.ordinal desc limit p_limit)
         union all
         (select h.since, h.until, h.version from object_history h
@@ -97,20 +97,20 @@ begin
 end $$;
 
 -- Completes a new undo. It needs every edit since its first time, which only the history has.
-create or replace function new_undo(c bucket_change, p_since text, p_authors change_authors) returns bucket_change
+create or replace function new_undo(c bucket_change, r change_request) returns bucket_change
 language plpgsql stable as $$
 declare
     earliest timestamptz := (select history_from from bucket where bucket_id = c.bucket_id);
     unreliable tstzmultirange := unreliable_times_of(c.bucket_id);
 begin
-    if c.source_at < earliest and is_snapshot_name(p_since) then
+    if c.source_at < earliest and is_snapshot_name(r.source_at) then
         perform refuse('INVALID_ARGUMENT', format(
             'the snapshot "%s" is older than the history, which begins at %s: choose a time, or restore the snapshot',
-            p_since, time_text(earliest)));
+            r.source_at, time_text(earliest)));
     end if;
     c.source_at := greatest(c.source_at, earliest);
-    c.undo_by := p_authors.undo_by;
-    c.undo_until := resolve_time(c.bucket_id, p_authors.undo_until);
+    c.undo_by := r.undo_by;
+    c.undo_until := resolve_time(c.bucket_id, r.undo_until);
     if c.undo_until < c.source_at then
         perform refuse('INVALID_ARGUMENT', format(
             'the period ends at %s, before it begins at %s', time_text(c.undo_until), time_text(c.source_at)));

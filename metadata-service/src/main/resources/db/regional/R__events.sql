@@ -27,11 +27,6 @@ end $$;
 create or replace trigger update_subscriptions after insert or update of notifications on bucket
 for each row execute function update_subscriptions();
 
--- Buckets that had notifications before the trigger existed. Their feeds begin with the events that were waiting.
-insert into subscription (bucket_id, target, position)
-select bucket_id, unnest(targets_of(notifications)), 0 from bucket where notifications is not null
-on conflict do nothing;
-
 create or replace function has_events_to_resend(p_bucket uuid, p_target text) returns boolean
 language plpgsql stable as $$
 begin

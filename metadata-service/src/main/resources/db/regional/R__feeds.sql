@@ -29,12 +29,6 @@ create or replace trigger start_feed_for_notifications after insert or update of
 for each row when (new.notifications is not null and not new.closed and not new.has_feed)
 execute function start_feed_for_notifications();
 
--- Buckets that got their rules during an upgrade, before the trigger existed.
-do $$
-begin
-    perform start_feed(bucket_id) from bucket where notifications is not null and not closed and not has_feed;
-end $$;
-
 -- Keeps a feed on for a reader. The first one waits for the running writers, so that all later commits have events.
 -- Returns whether the feed is on.
 create or replace function open_feed(p_bucket uuid, p_start boolean) returns boolean

@@ -31,7 +31,7 @@ declare
     held timestamptz := holding_time(p_version, p_until);
 begin
     insert into object_history (bucket_id, since, until, held_at, key, version)
-    values (p_version.bucket_id, since_of(p_version), p_until, held, p_version.key, p_version);
+    values (p_version.bucket_id, p_version.since, p_until, held, p_version.key, p_version);
     perform note_history(p_version.bucket_id, held > '-infinity', p_version.size, metadata_size(p_version));
 end $$;
 

@@ -2,9 +2,6 @@
 -- Rows move between layers and into the history, so layers and rows must be read by the same statement, or under the
 -- lock of the bucket.
 
-create or replace function since_of(p_version object_version) returns timestamptz language sql immutable parallel safe
-as $$ select coalesce(p_version.since, p_version.modified) $$;
-
 -- Equal for a version and all its clones.
 create or replace function content_id(p_version object_version) returns uuid language sql immutable parallel safe
 as $$ select coalesce(p_version.origin, p_version.commit_id) $$;

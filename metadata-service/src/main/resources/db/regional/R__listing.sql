@@ -327,7 +327,7 @@ $$;
 -- ListObjectVersions: versions and delete markers. A continuation has the markers of the next page.
 create or replace function list_versions(
     p_bucket uuid, p_prefix text, p_delimiter text, p_key_marker text, p_version_marker uuid, p_limit integer,
-    p_at text default null
+    p_at text
 ) returns table (
     kind integer, key text, version_id uuid, latest boolean, delete_marker boolean, size bigint, etag text,
     modified timestamptz, checksums jsonb, storage_class text
@@ -394,7 +394,7 @@ end $$;
 -- its attributes and tags have p_bytes.
 create or replace function list_uploads(
     p_bucket uuid, p_prefix text, p_delimiter text, p_key_marker text, p_upload_marker text, p_limit integer,
-    p_bytes integer default 524288
+    p_bytes integer
 ) returns table (
     kind integer, key text, upload_id text, initiated timestamptz, initiated_by uuid, attributes jsonb, tags jsonb,
     checksum_algorithm text, checksum_full_object boolean

@@ -104,7 +104,7 @@ end $$;
 -- again. p_etag and p_modified are those of tag_object.
 create or replace function merge_replica(
     p_bucket uuid, p_key text, p_version uuid, p_tags jsonb, p_extras jsonb, p_bypass_governance boolean,
-    p_etag text, p_modified timestamptz, p_author text default null,
+    p_etag text, p_modified timestamptz, p_author text,
     out outcome text, out version_id uuid
 ) language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 #variable_conflict use_column
@@ -173,7 +173,7 @@ end $$;
 -- p_modified are given, a version that was overwritten since then is not changed.
 create or replace function tag_object(
     p_bucket uuid, p_key text, p_version uuid, p_tags jsonb,
-    p_etag text default null, p_modified timestamptz default null, p_author text default null,
+    p_etag text, p_modified timestamptz, p_author text,
     out outcome text, out version_id uuid
 ) language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 #variable_conflict use_column
@@ -203,7 +203,7 @@ end $$;
 -- those of tag_object.
 create or replace function put_object_acl(
     p_bucket uuid, p_key text, p_version uuid, p_acl text,
-    p_etag text default null, p_modified timestamptz default null, p_author text default null,
+    p_etag text, p_modified timestamptz, p_author text,
     out outcome text, out version_id uuid
 ) language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 #variable_conflict use_column
@@ -232,7 +232,7 @@ end $$;
 -- hold leaves the present one.
 create or replace function hold_object(
     p_bucket uuid, p_key text, p_version uuid, p_set_retention boolean, p_mode smallint, p_until timestamptz,
-    p_legal_hold boolean, p_bypass_governance boolean, p_author text default null,
+    p_legal_hold boolean, p_bypass_governance boolean, p_author text,
     out outcome text, out version_id uuid
 ) language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 #variable_conflict use_column
@@ -265,11 +265,3 @@ begin
     outcome := 'OK';
     version_id := v.version_id;
 end $$;
-
--- Calls of the earlier release, which name no author, would be ambiguous if its own functions stayed. They are dropped
--- in the transaction that creates their successors.
-drop function if exists
-    merge_replica(uuid, text, uuid, jsonb, jsonb, boolean, text, timestamptz),
-    tag_object(uuid, text, uuid, jsonb, text, timestamptz),
-    put_object_acl(uuid, text, uuid, text, text, timestamptz),
-    hold_object(uuid, text, uuid, boolean, smallint, timestamptz, boolean, boolean);

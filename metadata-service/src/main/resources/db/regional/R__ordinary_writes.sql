@@ -158,12 +158,12 @@ begin
         end if;
         continue when gone.key is null;
         gone.removed_by := authors[i];
-        if last_held is null and since_of(gone) <= p_bucket.cut then
+        if last_held is null and gone.since <= p_bucket.cut then
             last_held := last_held_time(p_bucket.bucket_id, 'infinity');
         end if;
-        held := since_of(gone) <= last_held;
+        held := gone.since <= last_held;
         history := history || (
-            gone.bucket_id, since_of(gone), until, case when held then last_held else '-infinity' end, gone.key, gone
+            gone.bucket_id, gone.since, until, case when held then last_held else '-infinity' end, gone.key, gone
         )::object_history;
         removed_bytes := removed_bytes + gone.size;
         held_bytes := held_bytes + case when held then gone.size else 0 end;

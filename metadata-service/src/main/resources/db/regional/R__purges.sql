@@ -168,7 +168,7 @@ begin
         -- The same holds for what was merged, which its branch still has.
         page := page || array(
             select merged from merged_branches(b.bucket_id) branch, rows_of_key(branch.branch_id, p_key) merged
-            where is_object(merged) and since_of(merged) <= branch.merged_until);
+            where is_object(merged) and merged.since <= branch.merged_until);
     end if;
 end $$;
 

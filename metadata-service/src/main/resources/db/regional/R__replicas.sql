@@ -93,7 +93,7 @@ begin
                 and ordinal between lowest and place + 1
             union all
             select from object_history
-            where bucket_id = p_version.bucket_id and key = p_version.key and until > since_of(p_version)
+            where bucket_id = p_version.bucket_id and key = p_version.key and until > p_version.since
                 and (version).ordinal between lowest and place + 1) then
         return p_version.ordinal;
     end if;

@@ -1,9 +1,7 @@
 -- Starts a replication of a bucket, or starts it again with all versions. Waits for the running commits, so that each
 -- version is either added by its commit or older than `started`. With p_restores, existing versions also return to the
 -- other store if they were deleted there for good.
-create or replace function start_replication(
-    p_bucket uuid, p_restores boolean default false, p_replication bigint default 0
-) returns boolean
+create or replace function start_replication(p_bucket uuid, p_restores boolean, p_replication bigint) returns boolean
 language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 begin
     perform lock_bucket_exclusively(p_bucket);
@@ -197,31 +195,6 @@ begin
             limit 1000 for update skip locked) as early));
 end $$;
 
--- Makes entries available that wait although their key has no earlier one. Earlier releases could leave such entries,
--- and no other function would ever lease them. It reads only the oldest waiting entries of each bucket: all others stop
--- waiting in time, so the abandoned ones become the oldest.
-create or replace function resume_abandoned_entries() returns void
-language plpgsql as $$
-begin
-    update unreplicated_version v set due = now()
-    where v.ctid = any (array(
-        select abandoned.row_id from replicated_bucket r
-        cross join lateral (
-            select u.key, u.position from unreplicated_version u
-            where u.bucket_id = r.bucket_id and u.replication_id = r.replication_id
-                and u.due = 'infinity' order by u.position limit 10) as oldest
-        cross join lateral (
-            select u.ctid as row_id from unreplicated_version u
-            where u.bucket_id = r.bucket_id and u.replication_id = r.replication_id
-                and u.key = oldest.key and u.position = oldest.position
-                and u.due = 'infinity' and not exists (
-                    select from unreplicated_version e
-                    where e.bucket_id = u.bucket_id and e.replication_id = u.replication_id
-                        and e.key = u.key and e.position < u.position and not e.failing
-                    offset 0)
-            for update skip locked) as abandoned));
-end $$;
-
 -- Returns versions to be copied, which are not available to others until the lease ends. Adds existing versions of some
 -- replications while fewer than p_limit of them are available. Leaves out the stores in p_busy_endpoints.
 create or replace function lease_versions(p_limit integer, p_lease interval, p_busy_endpoints text[])
@@ -235,7 +208,7 @@ declare
     scanned record;
     available integer;
 begin
-    perform correct_times_of_entries(), resume_abandoned_entries();
+    perform correct_times_of_entries();
     for scanned in
         select r.bucket_id, r.replication_id from replicated_bucket r
         where r.scanned_key is not null and not is_paused(r.retry_at) and r.endpoint <> all (p_busy_endpoints)
@@ -273,7 +246,7 @@ end $$;
 
 -- Removes a version that was copied, and leases the next one of its key to the same caller.
 create or replace function complete_replication(
-    p_bucket uuid, p_key text, p_position bigint, p_lease interval, p_replication bigint default 0
+    p_bucket uuid, p_key text, p_position bigint, p_lease interval, p_replication bigint
 )
 returns table (
     bucket_id uuid, key text, "position" bigint, version_id uuid, existing boolean, attempts integer,
@@ -310,7 +283,7 @@ end $$;
 -- Delays a version that could not be copied. With p_failing, the next version of its key becomes available.
 create or replace function fail_replication(
     p_bucket uuid, p_key text, p_position bigint, p_pause interval, p_error text, p_failing boolean,
-    p_replication bigint default 0
+    p_replication bigint
 ) returns void
 language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 begin
@@ -329,7 +302,7 @@ end $$;
 -- Pauses a replication because the other store cannot be used. The pause doubles with each failure, up to
 -- p_longest_pause. Reports of attempts that ran at the same time count once.
 create or replace function pause_replication(
-    p_bucket uuid, p_error text, p_longest_pause interval, p_replication bigint default 0
+    p_bucket uuid, p_error text, p_longest_pause interval, p_replication bigint
 ) returns void
 language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 begin

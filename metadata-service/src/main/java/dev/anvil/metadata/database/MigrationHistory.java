@@ -9,11 +9,11 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.HashSet;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.zip.CRC32;
 import javax.sql.DataSource;
 import org.flywaydb.core.api.FlywayException;
-import org.flywaydb.core.api.migration.JavaMigration;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.Resource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
@@ -53,11 +53,8 @@ record MigrationHistory(Set<Execution> executions) {
     }
 
     /** Returns the history of a database to which exactly these migrations have been applied. */
-    static MigrationHistory after(String location, JavaMigration... javaMigrations) {
+    static MigrationHistory after(String location) {
         Set<Execution> executions = new HashSet<>();
-        for (JavaMigration migration : javaMigrations) {
-            executions.add(new Execution(migration.getClass().getName(), migration.getChecksum(), true));
-        }
         try {
             for (Resource script : new PathMatchingResourcePatternResolver(MigrationHistory.class.getClassLoader())
                     .getResources(location + "/*.sql")) {
@@ -76,6 +73,14 @@ record MigrationHistory(Set<Execution> executions) {
                 .lines()
                 .forEach(line -> checksum.update(line.getBytes(StandardCharsets.UTF_8)));
         return (int) checksum.getValue();
+    }
+
+    /** Returns the checksum of the first migration. */
+    Optional<Integer> baseline() {
+        return executions.stream()
+                .filter(execution -> execution.script().startsWith("V1__"))
+                .findAny()
+                .map(Execution::checksum);
     }
 
     boolean isEmpty() {

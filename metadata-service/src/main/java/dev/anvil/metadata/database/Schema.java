@@ -1,11 +1,14 @@
 package dev.anvil.metadata.database;
 
+import dev.anvil.model.DataFormat;
 import dev.anvil.runtime.database.SchemaMigrations;
+import dev.anvil.runtime.setting.InvalidSettingException;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Arrays;
+import java.util.Optional;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
@@ -13,7 +16,6 @@ import org.flywaydb.core.api.MigrationInfoService;
 import org.flywaydb.core.api.MigrationState;
 import org.flywaydb.core.api.MigrationVersion;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
-import org.flywaydb.core.api.migration.JavaMigration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,6 +38,8 @@ public enum Schema implements SchemaMigrations {
     /**
      * Migrates the schema to this release. Replicas that start together are serialized by Flyway's lock. A replica of
      * an older release does not touch the schema, because it would replace the newer functions with its own.
+     *
+     * @throws InvalidSettingException if the database has another baseline, before anything is written to it
      */
     @Override
     public void migrate(DataSource dataSource) {
@@ -44,12 +48,25 @@ public enum Schema implements SchemaMigrations {
             // One transaction is faster, and no request can be waiting for the tables that it locks.
             applyPending(flyway(dataSource).group(true).load(), dataSource);
         } else if (!history.equals(currentHistory())) {
+            requireOwnBaseline(history.baseline());
             upgrade(dataSource);
         }
     }
 
+    /** Returns whether this is the checksum of this build's first migration. All releases have the same one. */
+    public boolean isOwnBaseline(int checksum) {
+        return currentHistory().baseline().equals(Optional.of(checksum));
+    }
+
+    private void requireOwnBaseline(Optional<Integer> checksum) {
+        if (checksum.filter(this::isOwnBaseline).isEmpty()) {
+            throw new InvalidSettingException(
+                    this + "_DATABASE_URL", "a database that " + DataFormat.UNRELEASED, DataFormat.HOW_TO_COPY);
+        }
+    }
+
     MigrationHistory currentHistory() {
-        return MigrationHistory.after(migrations, javaMigrations());
+        return MigrationHistory.after(migrations);
     }
 
     private void upgrade(DataSource dataSource) {
@@ -110,13 +127,8 @@ public enum Schema implements SchemaMigrations {
         return Flyway.configure()
                 .dataSource(dataSource)
                 .locations(migrations)
-                .javaMigrations(javaMigrations())
                 // The scripts have no placeholders, and the search for them is slow.
                 .placeholderReplacement(false);
-    }
-
-    private JavaMigration[] javaMigrations() {
-        return this == GLOBAL ? new JavaMigration[] {new ShortPolicyMigration()} : new JavaMigration[0];
     }
 
     private static boolean isLater(MigrationInfoService schema) {

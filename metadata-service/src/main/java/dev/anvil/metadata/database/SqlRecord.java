@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Attributes that are not set are null.
  */
 public final class SqlRecord {
-    /** The types of {@code V27__records.sql}, with their attributes in order. */
+    /** The records of the regional {@code V1__baseline.sql}, with their attributes in order. */
     public enum Type {
         PRECONDITIONS("if_match if_none_match if_modified_since if_unmodified_since"),
         NEW_BLOB("blob_id length data parity unit_bytes placement sha256 strays needs_repair oldest newest"),

@@ -30,8 +30,8 @@ public record ChangeRequest(
         List<Restriction> restrictions,
         @Nullable Author author,
         @Nullable UndoFilter filter) {
-    /** The request as two arguments of an SQL function. */
-    static final String SQL = "row(?, ?, ?, ?, ?, ?, ?, ?, ?::text[])::change_request, row(?, ?, ?)::change_authors";
+    /** The request as an argument of an SQL function. */
+    static final String SQL = "row(?, ?, ?, ?, ?, ?, ?, ?, ?::text[], ?, ?, ?)::change_request";
 
     /** What the settings of the target do not allow for new objects. Named as in the SQL and in the contract. */
     public enum Restriction {

@@ -175,7 +175,7 @@ class BlobPlacementStoreIT {
         BlobLayout layout = put("k");
         BlobId blob = layout.blob();
         for (int reader = 0; reader < 5; reader++) {
-            reportDamage(slot(layout, reader % 2));
+            reportDamage(slot(layout, 0));
         }
         assertThat(CATALOGUE.repairs()).containsOnlyOnce(blob);
         ShardPlacement repaired = fresh();

@@ -258,7 +258,7 @@ class RegionalBucketReconcilerIT {
         replicate(replicated);
         Bucket stopped = create("stopped", Map.of("versioning", "Enabled"));
         REGIONAL_JDBC
-                .sql("select start_replication(?)")
+                .sql("select start_replication(?, false, 0)")
                 .param(stopped.id().value())
                 .query(Boolean.class)
                 .single();
@@ -274,8 +274,8 @@ class RegionalBucketReconcilerIT {
         GLOBAL_JDBC.sql("""
                         insert into replication (
                             bucket_id, endpoint, target_bucket, region, access_key_id, secret, secret_key_id,
-                            same_version_ids)
-                        values (?, 'https://other', 'replicated', 'there-1', 'key', '', '', true)
+                            same_version_ids, replication_id)
+                        values (?, 'https://other', 'replicated', 'there-1', 'key', '', '', true, 0)
                         """).param(bucket.id().value()).update();
     }
 

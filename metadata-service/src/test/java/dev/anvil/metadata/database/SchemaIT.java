@@ -3,9 +3,8 @@ package dev.anvil.metadata.database;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.anvil.metadata.Invariants;
-import dev.anvil.model.ShortPolicy;
 import dev.anvil.model.task.TaskType;
+import dev.anvil.runtime.setting.InvalidSettingException;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -13,7 +12,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.flywaydb.core.Flyway;
+import javax.sql.DataSource;
 import org.flywaydb.core.api.FlywayException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,20 +42,38 @@ class SchemaIT {
         assertThat(MigrationHistory.read(database.dataSource())).isEqualTo(Schema.REGIONAL.currentHistory());
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void databaseWithAnotherBaselineIsRefusedUnchanged(Schema schema) {
+        requireRefusal(schema, "update flyway_schema_history set checksum = 1");
+    }
+
+    /** Its migrations have higher numbers, so it could be taken for the database of a later release. */
     @Test
-    void changedVersionedMigrationIsRefused() {
-        TestPostgres database = TestPostgres.migrated(Schema.GLOBAL);
-        JdbcClient.create(database.dataSource())
-                .sql("update flyway_schema_history set checksum = 1 where version = '1'")
-                .update();
-        assertThatThrownBy(() -> Schema.GLOBAL.migrate(database.dataSource())).hasMessageContaining("checksum");
+    void databaseWithTheMigrationsOfAnUnreleasedBuildIsRefusedUnchanged() {
+        requireRefusal(Schema.REGIONAL, """
+                update flyway_schema_history set script = 'V1__tables.sql', checksum = 1 where version = '1';
+                update flyway_schema_history set script = 'V30__subscriptions.sql', version = '30'
+                where installed_rank = 2""");
+    }
+
+    private static void requireRefusal(Schema schema, String changeOfHistory) {
+        DataSource database = TestPostgres.migrated(schema).dataSource();
+        JdbcClient.create(database).sql(changeOfHistory).update();
+        MigrationHistory before = MigrationHistory.read(database);
+
+        assertThatThrownBy(() -> schema.migrate(database))
+                .isInstanceOf(InvalidSettingException.class)
+                .hasMessageContainingAll(schema + "_DATABASE_URL", "unreleased build", "rclone");
+
+        assertThat(MigrationHistory.read(database)).isEqualTo(before);
     }
 
     @Test
     void killedFirstMigrationCanBeRepeated() {
         TestPostgres database = TestPostgres.empty();
         JdbcClient jdbc = JdbcClient.create(database.dataSource());
-        // Version 9.1 creates a view. All sessions end there, so Flyway cannot clean up.
+        // The baseline creates a view. All sessions end there, so Flyway cannot clean up.
         jdbc.sql("""
                 create schema fault;
                 create function fault.kill() returns event_trigger language plpgsql as $$ begin
@@ -72,7 +89,7 @@ class SchemaIT {
 
         Schema.GLOBAL.migrate(database.dataSource());
 
-        assertThat(texts(jdbc, "select action from short_policy")).isEmpty();
+        assertThat(texts(jdbc, "select arn from current_policy")).isEmpty();
     }
 
     /** Several replicas of a service start at the same time on a new database. */
@@ -99,31 +116,6 @@ class SchemaIT {
                         .query(Long.class)
                         .single())
                 .isZero();
-    }
-
-    /** The earlier release calls overloads with lists of parameters, which only its own migrations define. */
-    @Test
-    void functionsOfTheOlderReleaseAreNotDropped() {
-        TestPostgres database = TestPostgres.empty();
-        assertThat(Schema.REGIONAL.createTables(database.dataSource(), "25")).isTrue();
-        JdbcClient jdbc = JdbcClient.create(database.dataSource());
-        List<String> names = List.of(
-                "commit_objects",
-                "commit_part",
-                "complete_upload",
-                "copy_object",
-                "create_upload",
-                "delete_object",
-                "delete_objects",
-                "lease_events",
-                "lease_versions",
-                "replace_shards");
-        names.forEach(name -> jdbc.sql("create function " + name + "() returns text return 'kept'")
-                .update());
-
-        Schema.REGIONAL.migrate(database.dataSource());
-
-        names.forEach(name -> assertThat(texts(jdbc, "select " + name + "()")).containsExactly("kept"));
     }
 
     @Test
@@ -196,132 +188,6 @@ class SchemaIT {
                     .as(type.name())
                     .isEqualTo(type.number());
         }
-    }
-
-    @Test
-    void shortPoliciesOfAnEarlierSchemaBecomeInlinePolicies() {
-        TestPostgres database = TestPostgres.empty();
-        Flyway.configure()
-                .dataSource(database.dataSource())
-                .locations("classpath:db/global")
-                .target("8")
-                .load()
-                .migrate();
-        JdbcClient jdbc = JdbcClient.create(database.dataSource());
-        jdbc.sql("""
-                alter table short_policy drop constraint short_policy_user_id_fkey;
-                alter table inline_policy drop constraint inline_policy_identity_id_fkey;
-                insert into short_policy values (gen_random_uuid(), 'object:read', 'photos/*')""").update();
-
-        Schema.GLOBAL.migrate(database.dataSource());
-
-        ShortPolicy policy = new ShortPolicy("object:read", "photos/*");
-        assertThat(jdbc.sql("select name, document, short_action, short_resource from inline_policy")
-                        .query()
-                        .singleRow()
-                        .values())
-                .containsExactly(policy.name(), policy.document(), policy.action(), policy.resource());
-        assertThat(jdbc.sql("delete from short_policy where action = 'object:read'")
-                        .update())
-                .as("the revocation of the earlier release")
-                .isOne();
-        assertThat(jdbc.sql("select from inline_policy").query().listOfRows()).isEmpty();
-    }
-
-    @Test
-    void rowsOfAnEarlierSchemaAreCounted() {
-        TestPostgres database = TestPostgres.empty();
-        Flyway.configure()
-                .dataSource(database.dataSource())
-                .locations("classpath:db/regional")
-                .repeatableSqlMigrationPrefix("none")
-                .target("14")
-                .load()
-                .migrate();
-        JdbcClient jdbc = JdbcClient.create(database.dataSource());
-        jdbc.sql("""
-                insert into bucket (bucket_id, versioning, cut) values (gen_random_uuid(), 0, now());
-                insert into snapshot select bucket_id, 'kept', cut from bucket;
-                insert into object_version (
-                    bucket_id, version_id, commit_id, size, ordinal, modified, part_count, latest, delete_marker, copied,
-                    key, etag)
-                select bucket_id, bucket_id, gen_random_uuid(), 7, 1, cut, 0, true, false, false, key, ''
-                from bucket, unnest('{a,b,c}'::text[]) as key;
-                with gone as (delete from object_version o where key > 'a' returning o::object_version as v)
-                insert into object_history (bucket_id, since, until, key, version)
-                select (v).bucket_id, (v).modified, now() + interval '1 second', (v).key, v from gone;
-                insert into bucket_usage select bucket_id, 1, 1, 7, 0, 14 from bucket""").update();
-
-        Schema.REGIONAL.migrate(database.dataSource());
-
-        assertThat(jdbc.sql("select review_holds(bucket_id, 1, '0') from bucket, generate_series(1, 4)")
-                        .query(Boolean.class)
-                        .list())
-                .containsExactly(true, true, true, false);
-        Invariants.hold(jdbc);
-        Invariants.holdsAreExact(jdbc);
-    }
-
-    @Test
-    void changesOfAnEarlierSchemaContinueInTheirPhases() {
-        TestPostgres database = TestPostgres.empty();
-        assertThat(Schema.REGIONAL.createTables(database.dataSource(), "25")).isTrue();
-        JdbcClient jdbc = JdbcClient.create(database.dataSource());
-        jdbc.sql("""
-                insert into bucket_change (
-                    bucket_id, source_id, kind, below_key, cut, source_at, overwrite,
-                    prefix, state, from_key, conflicts, refusal)
-                select md5(column1)::uuid, md5(column1)::uuid, 'RESTORE', 'z', now(), now(), true, * from (values
-                    ('a', 'PREPARING', 'key', '{}'::text[], null), ('b', 'PREPARING', null, '{}', null),
-                    ('c', 'APPLYING', '', '{}', null), ('d', 'PREPARING', 'key', '{key}', null),
-                    ('e', 'PREPARING', null, '{}', 'full'), ('f', 'CANCELLED', 'key', '{}', null)) as progress;
-                insert into bucket (bucket_id, versioning) select bucket_id, 0 from bucket_change""").update();
-
-        Schema.REGIONAL.migrate(database.dataSource());
-
-        assertThat(texts(jdbc, "select phase from bucket_change order by prefix"))
-                .containsExactly("STAGING", "PUBLISHING", "APPLYING", "DISCARDING", "DISCARDING", "ENDED");
-        assertThat(texts(jdbc, "select prefix from bucket_change where advance_change(change_id, 1, '0', '0')"))
-                .hasSize(5);
-        assertThat(texts(jdbc, "select phase from bucket_change order by prefix"))
-                .containsExactly("PUBLISHING", "APPLYING", "ENDED", "ENDED", "ENDED", "ENDED");
-    }
-
-    @Test
-    void unsentNotificationsOfAnEarlierSchemaBeginTheFeed() {
-        TestPostgres database = TestPostgres.empty();
-        assertThat(Schema.REGIONAL.createTables(database.dataSource(), "27")).isTrue();
-        JdbcClient jdbc = JdbcClient.create(database.dataSource());
-        jdbc.sql("""
-                insert into bucket (bucket_id, versioning, notifications)
-                values (gen_random_uuid(), 0, '<rules/>'), (gen_random_uuid(), 0, null)""").update();
-        String add = """
-                insert into event (bucket_id, type, key, version_id, size, etag, occurred)
-                select bucket_id, ?, 'key', bucket_id, 1, 'etag', now() from bucket""";
-        jdbc.sql(add).param("ObjectCreated:CompleteMultipartUpload").update();
-        jdbc.sql(add).param("ObjectRemoved:Delete").update();
-        jdbc.sql("update event set attempts = 1, due = now() where type like 'ObjectCreated:%'")
-                .update();
-
-        Schema.REGIONAL.migrate(database.dataSource());
-        jdbc.sql(add).param("ObjectCreated:Put").update();
-
-        assertThat(texts(jdbc, "select number_events(bucket_id, 10) from feed")).containsExactly("3");
-        assertThat(texts(jdbc, "select (event).type from feed_event order by position"))
-                .containsExactly("COMPLETE_UPLOAD", "DELETE", "PUT");
-    }
-
-    @Test
-    void rulesThatAreSetDuringTheMigrationSwitchTheFeedOn() {
-        TestPostgres database = TestPostgres.empty();
-        assertThat(Schema.REGIONAL.createTables(database.dataSource(), "30")).isTrue();
-        JdbcClient jdbc = JdbcClient.create(database.dataSource());
-        jdbc.sql("insert into bucket (bucket_id, versioning, notifications) values (gen_random_uuid(), 0, '<rules/>')")
-                .update();
-
-        Schema.REGIONAL.migrate(database.dataSource());
-
-        assertThat(texts(jdbc, "select feed_end(bucket_id) from bucket")).containsExactly("0");
     }
 
     private static List<String> texts(JdbcClient jdbc, String query, Object... parameters) {

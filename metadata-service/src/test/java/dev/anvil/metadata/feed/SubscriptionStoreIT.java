@@ -4,13 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.catalogue.bucket.Versioning;
-import dev.anvil.catalogue.feed.FeedEvent;
 import dev.anvil.catalogue.queue.EventDelivery;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.metadata.database.LongPoll;
-import dev.anvil.metadata.database.RegionalDatabase;
-import dev.anvil.metadata.database.Schema;
-import dev.anvil.metadata.database.TestPostgres;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
 import java.time.Duration;
@@ -19,12 +15,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.jdbc.datasource.DataSourceTransactionManager;
-import org.springframework.transaction.support.TransactionTemplate;
 
 final class SubscriptionStoreIT {
     private static final String SHOP = "arn:minio:sqs::shop:webhook";
@@ -127,34 +119,6 @@ final class SubscriptionStoreIT {
         assertThat(keys(rest)).containsExactly("c");
         report(rest, "", "");
         assertThat(store.targets()).containsExactly(new SubscriptionStore.Status("webhook/shop", 1, 0, 0, 0, 1, ""));
-    }
-
-    @Test
-    void eventsInTheQueueOfTheEarlierReleaseAreSent() throws InterruptedException {
-        DataSource source = TestPostgres.empty().dataSource();
-        RegionalDatabase database = new RegionalDatabase(
-                JdbcClient.create(source), new TransactionTemplate(new DataSourceTransactionManager(source)));
-        String add = """
-                insert into event (bucket_id, type, key, version_id, size, etag, occurred)
-                select bucket_id, ?, 'a', gen_random_uuid(), 1, 'tag', now() from bucket""";
-        assertThat(Schema.REGIONAL.createTables(source, "27")).isTrue();
-        database.update(
-                "insert into bucket (bucket_id, versioning, name, notifications) values (?, 0, 'photos', ?)",
-                bucket.value(),
-                rules(SHOP));
-        database.update(add, "ObjectCreated:Put");
-        assertThat(Schema.REGIONAL.createTables(source, "30")).isTrue();
-        // The earlier release goes on writing until its functions are replaced.
-        database.update(add, "ObjectRemoved:Delete");
-
-        Schema.REGIONAL.migrate(source);
-
-        EventDelivery delivery = new SubscriptionStore(database, new FeedStore(database))
-                .lease(new LongPoll(Duration.ZERO, () -> true))
-                .orElseThrow();
-        assertThat(delivery.events())
-                .map(FeedEvent::s3Name)
-                .containsExactly("ObjectCreated:Put", "ObjectRemoved:Delete");
     }
 
     private int forgetRefusals() {

@@ -260,7 +260,7 @@ class HistoryIT {
     @Test
     void theVersionsOfRestoresAndMergesAreReplicatedInTheirOrder() {
         BucketId bucket = HISTORY.bucket(Versioning.ENABLED);
-        CATALOGUE.database.call("select start_replication(?)", bucket.value());
+        CATALOGUE.database.call("select start_replication(?, false, 0)", bucket.value());
         CATALOGUE.put(bucket, "k", 1);
         BucketId past = HISTORY.now(bucket);
         CATALOGUE.put(bucket, "k", 2);
@@ -289,7 +289,7 @@ class HistoryIT {
         BucketId bucket = HISTORY.bucket(Versioning.ENABLED);
         CATALOGUE.put(bucket, "k", 1);
         BucketId past = HISTORY.now(bucket);
-        CATALOGUE.database.call("select start_replication(?)", bucket.value());
+        CATALOGUE.database.call("select start_replication(?, false, 0)", bucket.value());
         CATALOGUE.put(bucket, "k", 2);
         UUID change = HISTORY.changes.start(ChangeRequest.restore(bucket, past, "", false), null);
         HISTORY.advanceWhile(BucketChange.State.PREPARING, bucket, change);
@@ -298,7 +298,7 @@ class HistoryIT {
                 CATALOGUE.overlap(() -> HISTORY.changes.advance(change, 1, Duration.ZERO), () -> column("""
                         select next.version_id::text
                         from unreplicated_version done,
-                            complete_replication(done.bucket_id, done.key, done.position, '1 minute') next
+                            complete_replication(done.bucket_id, done.key, done.position, '1 minute', 0) next
                         where done.bucket_id = ?""", bucket));
 
         assertThat(next).containsExactly(CATALOGUE.get(bucket, "k").version().hyphenated());

@@ -398,7 +398,7 @@ class HistorySequencesIT {
                 .isFalse();
 
         catalogue.delete(branch, "b");
-        assertThat(catalogue.database.value(Boolean.class, "select close_bucket(?)", branch.value()))
+        assertThat(catalogue.database.value(Boolean.class, "select close_bucket(?, '')", branch.value()))
                 .as("one statement has searched all delete markers")
                 .isFalse();
         assertThat(catalogue.buckets.markDeletedIfEmpty(branch)).isTrue();

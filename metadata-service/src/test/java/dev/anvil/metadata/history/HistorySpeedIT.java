@@ -63,11 +63,11 @@ class HistorySpeedIT {
                 from (select :last - :first + 1 as n) as one)
             insert into object_version (
                 bucket_id, version_id, commit_id, blob_id, size, ordinal, modified, part_count, latest, delete_marker,
-                copied, key, etag)
+                copied, key, etag, since)
             select :bucket, null_version(), ('00000000000170008' || lpad(to_hex(i), 15, '0'))::uuid,
                 ('00000000000070008' || lpad(to_hex(i - i % :sharing), 15, '0'))::uuid, 1, 1, now(), 0, true, false,
                 i % :sharing > 0, lpad((i / 1000)::text, 5, '0') || '/' || lpad((i % 1000)::text, 3, '0'),
-                '0cc175b9c0f1b6a831c399e269772661'
+                '0cc175b9c0f1b6a831c399e269772661', now()
             from generate_series(:first, :last) as i""";
 
     /** The rows that clients leave in a branch. Of ten keys, they delete one, add one, and overwrite the others. */
@@ -87,12 +87,12 @@ class HistorySpeedIT {
                 from changed)
             insert into object_version (
                 bucket_id, version_id, commit_id, blob_id, size, ordinal, modified, part_count, latest, delete_marker,
-                copied, key, etag)
+                copied, key, etag, since)
             select :bucket, null_version(), ('00000000000370008' || lpad(to_hex(i), 15, '0'))::uuid, blob_id,
                 case when deleted then 0 else 2 end, 1, now(), 0, true, deleted, false,
                 lpad((i / 1000)::text, 5, '0') || '/' || lpad((i % 1000)::text, 3, '0')
                     || case when i % 10 = 1 then '+' else '' end,
-                '187ef4436122d1cc2f40dc2b92f0eba0'
+                '187ef4436122d1cc2f40dc2b92f0eba0', now()
             from changed""";
 
     /** A state of the keys that change. */

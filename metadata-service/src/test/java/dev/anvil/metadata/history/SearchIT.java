@@ -161,8 +161,8 @@ class SearchIT {
         long read = history.catalogue.database.transaction(jdbc -> {
             jdbc.sql("""
                     insert into object_version (bucket_id, version_id, commit_id, size, ordinal, modified, part_count,
-                        latest, delete_marker, copied, key, etag)
-                    select ?, null_version(), gen_random_uuid(), 0, 1, now(), 0, true, false, false, i::text, ''
+                        latest, delete_marker, copied, key, etag, since)
+                    select ?, null_version(), gen_random_uuid(), 0, 1, now(), 0, true, false, false, i::text, '', now()
                     from generate_series(1, 5000) i""").param(bucket.value()).update();
             long before = history.count(rowsRead);
             scanner.scan(bucket, request("", "3", ALL, 0).build(), 100, 10);

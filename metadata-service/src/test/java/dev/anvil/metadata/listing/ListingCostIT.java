@@ -44,8 +44,9 @@ class ListingCostIT {
                 .jdbc
                 .sql("""
                         insert into object_version (bucket_id, version_id, commit_id, size, ordinal, modified, part_count,
-                            latest, delete_marker, copied, key, etag)
-                        select :bucket, gen_random_uuid(), gen_random_uuid(), 0, i, now(), 0, i = :last, false, false, 'versions-m', md5('')
+                            latest, delete_marker, copied, key, etag, since)
+                        select :bucket, gen_random_uuid(), gen_random_uuid(), 0, i, now(), 0, i = :last, false, false,
+                            'versions-m', md5(''), now()
                         from generate_series(1, :last) as i""")
                 .param("bucket", BUCKET.value())
                 .param("last", VERSIONS)
@@ -153,8 +154,8 @@ class ListingCostIT {
                 .jdbc
                 .sql("""
                         insert into object_version (bucket_id, version_id, commit_id, size, ordinal, modified, part_count,
-                            latest, delete_marker, copied, key, etag)
-                        select ?, null_version(), gen_random_uuid(), 0, 1, now(), 0, true, ?, false, %s, md5('')
+                            latest, delete_marker, copied, key, etag, since)
+                        select ?, null_version(), gen_random_uuid(), 0, 1, now(), 0, true, ?, false, %s, md5(''), now()
                         from generate_series(0, ? - 1) as i""".formatted(key))
                 .params(bucket.value(), deleted, count)
                 .update();

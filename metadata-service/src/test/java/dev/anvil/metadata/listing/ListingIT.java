@@ -286,8 +286,8 @@ class ListingIT {
                 .jdbc
                 .sql("""
                         insert into object_version (bucket_id, version_id, commit_id, size, ordinal, modified, part_count,
-                            latest, delete_marker, copied, key, etag)
-                        select ?, null_version(), gen_random_uuid(), 0, 1, now(), 0, true, ?, false, key, md5('')
+                            latest, delete_marker, copied, key, etag, since)
+                        select ?, null_version(), gen_random_uuid(), 0, 1, now(), 0, true, ?, false, key, md5(''), now()
                         from unnest(?) as key""")
                 .params(bucket.value(), deleted, Objects.requireNonNull(keys).toArray(String[]::new))
                 .update();

@@ -122,8 +122,9 @@ class ListingSpeedIT {
                     .jdbc
                     .sql("""
                             insert into object_version (bucket_id, version_id, commit_id, size, ordinal, modified,
-                                part_count, latest, delete_marker, copied, key, etag)
-                            select ?, null_version(), gen_random_uuid(), 0, 1, now(), 0, true, false, false, %s, md5(i::text)
+                                part_count, latest, delete_marker, copied, key, etag, since)
+                            select ?, null_version(), gen_random_uuid(), 0, 1, now(), 0, true, false, false, %s,
+                                md5(i::text), now()
                             from generate_series(?, ?) as i""".formatted(key))
                     .params(bucket.value(), from, Math.min(count, from + AT_ONCE) - 1)
                     .update();

@@ -440,7 +440,7 @@ class MultipartIT {
         BlobId blob = part(1, 5).blob();
         CATALOGUE
                 .jdbc
-                .sql("select close_bucket(?)")
+                .sql("select close_bucket(?, '')")
                 .param(bucket.value())
                 .query(Boolean.class)
                 .single();

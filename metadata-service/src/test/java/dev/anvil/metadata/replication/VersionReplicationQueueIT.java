@@ -133,25 +133,6 @@ final class VersionReplicationQueueIT {
     }
 
     @Test
-    void versionThatWaitsForNoOtherBecomesAvailable() throws InterruptedException {
-        startReplication();
-        assertThat(lease()).as("existing versions").isEmpty();
-        VersionId leased = put("b");
-        put("b");
-        VersionId first = put("a");
-        VersionId second = put("a");
-        execute("update unreplicated_version set due = 'infinity' where bucket_id = ? and key = 'a'");
-
-        List<UnreplicatedVersion> heads = lease();
-
-        assertThat(heads).extracting(UnreplicatedVersion::version).containsExactlyInAnyOrder(leased, first);
-        assertThat(lease()).as("while the first ones are leased").isEmpty();
-        assertThat(heads.stream().flatMap(head -> versions.complete(head, LEASE).stream()))
-                .extracting(UnreplicatedVersion::version)
-                .contains(second);
-    }
-
-    @Test
     void replicationsOfABucketDoNotWaitForEachOther() throws InterruptedException {
         setReplications(replication(1, "", true), replication(2, "", true));
         VersionId first = put("a");

@@ -148,7 +148,7 @@ class BackupIT {
     @Test
     void migrationWaitsForABackupWithoutBlockingRequests() throws Exception {
         String url = newDatabase("migrating");
-        assertThat(Schema.REGIONAL.createTables(PostgresSession.dataSource(url), "20"))
+        assertThat(Schema.REGIONAL.createTables(PostgresSession.dataSource(url), "1"))
                 .isTrue();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
                 PostgresSession backup = PostgresSession.open(url)) {
@@ -206,12 +206,12 @@ class BackupIT {
     @Test
     void dumpOfAnEarlierReleaseIsMigratedAndThatOfALaterOneRefused() throws Exception {
         String earlier = newDatabase("earlier");
-        assertThat(Schema.REGIONAL.createTables(PostgresSession.dataSource(earlier), "14"))
+        assertThat(Schema.REGIONAL.createTables(PostgresSession.dataSource(earlier), "1"))
                 .isTrue();
         String blob = text(earlier, ADD_BLOB);
         String upgraded = newDatabase("upgraded");
         DataInputStream known = dump(earlier);
-        execute(earlier, "update flyway_schema_history set version = '9999' where version = '14'");
+        execute(earlier, "update flyway_schema_history set version = '9999' where version = '1'");
 
         assertThatThrownBy(() -> DatabaseDump.load(dump(earlier), Schema.REGIONAL, upgraded))
                 .hasMessageContaining("version 9999");
