@@ -165,7 +165,7 @@
                 <argument>-XX:hashCode=2</argument>
                 <argument>-classpath</argument>
                 <classpath/>
-                <argument>dev.anvil.standalone.service.AotContextGenerator</argument>
+                <argument>dev.anvil.standalone.server.AotContextGenerator</argument>
                 <argument>${project.build.directory}/spring-aot</argument>
                 <argument>${project.build.outputDirectory}</argument>
               </arguments>

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
+import java.util.Optional;
 
 /** Starts {@code up --ephemeral} in a new temporary folder, which does not outlive the instance (ADR 58). */
 final class EphemeralStart {
@@ -44,7 +45,7 @@ final class EphemeralStart {
                 name -> System.out.println("anvil: an ephemeral store ignores the variable " + name));
         EphemeralMode.enable();
         try {
-            return UpCommand.run(settings, lifecycle -> lifecycle.closeLast("temporary folder", remover));
+            return UpCommand.run(settings, Optional.of(remover));
         } catch (IOException | ClientFailure e) {
             printLog(folder);
             throw e;

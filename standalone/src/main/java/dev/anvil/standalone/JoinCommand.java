@@ -17,6 +17,7 @@ import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.standalone.join.ClusterJoin;
 import dev.anvil.standalone.join.JoinToken;
 import dev.anvil.standalone.node.OwnAddressDetector;
+import dev.anvil.standalone.server.DriveFolders;
 import dev.anvil.standalone.setting.RememberedOptions;
 import dev.anvil.standalone.setting.SettingsFile;
 import dev.anvil.standalone.setting.UpOptions;

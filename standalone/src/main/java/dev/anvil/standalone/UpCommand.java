@@ -1,6 +1,7 @@
 package dev.anvil.standalone;
 
 import dev.anvil.cli.output.ErrorMessageFormatter;
+import dev.anvil.cli.output.Terminal;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.DataFolderOwner;
@@ -9,6 +10,10 @@ import dev.anvil.datafolder.InvokedCommandName;
 import dev.anvil.postgres.member.MetadataAdmission;
 import dev.anvil.standalone.join.JoinedNodeRoles;
 import dev.anvil.standalone.node.NodeNetwork;
+import dev.anvil.standalone.process.FolderRemover;
+import dev.anvil.standalone.process.SelfLauncher;
+import dev.anvil.standalone.server.InstanceLaunch;
+import dev.anvil.standalone.server.InstanceLifecycle;
 import dev.anvil.standalone.service.AotContexts;
 import dev.anvil.standalone.setting.EphemeralSettings;
 import dev.anvil.standalone.setting.RememberedOptions;
@@ -20,9 +25,9 @@ import java.nio.file.Files;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -150,10 +155,11 @@ final class UpCommand implements Callable<Integer> {
     }
 
     static int run(UpSettings settings) throws IOException, InterruptedException {
-        return run(settings, _ -> {});
+        return run(settings, Optional.empty());
     }
 
-    static int run(UpSettings settings, Consumer<InstanceLifecycle> prepare) throws IOException, InterruptedException {
+    static int run(UpSettings settings, Optional<FolderRemover> temporaryFolder)
+            throws IOException, InterruptedException {
         DataFolder folder = settings.folder();
         create(folder);
         try (InstanceLock _ =
@@ -164,9 +170,14 @@ final class UpCommand implements Callable<Integer> {
                 return 0;
             }
             AotContexts.enableIfApplicable(settings, settings.environment(), System.getProperties());
-            InstanceLifecycle lifecycle = new InstanceLifecycle(settings, System.out);
-            prepare.accept(lifecycle);
-            lifecycle.run();
+            InstanceLaunch launch = new InstanceLaunch(
+                    DetachedProcessLauncher.isDetached(),
+                    Terminal.isPresent(),
+                    DetachedProcessLauncher.lastExit(),
+                    new SelfLauncher(StandaloneApplication.class),
+                    StartManifest::apply,
+                    temporaryFolder);
+            new InstanceLifecycle(settings, launch).run();
         }
         return 0;
     }

@@ -2,6 +2,9 @@ package dev.anvil.standalone;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.datafolder.DataFolder;
+import dev.anvil.testkit.Checkout;
+import dev.anvil.testkit.FreePorts;
 import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
@@ -10,6 +13,8 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -18,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Health and metrics of a node are on the same port for all combinations of roles. */
 @RunsIn(Level.CI)
 class NodeWithoutGatewayIT {
+    private static final int TERMINATED = 143;
     private static final String[] DRIVES_AND_MEMBER = {"--roles", "storage,membership", "--drives", "2"};
 
     @TempDir
@@ -38,6 +44,22 @@ class NodeWithoutGatewayIT {
             assertThat(Stream.of(metrics.split("\n")).filter(line -> line.startsWith("jvm_info{")))
                     .hasSize(1);
             assertThat(up.output()).contains(up.value("ANVIL_MANAGEMENT") + "/actuator/health");
+        }
+    }
+
+    @Test
+    void signalStopsAStartThatWaitsForAnotherNode() {
+        Path data = folder.resolve("b");
+        List<String> command = new ArrayList<>(List.of(Checkout.anvil(), "up", "--data", data.toString()));
+        command.addAll(Instance.withFreePorts("127.0.0.1", "--roles", "worker,membership"));
+        try (Instance up = Instance.launch(command, data, Map.of("METADATA_ADDRS", "127.0.0.1:" + FreePorts.one()))) {
+            up.process().awaitOutput("the metadata service at");
+
+            up.signal("TERM");
+
+            assertThat(up.process().exitCode()).isEqualTo(TERMINATED);
+            assertThat(up.output()).contains("anvil stopped");
+            assertThat(new DataFolder(data).env()).doesNotExist();
         }
     }
 

@@ -51,7 +51,7 @@ record InstanceStatus(
     /**
      * A background task of a service.
      *
-     * @param state how often it runs, or why its last run failed
+     * @param state how often it runs, how long its current run has lasted, or why its last run failed
      */
     record BackgroundTaskStatus(String service, String name, String state) {}
 

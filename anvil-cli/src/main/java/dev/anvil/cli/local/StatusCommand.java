@@ -16,7 +16,7 @@ public final class StatusCommand implements Callable<Integer> {
     @Mixin
     private final DataFolderOption data = new DataFolderOption();
 
-    @Option(names = "--tasks", description = "Also list the background tasks of the services.")
+    @Option(names = "--tasks", description = "Also list the background tasks of the node and its services.")
     private boolean tasks;
 
     @Option(names = "--memory", description = "Also list the memory that is used for clients, with its limits.")

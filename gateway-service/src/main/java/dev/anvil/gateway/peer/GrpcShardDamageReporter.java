@@ -64,6 +64,6 @@ final class GrpcShardDamageReporter implements DamageListener {
 
     @Bean
     BackgroundTask shardDamageReports() {
-        return new BackgroundTask("shard-damage-reports", this::sendNextReport);
+        return new BackgroundTask("shard-damage-reports", this::sendNextReport).listening();
     }
 }

@@ -88,6 +88,6 @@ final class InvalidationWatcher {
 
     @Bean
     BackgroundTask invalidationTask() {
-        return new BackgroundTask("invalidations", this::watch);
+        return new BackgroundTask("invalidations", this::watch).listening();
     }
 }

@@ -74,7 +74,7 @@ final class FailFastDataSource extends DelegatingDataSource implements AutoClose
         this.healthCheckConnections = healthCheckConnections;
         this.wait = wait;
         this.starting = starting;
-        this.healthCheck = new BackgroundTask(pool.getPoolName() + "-database-check", this::check);
+        this.healthCheck = new BackgroundTask(pool.getPoolName() + "-database-check", this::check).unlisted();
         healthCheck.start();
     }
 

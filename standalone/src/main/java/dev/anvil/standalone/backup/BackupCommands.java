@@ -15,6 +15,7 @@ import dev.anvil.postgres.backup.Backups;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.standalone.setting.BackupSettings;
 import dev.anvil.standalone.setting.DriveSelection;
+import dev.anvil.standalone.setting.EncryptionKeyPrompt;
 import dev.anvil.standalone.setting.RememberedOptions;
 import dev.anvil.standalone.setting.SettingSources;
 import java.io.IOException;
@@ -224,7 +225,7 @@ public final class BackupCommands {
 
         @Override
         int run(BackupVariables given) throws IOException, SQLException, InterruptedException {
-            BackupVariables environment = given.withKey();
+            BackupVariables environment = given.withKey(EncryptionKeyPrompt.read(given.folder(), given.variables()));
             String address = requiredPlace(environment, "--from", from);
             Backups backups = new Backups(environment);
             backups.requireFile(address, name);

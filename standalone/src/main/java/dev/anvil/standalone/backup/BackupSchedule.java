@@ -1,6 +1,7 @@
 package dev.anvil.standalone.backup;
 
 import dev.anvil.datafolder.DataFolder;
+import dev.anvil.model.FailureMessage;
 import dev.anvil.postgres.backup.Backups;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.standalone.setting.BackupSettings;
@@ -11,34 +12,44 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Creates a backup whenever the newest one is too old. Several nodes may have the same schedule. */
 public final class BackupSchedule implements BackgroundTask.Work {
     private static final Logger LOG = LoggerFactory.getLogger(BackupSchedule.class);
+    private static final String NAME = "backup";
 
     /** Also the pause after a failure, because each attempt may read the whole catalogue. */
     private static final Duration MAX_PAUSE = Duration.ofMinutes(30);
 
     private final DataFolder folder;
     private final BackupSettings settings;
+    private volatile Optional<String> failure = Optional.empty();
 
     private BackupSchedule(DataFolder folder, BackupSettings settings) {
         this.folder = folder;
         this.settings = settings;
     }
 
-    /** The instance must be ready. A node without the role metadata creates no backups. */
-    public static BackgroundTask start(UpSettings settings) {
+    /** The task needs a ready instance. A node without the role metadata creates no backups. */
+    public static BackgroundTask task(UpSettings settings) {
         BackupSettings backups = settings.backups();
-        BackgroundTask task = new BackgroundTask("backup", new BackupSchedule(settings.folder(), backups));
         if (settings.roles().runs(ServiceRole.METADATA) && (backups.place().isPresent() || backups.turnedOff())) {
-            task.start();
-        } else if (backups.place().isPresent()) {
-            LOG.warn("This node creates no backups, because it does not have the role metadata");
+            return new BackgroundTask(NAME, new BackupSchedule(settings.folder(), backups));
         }
-        return task;
+        return new BackgroundTask(NAME, () -> {
+            if (backups.place().isPresent()) {
+                LOG.warn("This node creates no backups, because it does not have the role metadata");
+            }
+            return Duration.ZERO;
+        });
+    }
+
+    @Override
+    public Optional<String> failure() {
+        return failure;
     }
 
     @Override
@@ -46,8 +57,10 @@ public final class BackupSchedule implements BackgroundTask.Work {
         Duration pause = settings.every();
         try {
             pause = createIfDue();
+            failure = Optional.empty();
         } catch (IOException | SQLException | RuntimeException e) {
             LOG.error("The backup has failed, and will be tried again", e);
+            failure = Optional.of(FailureMessage.of(e));
         }
         return Collections.min(List.of(pause, MAX_PAUSE));
     }

@@ -13,7 +13,6 @@ import dev.anvil.postgres.member.CatalogueTakeover;
 import dev.anvil.runtime.vault.WrappedKeys;
 import dev.anvil.standalone.database.DatabaseWiring;
 import dev.anvil.standalone.database.StoredNodeSettings;
-import dev.anvil.standalone.setting.EncryptionKeyPrompt;
 import dev.anvil.standalone.setting.RememberedOptions;
 import dev.anvil.standalone.setting.SecretKind;
 import dev.anvil.standalone.setting.SecretState;
@@ -54,10 +53,9 @@ record BackupVariables(DataFolder folder, Map<String, String> variables) impleme
         return new BackupVariables(folder, all);
     }
 
-    /** Asks for the encryption key if it is not known, as on a new machine. */
-    BackupVariables withKey() throws IOException {
+    BackupVariables withKey(String encryptionKey) {
         Map<String, String> all = new HashMap<>(variables);
-        all.put(InstanceVariables.SECRET_ENCRYPTION_KEY, EncryptionKeyPrompt.read(folder, variables));
+        all.put(InstanceVariables.SECRET_ENCRYPTION_KEY, encryptionKey);
         return new BackupVariables(folder, all);
     }
 

@@ -19,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Keeps the {@link ServedCertificate} up to date. After a failure the node goes on with the one that it has. */
-public final class CertificateRenewer implements CertificateRenewal, AutoCloseable {
+public final class CertificateRenewer implements CertificateRenewal, BackgroundTask.Work, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CertificateRenewer.class);
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
     private static final Duration FIRST_ATTEMPT_TIMEOUT = Duration.ofSeconds(30);
@@ -36,7 +36,7 @@ public final class CertificateRenewer implements CertificateRenewal, AutoCloseab
     /** From 0 to 1. The authority may merge orders that two nodes place at the same time, and one of them fails. */
     private final double jitter;
 
-    private final BackgroundTask task = new BackgroundTask("certificate", this::renew);
+    private final BackgroundTask task = new BackgroundTask("certificate", this);
     private final CountDownLatch attempted = new CountDownLatch(1);
     private Optional<ChallengeServer> challenges = Optional.empty();
     private int failures;
@@ -90,7 +90,8 @@ public final class CertificateRenewer implements CertificateRenewal, AutoCloseab
     }
 
     /** Replaces the certificate if that is due, and returns the pause until the next check. */
-    Duration renew() throws InterruptedException {
+    @Override
+    public Duration run() throws InterruptedException {
         try {
             switch (source) {
                 case CertificateFiles files -> loadIfChanged(files);

@@ -29,11 +29,9 @@ public final class OutputFileRotation {
         this.maxFileBytes = maxFileBytes;
     }
 
-    public static BackgroundTask start(Path... files) {
+    public static BackgroundTask task(Path... files) {
         OutputFileRotation rotation = new OutputFileRotation(List.of(files), MAX_FILE_BYTES);
-        BackgroundTask task = BackgroundTask.every(INTERVAL, "output-files", rotation::rotate);
-        task.start();
-        return task;
+        return BackgroundTask.every(INTERVAL, "output-files", rotation::rotate);
     }
 
     void rotate() {

@@ -21,15 +21,16 @@ public final class AdminKeyWatcher implements InvalidationListener {
     /** Returns the task that runs the refresh after each change, until it succeeds. */
     public BackgroundTask task(Runnable refresh) {
         return new BackgroundTask("admin-key", () -> {
-            changed.take();
-            try {
-                refresh.run();
-            } catch (RuntimeException e) {
-                everythingChanged();
-                throw e;
-            }
-            return PAUSE;
-        });
+                    changed.take();
+                    try {
+                        refresh.run();
+                    } catch (RuntimeException e) {
+                        everythingChanged();
+                        throw e;
+                    }
+                    return PAUSE;
+                })
+                .listening();
     }
 
     @Override

@@ -14,7 +14,7 @@ import org.springframework.core.SpringProperties;
 import org.springframework.util.ClassUtils;
 
 /**
- * The code that {@link AotContextGenerator} generated at build time. It registers the beans of a service without
+ * The code that {@code AotContextGenerator} generated at build time. It registers the beans of a service without
  * examining classes and conditions, which saves a third of the start.
  *
  * <p>The generated code contains the beans for default settings. If a setting would add or remove beans, Spring
@@ -58,7 +58,7 @@ public final class AotContexts {
     }
 
     /** The generated classes of all services are on one class path, so their names differ by this prefix. */
-    static String prefix(Class<?> application) {
+    public static String prefix(Class<?> application) {
         return application.getSimpleName().replace("Application", "");
     }
 

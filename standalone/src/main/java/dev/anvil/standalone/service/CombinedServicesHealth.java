@@ -1,10 +1,11 @@
 package dev.anvil.standalone.service;
 
 import dev.anvil.runtime.background.BackgroundTaskHealth;
+import dev.anvil.runtime.background.BackgroundTaskRegistry;
+import dev.anvil.standalone.meter.NodeTaskMetrics;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.health.contributor.CompositeHealthContributor;
 import org.springframework.boot.health.contributor.Health;
@@ -25,14 +26,11 @@ final class CombinedServicesHealth implements HealthIndicator {
     private static final String WARNING = "warning";
     private static final String BACKGROUND_TASKS = "backgroundTasks";
 
-    private final ConcurrentMap<String, RunningService> services;
-    private final Set<String> siblings;
+    private final RunningServices services;
+    private final Set<HostedService> siblings;
 
-    /**
-     * @param services the services that have started, by name
-     * @param siblings the names of the services except the one that reports this
-     */
-    CombinedServicesHealth(ConcurrentMap<String, RunningService> services, Set<String> siblings) {
+    /** @param siblings the services of the node except the one that reports this */
+    CombinedServicesHealth(RunningServices services, Set<HostedService> siblings) {
         this.services = services;
         this.siblings = Set.copyOf(siblings);
     }
@@ -40,23 +38,32 @@ final class CombinedServicesHealth implements HealthIndicator {
     @Override
     public Health health() {
         Health.Builder health = Health.up();
-        for (String name : siblings) {
-            RunningService sibling = services.get(name);
-            Status status = sibling == null ? Status.OUT_OF_SERVICE : status(sibling, name, health);
+        for (HostedService sibling : siblings) {
+            String name = sibling.label();
+            Status status = services.find(sibling)
+                    .map(running -> status(running, name, health))
+                    .orElse(Status.OUT_OF_SERVICE);
             health.withDetail(name, status.getCode());
             if (!status.equals(Status.UP)) {
                 health.down();
             }
         }
-        return health.withDetail(BACKGROUND_TASKS, backgroundTasks()).build();
+        Health nodeTasks = BackgroundTaskHealth.of(BackgroundTaskRegistry.outsideOfServices());
+        Status _ = status(nodeTasks, NodeTaskMetrics.SERVICE + "." + BACKGROUND_TASKS, health);
+        return health.withDetail(BACKGROUND_TASKS, backgroundTasks(nodeTasks)).build();
     }
 
     /** The state of each task by the name of its service. */
-    private Map<String, Map<String, Object>> backgroundTasks() {
+    private Map<String, Map<String, Object>> backgroundTasks(Health nodeTasks) {
         Map<String, Map<String, Object>> tasks = new TreeMap<>();
-        services.forEach((name, service) -> tasks.put(
-                name,
-                service.context().getBean(BackgroundTaskHealth.class).health().getDetails()));
+        tasks.put(NodeTaskMetrics.SERVICE, nodeTasks.getDetails());
+        services.stream()
+                .forEach(service -> tasks.put(
+                        service.name(),
+                        service.context()
+                                .getBean(BackgroundTaskHealth.class)
+                                .health()
+                                .getDetails()));
         return tasks;
     }
 

@@ -3,8 +3,6 @@ package dev.anvil.standalone.service;
 import dev.anvil.blob.CodingKernelSettingParser;
 import dev.anvil.console.ConsoleApplication;
 import dev.anvil.model.FailureMessage;
-import dev.anvil.postgres.DatabaseUrls;
-import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.runtime.setting.KnownSetting;
 import dev.anvil.runtime.tls.ClusterTls;
@@ -63,15 +61,15 @@ public final class ServiceSettingsCheck {
         String secret = Secrets.generate(new SecureRandom());
         Secrets secrets = new Secrets(secret, secret, secret, secret, "");
         ServiceProperties properties = new ServiceProperties(settings, secrets);
-        List<HostPort> address = List.of(new HostPort(ServiceProperties.LOOPBACK, 1));
-        RequiredServiceAddresses addresses = new RequiredServiceAddresses(address, address, "");
-        DatabaseUrls databases =
-                new DatabaseUrls("postgres://anvil@localhost/global", "postgres://anvil@localhost/regional");
-        service(ServiceLauncher.MEMBERSHIP, properties::membership);
-        service(ServiceLauncher.METADATA, () -> properties.metadata(databases));
-        service(ServiceLauncher.STORAGE, () -> properties.storage(addresses));
-        service(ServiceLauncher.GC_WORKER, () -> properties.worker(addresses));
-        service(ServiceLauncher.GATEWAY, () -> properties.gateway(addresses));
+        for (HostedService service : HostedService.values()) {
+            if (settings.roles().runs(service.role())) {
+                bind(
+                        service.label(),
+                        service.withExamples(properties),
+                        service.application().getPackageName(),
+                        "dev.anvil.runtime");
+            }
+        }
     }
 
     private void console() {
@@ -87,12 +85,6 @@ public final class ServiceSettingsCheck {
                 attempt(() -> new TrustedAuthorities(name, value));
             }
         });
-    }
-
-    private void service(String name, Supplier<Map<String, String>> properties) {
-        if (settings.roles().runs(ServiceLauncher.roleOf(name))) {
-            bind(name, properties.get(), ServiceLauncher.applicationOf(name).getPackageName(), "dev.anvil.runtime");
-        }
     }
 
     /** @param roots the packages below which the records are */

@@ -69,8 +69,8 @@ class AcmeIT {
             pebble.authority().kill();
             Optional<ServerCertificate> last = served.from(settings);
             CertificateRenewer failing = renewer(settings, served);
-            Duration firstPause = failing.renew();
-            assertThat(failing.renew()).isGreaterThan(firstPause);
+            Duration firstPause = failing.run();
+            assertThat(failing.run()).isGreaterThan(firstPause);
             assertThat(failing.failure().orElseThrow())
                     .contains(pebble.directory().toString());
             assertThat(served.from(settings)).isEqualTo(last);
@@ -79,7 +79,7 @@ class AcmeIT {
 
     private ServerCertificate afterRestart(AcmeSettings settings, ServedCertificate served) throws Exception {
         CertificateRenewer renewer = renewer(settings, served);
-        renewer.renew();
+        renewer.run();
         assertThat(renewer.failure()).isEmpty();
         return served.from(settings).orElseThrow();
     }

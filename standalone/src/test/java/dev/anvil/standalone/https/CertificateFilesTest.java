@@ -92,6 +92,6 @@ class CertificateFilesTest {
     private void load(String chain, String key) throws Exception {
         Files.writeString(files.certificate(), chain);
         Files.writeString(files.key(), key);
-        renewer.renew();
+        renewer.run();
     }
 }

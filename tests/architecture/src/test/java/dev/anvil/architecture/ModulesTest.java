@@ -15,6 +15,7 @@ import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -28,6 +29,9 @@ class ModulesTest {
             type -> type.getSimpleName().equals("AnvilCommand")
                     || type.getSimpleName().endsWith("Application")
                     || type.getSimpleName().endsWith("AutoConfiguration"));
+
+    /** Classes of {@code standalone} that use the command line, and that only commands may use in turn. */
+    private static final Set<String> PARTS_OF_COMMANDS = Set.of("EncryptionKeyPrompt", "StartManifest");
 
     @ParameterizedTest
     @EnumSource
@@ -65,6 +69,26 @@ class ModulesTest {
                         .and(not(nameMatching(".*[.](" + entryPoints + ")([$].*)?"))))
                 .because("only the library knows the order of the steps that keeps the catalogue safe (ADR 63)")
                 .check(AnvilClasses.ALL);
+    }
+
+    @Test
+    void onlyTheCommandsOfStandaloneUseTheCommandLine() {
+        DescribedPredicate<JavaClass> commands = DescribedPredicate.describe("commands", ModulesTest::isCommand);
+        noClasses()
+                .that(Module.STANDALONE.classes().and(DescribedPredicate.not(commands)))
+                .should()
+                .dependOnClassesThat(Module.CLI
+                        .classes()
+                        .or(DescribedPredicate.describe(
+                                "parts of commands", type -> PARTS_OF_COMMANDS.contains(type.getSimpleName()))))
+                .because("the server must not depend on its client")
+                .check(AnvilClasses.ALL);
+    }
+
+    private static boolean isCommand(JavaClass type) {
+        return type.isAnnotatedWith("picocli.CommandLine$Command")
+                || PARTS_OF_COMMANDS.contains(type.getSimpleName())
+                || type.getEnclosingClass().filter(ModulesTest::isCommand).isPresent();
     }
 
     @Test

@@ -20,6 +20,7 @@ import dev.anvil.postgres.member.tunnel.LoopbackPort;
 import dev.anvil.postgres.member.tunnel.Pipe;
 import dev.anvil.postgres.server.EmbeddedPostgres;
 import dev.anvil.postgres.server.PostgresFolder;
+import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.database.NoPrimaryException;
 import dev.anvil.runtime.database.PrimaryWait;
 import dev.anvil.runtime.membership.ClusterView;
@@ -85,9 +86,9 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
     private final int sessionPort;
     private final MetadataNodes metadataNodes = new MetadataNodes();
     private final StatusCallLog callLog = new StatusCallLog();
-    private final WakeableLoop steps = new WakeableLoop("catalogue-server", this::takeStep);
-    private final WakeableLoop proposals = new WakeableLoop("catalogue-roster", this::propose);
-    private final WakeableLoop calls = new WakeableLoop("catalogue-status", this::callNodes);
+    private final BackgroundTask steps = new BackgroundTask("catalogue-server", this::takeStep);
+    private final BackgroundTask proposals = new BackgroundTask("catalogue-roster", this::propose);
+    private final BackgroundTask calls = new BackgroundTask("catalogue-status", this::callNodes);
 
     /** The addresses to which a call is under way. */
     private final Set<String> called = ConcurrentHashMap.newKeySet();
@@ -129,7 +130,7 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
         if (!saved.roster().lists(saved.id())) {
             server.setDataAside();
         }
-        List.of(steps, proposals, calls).forEach(WakeableLoop::start);
+        List.of(steps, proposals, calls).forEach(BackgroundTask::start);
     }
 
     private Failover newFailover(String id, Roster roster) {
@@ -176,7 +177,7 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
         if (!isRoutine) {
             hurry();
         }
-        return Duration.ZERO;
+        return BackgroundTask.NO_PAUSE;
     }
 
     private void take(FailoverStep step, Failover current) throws IOException, SQLException, InterruptedException {
@@ -587,7 +588,7 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
     public void close() throws IOException, InterruptedException {
         closed = true;
         connections.close();
-        List.of(calls, proposals, steps).forEach(WakeableLoop::close);
+        List.of(calls, proposals, steps).forEach(BackgroundTask::close);
         try (failoverClient;
                 voter;
                 upstream;

@@ -1,23 +1,29 @@
 package dev.anvil.runtime.background;
 
 import dev.anvil.model.FailureMessage;
+import dev.anvil.model.HumanReadableText;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.context.Phased;
 import org.springframework.context.SmartLifecycle;
 
 /**
  * Work that a service repeats in the background until it stops. As a Spring bean it is started and stopped with the
- * service and listed in the metrics and in the health of the service. A failure is logged once, and the work is tried
- * again.
+ * service. From its start to its stop it is in the {@link BackgroundTaskRegistry}, and thereby in the metrics and in
+ * the health. A failure is logged once, and the work is tried again.
  *
  * <p>Each task has a platform thread of its own. Waking a virtual thread from a sleep costs several times as much,
  * which dominated the processor time of an idle service.
  */
 public final class BackgroundTask implements SmartLifecycle, AutoCloseable {
+    /** Makes the next run follow at once. A pause of zero would end the task. */
+    public static final Duration NO_PAUSE = Duration.ofNanos(1);
+
     private static final Logger LOG = LoggerFactory.getLogger(BackgroundTask.class);
     private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
@@ -32,10 +38,21 @@ public final class BackgroundTask implements SmartLifecycle, AutoCloseable {
         default String progress() {
             return "";
         }
+
+        /** Returns why the last run failed, if the work retries at its own pace and has a finding of its own. */
+        default Optional<String> failure() {
+            return Optional.empty();
+        }
     }
 
     private final String name;
     private final Work work;
+    private final Semaphore wakeUps = new Semaphore(0);
+    private volatile int phase;
+    private volatile boolean listening;
+    private volatile boolean listed = true;
+    private volatile @Nullable BackgroundTaskHealth reporter;
+    private volatile long runStartNanos;
     private volatile @Nullable Thread thread;
     private volatile @Nullable String failure;
     private volatile @Nullable Duration pause;
@@ -56,6 +73,38 @@ public final class BackgroundTask implements SmartLifecycle, AutoCloseable {
         });
     }
 
+    /** Returns a task that the settings have turned off. */
+    public static BackgroundTask off(String name) {
+        return new BackgroundTask(name, () -> Duration.ZERO);
+    }
+
+    /** Makes Spring start and stop the task in another {@link #getPhase phase}. */
+    public BackgroundTask inPhase(Phased other) {
+        phase = other.getPhase();
+        return this;
+    }
+
+    /** Declares that a run waits for events without a time limit, so that its age says nothing. */
+    public BackgroundTask listening() {
+        listening = true;
+        return this;
+    }
+
+    /** Keeps the task out of the registry, because it maintains a connection that has its own health indicator. */
+    public BackgroundTask unlisted() {
+        listed = false;
+        return this;
+    }
+
+    void reportTo(BackgroundTaskHealth service) {
+        reporter = service;
+    }
+
+    /** Returns the health of the service that has this task as a bean, if one has. */
+    Optional<BackgroundTaskHealth> reporter() {
+        return Optional.ofNullable(reporter);
+    }
+
     public String name() {
         return name;
     }
@@ -70,6 +119,30 @@ public final class BackgroundTask implements SmartLifecycle, AutoCloseable {
         return Optional.ofNullable(pause);
     }
 
+    /** Returns how long the current run has lasted, or empty during a pause and for a task that listens. */
+    public Optional<Duration> runAge() {
+        if (!isRunning() || pause != null || listening) {
+            return Optional.empty();
+        }
+        long start = runStartNanos;
+        return Optional.of(Duration.ofNanos(System.nanoTime() - start));
+    }
+
+    /** Describes the task for operators. */
+    String state() {
+        Duration next = pause;
+        Duration age = runAge().orElse(Duration.ZERO);
+        String run = listening ? "listening" : "running for " + HumanReadableText.about(age);
+        Optional<String> reason = failure();
+        if (reason.isPresent()) {
+            return "fails: " + reason.get() + (age.toSeconds() > 0 ? "; the next attempt is " + run : "");
+        }
+        if (next == null) {
+            return run;
+        }
+        return next.isZero() ? "off" : "every " + next.toMillis() / 1000.0 + " s";
+    }
+
     /** Returns what was done since the start of the service, for operators; may be empty. */
     public String progress() {
         return work.progress();
@@ -77,14 +150,30 @@ public final class BackgroundTask implements SmartLifecycle, AutoCloseable {
 
     /** Returns why the last run failed, or empty if it succeeded. */
     public Optional<String> failure() {
+        return unhandledFailure().or(work::failure);
+    }
+
+    /** Returns the message of the exception that has ended the last run. */
+    Optional<String> unhandledFailure() {
         return Optional.ofNullable(failure);
+    }
+
+    /** Ends the current pause, or skips the one after the current run. The pause after a failure is not shortened. */
+    public void wake() {
+        if (wakeUps.availablePermits() == 0) {
+            wakeUps.release();
+        }
     }
 
     @Override
     public synchronized void start() {
         if (thread == null) {
             Thread started = Thread.ofPlatform().daemon().name(name).unstarted(this::repeat);
+            runStartNanos = System.nanoTime();
             thread = started;
+            if (listed) {
+                BackgroundTaskRegistry.add(this);
+            }
             started.start();
         }
     }
@@ -95,6 +184,7 @@ public final class BackgroundTask implements SmartLifecycle, AutoCloseable {
         Thread current = thread;
         thread = null;
         if (current != null) {
+            BackgroundTaskRegistry.remove(this);
             current.interrupt();
             try {
                 current.join(STOP_TIMEOUT);
@@ -109,10 +199,10 @@ public final class BackgroundTask implements SmartLifecycle, AutoCloseable {
         stop();
     }
 
-    /** Tasks start before the servers of the service and stop after them. */
+    /** By default, tasks start before the servers of the service and stop after them. */
     @Override
     public int getPhase() {
-        return 0;
+        return phase;
     }
 
     @Override
@@ -124,13 +214,19 @@ public final class BackgroundTask implements SmartLifecycle, AutoCloseable {
     private void repeat() {
         while (Thread.currentThread().equals(thread)) {
             try {
+                wakeUps.drainPermits();
+                runStartNanos = System.nanoTime();
                 pause = null;
                 Duration next = runOnce();
                 pause = next;
                 if (next.isZero()) {
                     return;
                 }
-                TimeUnit.NANOSECONDS.sleep(next.toNanos());
+                if (failure == null) {
+                    boolean _ = wakeUps.tryAcquire(next.toNanos(), TimeUnit.NANOSECONDS);
+                } else {
+                    Thread.sleep(next);
+                }
             } catch (InterruptedException _) {
                 // The condition of the loop decides whether the task was stopped.
             }

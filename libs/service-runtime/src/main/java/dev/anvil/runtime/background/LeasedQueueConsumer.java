@@ -1,5 +1,7 @@
 package dev.anvil.runtime.background;
 
+import static dev.anvil.runtime.background.BackgroundTask.NO_PAUSE;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;
@@ -17,7 +19,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class LeasedQueueConsumer<I> implements BackgroundTask.Work {
     private static final Logger LOG = LoggerFactory.getLogger(LeasedQueueConsumer.class);
-    private static final Duration NO_PAUSE = Duration.ofNanos(1);
     /** Ends the background task. */
     private static final Duration DISABLED = Duration.ZERO;
 

@@ -76,14 +76,15 @@ public final class ElasticHeap {
     private final Runnable emptyPools;
     private final BooleanSupplier mayPause;
 
-    private long youngMillis;
+    /** The first interval is never busy, because it would include the collections during the start of the process. */
+    private long youngMillis = Long.MAX_VALUE;
+
     private int busyIntervals;
     private boolean enlarged;
     private long smallestFootprint = JvmMemory.minHeapBytes();
 
     private ElasticHeap(GarbageCollectorMXBean young, Runnable emptyPools, BooleanSupplier mayPause) {
         this.young = young;
-        this.youngMillis = young.getCollectionTime();
         this.emptyPools = emptyPools;
         this.mayPause = mayPause;
     }

@@ -188,6 +188,8 @@ public enum KnownMetric {
     MEMORY_ACCOUNT_LIMIT_BYTES(ALL_SERVICES, GAUGE, "The limit of a memory account", "account", "area"),
     BACKGROUND_TASK_FAILING(ALL_SERVICES, GAUGE, """
             1 if the last run of a background task failed. `anvil status --tasks` shows the reason""", "task"),
+    BACKGROUND_TASK_RUN_AGE_SECONDS(ALL_SERVICES, GAUGE, """
+            How long the current run of a background task has lasted. 0 during a pause, and for a task that listens""", "task"),
     BACKGROUND_TASK_RUNS_TOTAL(ALL_SERVICES, COUNTER, "Runs of a background task", "task");
 
     /** The tables of the reference. */

@@ -1,6 +1,7 @@
 package dev.anvil.runtime.background;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
@@ -116,6 +117,51 @@ final class BackgroundTaskTest {
                     .containsEntry("sweep", "every 60.0 s")
                     .containsEntry("upkeep", "fails: no connection")
                     .containsEntry("warning", "the background task upkeep fails: no connection");
+        }
+    }
+
+    @Test
+    void taskThatHangsReportsTheAgeOfItsRun() {
+        var meters = new SimpleMeterRegistry();
+        BackgroundTask.Work hanging = () -> {
+            new CountDownLatch(1).await();
+            return Duration.ZERO;
+        };
+        try (BackgroundTask hung = new BackgroundTask("hung", hanging);
+                BackgroundTask listener = new BackgroundTask("listener", hanging).listening()) {
+            BackgroundTaskMeters.register("hung", hung, meters);
+            hung.start();
+            listener.start();
+
+            await().until(() ->
+                    meters.get("anvil.background.task.run.age").gauge().value() >= 1);
+
+            assertThat(hung.state()).matches("running for [1-9]\\d* s");
+            assertThat(listener.state()).isEqualTo("listening");
+            assertThat(listener.runAge()).isEmpty();
+        }
+    }
+
+    @Test
+    void tasksThatAreNotBeansAreRegisteredWhileTheyAreStarted() {
+        try (BackgroundTask first = BackgroundTask.off("twin");
+                BackgroundTask second = BackgroundTask.off("twin")) {
+            first.start();
+            second.start();
+            assertThat(BackgroundTaskRegistry.outsideOfServices())
+                    .containsEntry("twin", first)
+                    .containsEntry("twin-2", second);
+        }
+        assertThat(BackgroundTaskRegistry.outsideOfServices()).doesNotContainKeys("twin", "twin-2");
+    }
+
+    @Test
+    void wakingEndsThePause() throws InterruptedException {
+        try (BackgroundTask task = BackgroundTask.every(Duration.ofHours(1), "woken", () -> runs.offer("run"))) {
+            task.start();
+            assertThat(runs.take()).isEqualTo("run");
+            task.wake();
+            assertThat(runs.take()).isEqualTo("run");
         }
     }
 

@@ -30,7 +30,7 @@ public final class LoopbackPort implements Closeable {
     private final ServerSocket server;
     private final Handler handler;
     private final Semaphore places = new Semaphore(MAX_CONNECTIONS);
-    private final BackgroundTask acceptor = new BackgroundTask("catalogue-port", this::acceptAll);
+    private final BackgroundTask acceptor = new BackgroundTask("catalogue-port", this::acceptAll).listening();
 
     /** @param port 0 for any */
     public LoopbackPort(int port, Handler handler) throws IOException {

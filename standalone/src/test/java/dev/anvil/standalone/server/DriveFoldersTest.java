@@ -1,4 +1,4 @@
-package dev.anvil.standalone;
+package dev.anvil.standalone.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

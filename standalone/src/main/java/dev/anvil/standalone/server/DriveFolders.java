@@ -1,4 +1,4 @@
-package dev.anvil.standalone;
+package dev.anvil.standalone.server;
 
 import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.DataFolder;
@@ -17,11 +17,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The folders of the drives, at which disks may be mounted. */
-final class DriveFolders {
+public final class DriveFolders {
     private final DataFolder folder;
     private final List<Path> drives;
 
-    DriveFolders(DataFolder folder, List<Path> drives) {
+    public DriveFolders(DataFolder folder, List<Path> drives) {
         this.folder = folder;
         this.drives = drives;
     }
@@ -56,7 +56,7 @@ final class DriveFolders {
     }
 
     /** A node that joins would otherwise take the identity of the one that has used these disks. */
-    void requireNew() {
+    public void requireNew() {
         for (Path drive : drives) {
             if (new DriveCandidate(drive).drive().isPresent()) {
                 throw new ClientFailure(drive
@@ -120,7 +120,7 @@ final class DriveFolders {
         }
     }
 
-    void create() throws IOException {
+    public void create() throws IOException {
         for (Path drive : drives) {
             // A link to a disk that is not mounted has no target. The storage node reports it and uses the others.
             if (drive.startsWith(folder.drives()) && !Files.isSymbolicLink(drive)) {

@@ -1,11 +1,11 @@
-package dev.anvil.standalone;
+package dev.anvil.standalone.server;
 
 import dev.anvil.admin.v1.ClusterView;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.model.DriveId;
 import dev.anvil.standalone.output.StartupProgress;
 import dev.anvil.standalone.peer.MembershipClient;
-import dev.anvil.standalone.service.ServiceLauncher;
+import dev.anvil.standalone.service.RunningServices;
 import dev.anvil.standalone.setting.ServiceRole;
 import dev.anvil.standalone.setting.UpSettings;
 import dev.anvil.status.NodeInfo;
@@ -27,7 +27,7 @@ final class ReadinessWaiter {
 
     private ReadinessWaiter() {}
 
-    static void await(UpSettings settings, ServiceLauncher services, StartupProgress progress)
+    static void await(UpSettings settings, RunningServices services, StartupProgress progress)
             throws InterruptedException {
         if (!settings.roles().runs(ServiceRole.GATEWAY) && !settings.roles().runs(ServiceRole.STORAGE)) {
             return;
@@ -39,7 +39,7 @@ final class ReadinessWaiter {
     }
 
     /** The gateway receives the view a moment later, and until then it would report the drives as missing. */
-    private static void awaitGateway(ServiceLauncher services, List<NodeInfo.Drive> drives)
+    private static void awaitGateway(RunningServices services, List<NodeInfo.Drive> drives)
             throws InterruptedException {
         List<DriveId> ids =
                 drives.stream().map(drive -> DriveId.parse(drive.driveId())).toList();

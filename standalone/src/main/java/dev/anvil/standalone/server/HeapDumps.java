@@ -1,11 +1,14 @@
-package dev.anvil.standalone;
+package dev.anvil.standalone.server;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.VMOption;
+import dev.anvil.runtime.background.BackgroundTask;
+import dev.anvil.standalone.lifecycle.StartPhase;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -27,6 +30,12 @@ record HeapDumps(Path folder) {
     private static final String SUFFIX = ".hprof";
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
+
+    /** Sets the path, and returns the task that limits the dumps unless the user has chosen another path. */
+    BackgroundTask limit() throws IOException {
+        return BackgroundTask.every(setPath() ? Duration.ofHours(1) : Duration.ZERO, "heap-dumps", this::allowOnePerDay)
+                .inPhase(StartPhase.FILE_LIMITS);
+    }
 
     /** Sets the path. Returns false and changes nothing if the JVM options contain another one. */
     boolean setPath() throws IOException {

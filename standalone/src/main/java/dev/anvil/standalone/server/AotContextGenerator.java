@@ -1,11 +1,13 @@
-package dev.anvil.standalone.service;
+package dev.anvil.standalone.server;
 
 import dev.anvil.console.ConsoleApplication;
-import dev.anvil.postgres.DatabaseUrls;
 import dev.anvil.runtime.http.SharedListener;
-import dev.anvil.runtime.setting.HostPort;
-import dev.anvil.standalone.node.NodeNetwork;
-import dev.anvil.standalone.output.StartupProgress;
+import dev.anvil.standalone.output.InstanceLogFile;
+import dev.anvil.standalone.process.SelfLauncher;
+import dev.anvil.standalone.service.AotContexts;
+import dev.anvil.standalone.service.HostedService;
+import dev.anvil.standalone.service.RunningConsole;
+import dev.anvil.standalone.service.ServiceConfiguration;
 import dev.anvil.standalone.setting.Secrets;
 import dev.anvil.standalone.setting.UpOptions;
 import dev.anvil.standalone.setting.UpSettings;
@@ -18,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -69,23 +70,22 @@ final class AotContextGenerator extends ContextAotProcessor {
         System.setProperty("spring.aot.repositories.enabled", "false");
         UpSettings settings = UpSettings.read(new UpOptions(output.resolve("data"), Map.of()), Map.of());
         Secrets secrets = new Secrets("unused", "unused", "unused-cluster-secret", "unused", "");
-        ServiceProperties variables = new ServiceProperties(settings, secrets);
-        ServiceLauncher services = new ServiceLauncher(
-                variables,
-                settings,
-                NodeNetwork.of(settings, secrets),
-                new CompletableFuture<>(),
-                new StartupProgress(System.out));
-        DatabaseUrls databases = new DatabaseUrls("postgres://unused", "postgres://unused");
-        List<HostPort> unused = List.of(new HostPort(ServiceProperties.LOOPBACK, 1));
-        RequiredServiceAddresses addresses = new RequiredServiceAddresses(unused, unused, "");
+        InstanceLaunch launch = new InstanceLaunch(
+                false,
+                false,
+                Optional.empty(),
+                new SelfLauncher(AotContextGenerator.class),
+                (_, _, _) -> {},
+                Optional.empty());
+        InstanceLogFile log = InstanceLogFile.to(settings.folder().log(), settings.logFormat(), settings.logLevel());
+        ServiceConfiguration services = new InstanceLifecycle(settings, launch)
+                .wire(settings, secrets, log)
+                .getBean(ServiceConfiguration.class);
         Map<String, String> console = RunningConsole.variables(settings, secrets, Map.of());
 
-        generate(output, services, ServiceLauncher.MEMBERSHIP, variables.membership());
-        generate(output, services, ServiceLauncher.METADATA, variables.metadata(databases));
-        generate(output, services, ServiceLauncher.STORAGE, variables.storage(addresses));
-        generate(output, services, ServiceLauncher.GC_WORKER, variables.worker(addresses));
-        generate(output, services, ServiceLauncher.GATEWAY, variables.gateway(addresses));
+        for (HostedService service : HostedService.values()) {
+            generate(output, service.application(), _ -> services.launchWithExamples(service));
+        }
         generate(
                 output,
                 ConsoleApplication.class,
@@ -104,10 +104,6 @@ final class AotContextGenerator extends ContextAotProcessor {
                 Files.delete(file);
             }
         }
-    }
-
-    private static void generate(Path output, ServiceLauncher services, String name, Map<String, String> variables) {
-        generate(output, ServiceLauncher.applicationOf(name), _ -> services.launch(name, variables));
     }
 
     private static void generate(Path output, Class<?> application, Consumer<Class<?>> start) {

@@ -1,0 +1,5 @@
+/** The Spring context that starts the parts of an instance in phases, and stops them in reverse (ADR 64). */
+@NullMarked
+package dev.anvil.standalone.lifecycle;
+
+import org.jspecify.annotations.NullMarked;

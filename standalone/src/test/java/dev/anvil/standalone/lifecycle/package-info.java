@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.standalone.lifecycle;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.standalone.server;
+
+import org.jspecify.annotations.NullMarked;
