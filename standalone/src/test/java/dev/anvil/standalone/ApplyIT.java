@@ -3,7 +3,6 @@ package dev.anvil.standalone;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.admin.v1.DeleteUserRequest;
 import dev.anvil.admin.v1.IamBatchRequest;
 import dev.anvil.admin.v1.IamBatchRequest.Action;
@@ -16,6 +15,7 @@ import dev.anvil.admin.v1.User;
 import dev.anvil.api.v1.GetIdentityRequest;
 import dev.anvil.api.v1.ListAllowedActionsRequest;
 import dev.anvil.cli.manifest.ManifestFile;
+import dev.anvil.client.AdminClient;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.IamCalls;
 import dev.anvil.client.Listings;
@@ -51,7 +51,7 @@ class ApplyIT {
 
     private final Instance up;
     private final GatewayConnection gateway;
-    private final AdminServiceBlockingStub server;
+    private final AdminClient server;
     private final Map<String, String> variables = new HashMap<>(Map.of("SECRET", SECRET, "BACKUP_SECRET", SECRET));
 
     @TempDir
@@ -87,10 +87,11 @@ class ApplyIT {
         variables.put("SHOP_SECRET", secret);
         assertThat(apply(block("# Buckets, users", "yaml"), false)).endsWith(UNCHANGED);
         // The example that UserCommandsIT follows has a user of the same name.
-        var _ = server.deleteUser(DeleteUserRequest.newBuilder()
-                .setTenant("default")
-                .setName("shop")
-                .build());
+        var _ = server.users()
+                .deleteUser(DeleteUserRequest.newBuilder()
+                        .setTenant("default")
+                        .setName("shop")
+                        .build());
     }
 
     @Test
@@ -106,7 +107,8 @@ class ApplyIT {
                 "tenants: {acme: {buckets: {acme-archive: {}, acme-site: {}}, users: {carla: {}}, groups: {}, roles: {}, policies: {}}}";
         assertThat(apply(bare, false)).contains("Not in the file").endsWith(UNCHANGED);
         assertThat(apply(bare, true)).contains("- role acme/publisher", "- group acme/auditors", "- policy acme/no-");
-        assertThat(server.getBucket(LookUpBucketRequest.newBuilder()
+        assertThat(server.buckets()
+                        .getBucket(LookUpBucketRequest.newBuilder()
                                 .setName("acme-archive")
                                 .build())
                         .getSettingsMap())
@@ -114,10 +116,11 @@ class ApplyIT {
         assertThat(Listings.buckets(server, "acme", "")).hasSize(3);
         assertThat(apply(exported, true)).endsWith("3 created, 3 changed, 0 deleted.");
         assertThat(apply(exported, true)).isEqualTo(UNCHANGED);
-        var _ = server.deleteUser(DeleteUserRequest.newBuilder()
-                .setTenant("acme")
-                .setName("carla")
-                .build());
+        var _ = server.users()
+                .deleteUser(DeleteUserRequest.newBuilder()
+                        .setTenant("acme")
+                        .setName("carla")
+                        .build());
     }
 
     private void applyAllFields(String tenant) throws IOException {
@@ -179,8 +182,7 @@ class ApplyIT {
                       chief: {role: super-admin, groups: staff, keys: {id: chief-key, secret: {env: SECRET}}}
                       app: {write: "*", shortPolicies: "object:*|*", keys: {id: app-key, secret: {env: SECRET}}}
                 """, false);
-        AdminServiceBlockingStub chief =
-                gateway.withCredentials("chief-key", SECRET, "").administration();
+        AdminClient chief = gateway.withCredentials("chief-key", SECRET, "").administration();
         variables.put("SECRET", "the-second-secret");
         String user = "{read: '*', keys: {id: app-key, secret: {env: SECRET}}}";
         assertThat(file("users: {app: " + user + "}").apply(chief, false, false).text())
@@ -206,10 +208,11 @@ class ApplyIT {
                 .isEmpty();
         apply("tenants: {pruned: {users: {}}}", true);
         assertThat(Listings.users(server, "pruned")).map(User::getName).containsExactly("chief");
-        var _ = server.deleteUser(DeleteUserRequest.newBuilder()
-                .setTenant("pruned")
-                .setName("chief")
-                .build());
+        var _ = server.users()
+                .deleteUser(DeleteUserRequest.newBuilder()
+                        .setTenant("pruned")
+                        .setName("chief")
+                        .build());
     }
 
     @Test
@@ -235,7 +238,8 @@ class ApplyIT {
                         .setName("CreateGroup")
                         .putAllParameters(Map.of("GroupName", "UNDONE"))
                         .build());
-        assertThat(server.callIamBatch(IamBatchRequest.newBuilder()
+        assertThat(server.iam()
+                        .callIamBatch(IamBatchRequest.newBuilder()
                                 .setTenant("default")
                                 .addAllActions(actions)
                                 .build())
@@ -251,11 +255,12 @@ class ApplyIT {
                 .setName("ExportAccessKey")
                 .putAllParameters(Map.of("AccessKeyId", up.keys().id()))
                 .build();
-        assertThatThrownBy(() -> server.callIamBatch(IamBatchRequest.newBuilder()
-                        .setTenant("default")
-                        .addAllActions(List.of(export))
-                        .setConfirmation("guess")
-                        .build()))
+        assertThatThrownBy(() -> server.iam()
+                        .callIamBatch(IamBatchRequest.newBuilder()
+                                .setTenant("default")
+                                .addAllActions(List.of(export))
+                                .setConfirmation("guess")
+                                .build()))
                 .hasMessageContaining("ANVIL_CLUSTER_SECRET");
         assertThatThrownBy(() -> IamCalls.call(server, "default", export.getName(), export.getParametersMap()))
                 .hasMessageContaining("has no action");
@@ -302,6 +307,7 @@ class ApplyIT {
             variables.put(
                     "SITE_B_SECRET",
                     other.administration()
+                            .users()
                             .resetSecret(ResetSecretRequest.newBuilder()
                                     .setTenant("default")
                                     .setName("copier")
@@ -315,12 +321,13 @@ class ApplyIT {
         }
     }
 
-    private static void addWebhook(AdminServiceBlockingStub site) {
-        var _ = site.putSetting(PutSettingRequest.newBuilder()
-                .setSetting(Setting.newBuilder()
-                        .setName("webhook/uploads")
-                        .putAllFields(Map.of("url", "http://127.0.0.1:1/")))
-                .build());
+    private static void addWebhook(AdminClient site) {
+        var _ = site.settings()
+                .putSetting(PutSettingRequest.newBuilder()
+                        .setSetting(Setting.newBuilder()
+                                .setName("webhook/uploads")
+                                .putAllFields(Map.of("url", "http://127.0.0.1:1/")))
+                        .build());
     }
 
     private static GatewayConnection connect(Instance instance) {

@@ -39,11 +39,12 @@ final class AdminBucketCommands {
                     String region) {
         String bucketName = name.value();
         return admin.run(
-                server -> server.createBucket(CreateTenantBucketRequest.newBuilder()
-                        .setName(bucketName)
-                        .setTenant(tenant.name(server))
-                        .setRegion(region)
-                        .build()),
+                server -> server.buckets()
+                        .createBucket(CreateTenantBucketRequest.newBuilder()
+                                .setName(bucketName)
+                                .setTenant(tenant.name(server))
+                                .setRegion(region)
+                                .build()),
                 bucket -> "bucket " + bucket.getName() + " of tenant " + bucket.getTenantName() + " created");
     }
 
@@ -88,12 +89,14 @@ final class AdminBucketCommands {
         String bucketName = name.value();
         return admin.run(
                 server -> new BucketWithUsage(
-                        server.getBucket(LookUpBucketRequest.newBuilder()
-                                .setName(bucketName)
-                                .build()),
-                        server.getBucketUsage(GetBucketUsageRequest.newBuilder()
-                                .setBucket(bucketName)
-                                .build())),
+                        server.buckets()
+                                .getBucket(LookUpBucketRequest.newBuilder()
+                                        .setName(bucketName)
+                                        .build()),
+                        server.buckets()
+                                .getBucketUsage(GetBucketUsageRequest.newBuilder()
+                                        .setBucket(bucketName)
+                                        .build())),
                 AdminBucketCommands::text);
     }
 
@@ -124,10 +127,11 @@ final class AdminBucketCommands {
             throw new ClientFailure("nothing to change: give --quota-bytes or --quota-objects");
         }
         return admin.run(
-                server -> server.updateBucket(UpdateBucketRequest.newBuilder()
-                        .setName(bucketName)
-                        .setQuota(quota.toUpdate())
-                        .build()),
+                server -> server.buckets()
+                        .updateBucket(UpdateBucketRequest.newBuilder()
+                                .setName(bucketName)
+                                .setQuota(quota.toUpdate())
+                                .build()),
                 bucket -> "bucket " + bucket.getName() + ": quota " + QuotaProtoConverter.quota(bucket.getQuota()));
     }
 
@@ -143,10 +147,11 @@ final class AdminBucketCommands {
         String bucket = name.value();
         return admin.run(
                 server -> {
-                    var _ = server.setBucketPublicAccess(SetBucketPublicAccessRequest.newBuilder()
-                            .setName(bucket)
-                            .setPublic(!off)
-                            .build());
+                    var _ = server.buckets()
+                            .setBucketPublicAccess(SetBucketPublicAccessRequest.newBuilder()
+                                    .setName(bucket)
+                                    .setPublic(!off)
+                                    .build());
                     return Map.of("bucket", bucket, "public", !off);
                 },
                 _ -> "anonymous read access " + (off ? "removed from" : "allowed for") + " bucket " + bucket);
@@ -160,8 +165,10 @@ final class AdminBucketCommands {
         String bucket = name.value();
         return admin.run(
                 server -> {
-                    var _ = server.deleteBucketPolicy(
-                            LookUpBucketRequest.newBuilder().setName(bucket).build());
+                    var _ = server.buckets()
+                            .deleteBucketPolicy(LookUpBucketRequest.newBuilder()
+                                    .setName(bucket)
+                                    .build());
                     return Map.of("bucket", bucket);
                 },
                 _ -> "deleted the policy of bucket " + bucket);
@@ -175,8 +182,9 @@ final class AdminBucketCommands {
         String bucket = name.value();
         return admin.delete(
                 bucket,
-                server -> server.deleteBucket(
-                        LookUpBucketRequest.newBuilder().setName(bucket).build()),
+                server -> server.buckets()
+                        .deleteBucket(
+                                LookUpBucketRequest.newBuilder().setName(bucket).build()),
                 "bucket " + bucket + " deleted");
     }
 }

@@ -1,9 +1,9 @@
 package dev.anvil.cli.admin;
 
-import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.cli.connection.ConnectionOptions;
 import dev.anvil.cli.connection.S3Profile;
 import dev.anvil.cli.output.CommandOutputMixin;
+import dev.anvil.client.AdminClient;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.model.crypto.LossConfirmation;
 import java.time.Instant;
@@ -22,7 +22,7 @@ final class AdminCommandMixin {
 
     /** One or more calls on the same connection. */
     interface Request<T, X extends Exception> {
-        T send(AdminServiceBlockingStub server) throws X;
+        T send(AdminClient server) throws X;
     }
 
     <T, X extends Exception> T send(Request<T, X> request) throws X {
@@ -49,7 +49,7 @@ final class AdminCommandMixin {
     }
 
     /** @param name the name of the resource to delete, for the output */
-    int delete(String name, Consumer<AdminServiceBlockingStub> request, String text) {
+    int delete(String name, Consumer<AdminClient> request, String text) {
         return run(
                 server -> {
                     request.accept(server);

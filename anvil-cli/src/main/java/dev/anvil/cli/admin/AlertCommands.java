@@ -129,16 +129,18 @@ public final class AlertCommands {
         return admin.run(
                 server -> {
                     if (!noTest) {
-                        var _ = server.testAlerts(TestAlertsRequest.newBuilder()
-                                .setName(name)
-                                .putAllFields(fields)
-                                .build());
+                        var _ = server.health()
+                                .testAlerts(TestAlertsRequest.newBuilder()
+                                        .setName(name)
+                                        .putAllFields(fields)
+                                        .build());
                     }
-                    return server.putSetting(PutSettingRequest.newBuilder()
-                            .setSetting(Setting.newBuilder()
-                                    .setName(RECEIVER + name)
-                                    .putAllFields(fields))
-                            .build());
+                    return server.settings()
+                            .putSetting(PutSettingRequest.newBuilder()
+                                    .setSetting(Setting.newBuilder()
+                                            .setName(RECEIVER + name)
+                                            .putAllFields(fields))
+                                    .build());
                 },
                 _ -> "added the receiver " + name + (noTest ? "" : ", which has accepted a test"));
     }
@@ -149,10 +151,15 @@ public final class AlertCommands {
             mixinStandardHelpOptions = true)
     int list(@Mixin AdminCommandMixin admin) {
         return admin.run(
-                server -> server.listSettings(ListSettingsRequest.getDefaultInstance()).getSettingsList().stream()
-                        .filter(setting -> setting.getName().startsWith(RECEIVER)
-                                || setting.getName().startsWith(MUTE))
-                        .toList(),
+                server ->
+                        server
+                                .settings()
+                                .listSettings(ListSettingsRequest.getDefaultInstance())
+                                .getSettingsList()
+                                .stream()
+                                .filter(setting -> setting.getName().startsWith(RECEIVER)
+                                        || setting.getName().startsWith(MUTE))
+                                .toList(),
                 GatewaySettingCommands::text);
     }
 
@@ -162,7 +169,8 @@ public final class AlertCommands {
             @Parameters(arity = "0..1", paramLabel = "NAME", description = "The receiver. Default: all.") @Nullable
                     String name) {
         return admin.run(
-                server -> server.testAlerts(TestAlertsRequest.newBuilder()
+                server -> server.health()
+                        .testAlerts(TestAlertsRequest.newBuilder()
                                 .setName(name == null ? "" : name)
                                 .build())
                         .getReceiversList(),
@@ -175,9 +183,10 @@ public final class AlertCommands {
             @Parameters(paramLabel = "NAME", description = "The receiver.") String name) {
         return admin.delete(
                 name,
-                server -> server.deleteSetting(DeleteSettingRequest.newBuilder()
-                        .setName(RECEIVER + name)
-                        .build()),
+                server -> server.settings()
+                        .deleteSetting(DeleteSettingRequest.newBuilder()
+                                .setName(RECEIVER + name)
+                                .build()),
                 "removed the receiver " + name);
     }
 
@@ -198,9 +207,12 @@ public final class AlertCommands {
         String until =
                 Instant.now().plus(duration).truncatedTo(ChronoUnit.SECONDS).toString();
         return admin.run(
-                server -> server.putSetting(PutSettingRequest.newBuilder()
-                        .setSetting(Setting.newBuilder().setName(MUTE + kind).putFields("until", until))
-                        .build()),
+                server -> server.settings()
+                        .putSetting(PutSettingRequest.newBuilder()
+                                .setSetting(Setting.newBuilder()
+                                        .setName(MUTE + kind)
+                                        .putFields("until", until))
+                                .build()),
                 _ -> "muted " + kind + " until " + until);
     }
 
@@ -210,8 +222,10 @@ public final class AlertCommands {
             @Parameters(paramLabel = "KIND", description = "The muted kind.") String kind) {
         return admin.delete(
                 kind,
-                server -> server.deleteSetting(
-                        DeleteSettingRequest.newBuilder().setName(MUTE + kind).build()),
+                server -> server.settings()
+                        .deleteSetting(DeleteSettingRequest.newBuilder()
+                                .setName(MUTE + kind)
+                                .build()),
                 kind + " is no longer muted");
     }
 }

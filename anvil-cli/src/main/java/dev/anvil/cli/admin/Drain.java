@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.cli.admin;
 
-import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.admin.v1.CountNodeShardsRequest;
 import dev.anvil.admin.v1.DriveShards;
 import dev.anvil.admin.v1.GetDrainPreviewRequest;
@@ -10,6 +9,7 @@ import dev.anvil.admin.v1.NodeState;
 import dev.anvil.admin.v1.SetNodeStateRequest;
 import dev.anvil.cli.output.StatusLine;
 import dev.anvil.cli.output.Terminal;
+import dev.anvil.client.AdminClient;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.DrainCosts;
 import dev.anvil.client.Listings;
@@ -30,7 +30,7 @@ final class Drain {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
     private static final int MAX_FAILED_POLLS = 90;
 
-    private final AdminServiceBlockingStub server;
+    private final AdminClient server;
     private final String id;
     private final String label;
 
@@ -40,7 +40,7 @@ final class Drain {
     }
 
     /** @param label names the node or drive in messages, as in {@code node second} */
-    Drain(AdminServiceBlockingStub server, String id, String label) {
+    Drain(AdminClient server, String id, String label) {
         this.server = server;
         this.id = id;
         this.label = label;
@@ -48,8 +48,9 @@ final class Drain {
 
     /** Prints what the drain costs, and fails if it would be refused. Returns whether it needs consent. */
     boolean preview() {
-        GetDrainPreviewResponse preview = server.getDrainPreview(
-                GetDrainPreviewRequest.newBuilder().setNodeId(id).build());
+        GetDrainPreviewResponse preview = server.nodes()
+                .getDrainPreview(
+                        GetDrainPreviewRequest.newBuilder().setNodeId(id).build());
         DrainCosts.sentences(preview, bytes -> new HumanReadableBytes(bytes).toString())
                 .forEach(sentence -> System.err.println(HumanReadableText.escaped(sentence)));
         if (!preview.getObstacle().isEmpty()) {
@@ -62,11 +63,12 @@ final class Drain {
         if (preview() && !confirmed) {
             ask();
         }
-        var _ = server.setNodeState(SetNodeStateRequest.newBuilder()
-                .setNodeId(id)
-                .setState(NodeState.NODE_STATE_DRAINING)
-                .setLossConfirmation(admin.confirmLoss(id))
-                .build());
+        var _ = server.nodes()
+                .setNodeState(SetNodeStateRequest.newBuilder()
+                        .setNodeId(id)
+                        .setState(NodeState.NODE_STATE_DRAINING)
+                        .setLossConfirmation(admin.confirmLoss(id))
+                        .build());
     }
 
     private void ask() {
@@ -81,11 +83,11 @@ final class Drain {
         String reported = "";
         try (StatusLine status = new StatusLine()) {
             while (true) {
-                List<DriveShards> counts =
-                        despiteHandover(() -> server.countNodeShards(CountNodeShardsRequest.newBuilder()
-                                        .setNodeId(id)
-                                        .build())
-                                .getDrivesList());
+                List<DriveShards> counts = despiteHandover(() -> server.nodes()
+                        .countNodeShards(CountNodeShardsRequest.newBuilder()
+                                .setNodeId(id)
+                                .build())
+                        .getDrivesList());
                 long left = counts.stream().mapToLong(DriveShards::getShards).sum();
                 if (left == 0) {
                     return;
@@ -95,7 +97,7 @@ final class Drain {
                 if (most > 0 && despiteHandover(() -> isCancelled(drives))) {
                     throw new ClientFailure("the drain of " + label + " was cancelled");
                 }
-                String delay = despiteHandover(() -> DrainDelays.read(server::listTasks))
+                String delay = despiteHandover(() -> DrainDelays.read(server.tasks()::listTasks))
                         .ofAny(drives)
                         .orElse(reported);
                 if (!delay.equals(reported)) {

@@ -2,11 +2,11 @@
 package dev.anvil.cli.admin;
 
 import dev.anvil.admin.v1.AddDriveRequest;
-import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.admin.v1.NodeState;
 import dev.anvil.admin.v1.ReleaseDriveRequest;
 import dev.anvil.admin.v1.SetNodeStateRequest;
 import dev.anvil.cli.output.Table;
+import dev.anvil.client.AdminClient;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.Listings;
 import dev.anvil.model.DriveList;
@@ -55,7 +55,7 @@ final class DriveCommands {
                 description = "The name or id of the node, if there are several.")
         private String name = "";
 
-        List<NodeInfo> nodes(AdminServiceBlockingStub server) {
+        List<NodeInfo> nodes(AdminClient server) {
             List<NodeInfo> nodes = Listings.activeNodes(server).stream()
                     .filter(node -> !node.drives().isEmpty())
                     .filter(node -> name.isEmpty()
@@ -68,7 +68,7 @@ final class DriveCommands {
             return nodes;
         }
 
-        ListedDrive find(AdminServiceBlockingStub server, String drive) {
+        ListedDrive find(AdminClient server, String drive) {
             String path = Path.of(drive).normalize().toString();
             List<ListedDrive> found = drivesOf(nodes(server)).stream()
                     .filter(listed -> listed.drive().driveId().equals(drive)
@@ -151,10 +151,10 @@ final class DriveCommands {
     }
 
     /** Returns when the cluster knows the drive, so that a following drain can count on it. */
-    private static ListedDrive takeUp(
-            AdminCommandMixin admin, AdminServiceBlockingStub server, String node, String path)
+    private static ListedDrive takeUp(AdminCommandMixin admin, AdminClient server, String node, String path)
             throws InterruptedException {
-        String id = server.addDrive(AddDriveRequest.newBuilder()
+        String id = server.nodes()
+                .addDrive(AddDriveRequest.newBuilder()
                         .setNodeId(node)
                         .setPath(path)
                         .setConfirmation(admin.confirmLoss(path))
@@ -164,10 +164,11 @@ final class DriveCommands {
             for (ListedDrive listed : drivesOf(Listings.activeNodes(server))) {
                 if (listed.drive().driveId().equals(id) && listed.drive().isReadable()) {
                     if (listed.drive().state() == NodeInfo.State.DRAINING) {
-                        var _ = server.setNodeState(SetNodeStateRequest.newBuilder()
-                                .setNodeId(id)
-                                .setState(NodeState.NODE_STATE_UP)
-                                .build());
+                        var _ = server.nodes()
+                                .setNodeState(SetNodeStateRequest.newBuilder()
+                                        .setNodeId(id)
+                                        .setState(NodeState.NODE_STATE_UP)
+                                        .build());
                     }
                     System.err.println(listed.label() + " is in service");
                     return listed;
@@ -201,9 +202,10 @@ final class DriveCommands {
                 server -> {
                     ListedDrive old = filter.find(server, drive);
                     if (newPath == null) {
-                        var _ = server.releaseDrive(ReleaseDriveRequest.newBuilder()
-                                .setDriveId(old.drive().driveId())
-                                .build());
+                        var _ = server.nodes()
+                                .releaseDrive(ReleaseDriveRequest.newBuilder()
+                                        .setDriveId(old.drive().driveId())
+                                        .build());
                     } else if (Path.of(newPath)
                             .normalize()
                             .toString()
@@ -247,7 +249,7 @@ final class DriveCommands {
                     if (dryRun) {
                         boolean _ = new Drain(server, id, old.label()).preview();
                     } else if (loss.acceptsLoss()) {
-                        var _ = server.setNodeState(loss.removalOf(id, admin));
+                        var _ = server.nodes().setNodeState(loss.removalOf(id, admin));
                     } else {
                         drainAndRemove(admin, server, old, yes);
                     }
@@ -256,16 +258,16 @@ final class DriveCommands {
                 old -> dryRun ? "nothing was changed" : removed(old));
     }
 
-    private static void drainAndRemove(
-            AdminCommandMixin admin, AdminServiceBlockingStub server, ListedDrive old, boolean yes)
+    private static void drainAndRemove(AdminCommandMixin admin, AdminClient server, ListedDrive old, boolean yes)
             throws InterruptedException {
         Drain drain = new Drain(server, old.drive().driveId(), old.label());
         drain.start(admin, yes);
         drain.awaitEmpty();
-        var _ = server.setNodeState(SetNodeStateRequest.newBuilder()
-                .setNodeId(old.drive().driveId())
-                .setState(NodeState.NODE_STATE_DECOMMISSIONED)
-                .build());
+        var _ = server.nodes()
+                .setNodeState(SetNodeStateRequest.newBuilder()
+                        .setNodeId(old.drive().driveId())
+                        .setState(NodeState.NODE_STATE_DECOMMISSIONED)
+                        .build());
     }
 
     private static String removed(ListedDrive old) {

@@ -26,7 +26,8 @@ final class EventTargetCommands {
             mixinStandardHelpOptions = true)
     int status(@Mixin AdminCommandMixin admin) {
         return admin.run(
-                server -> server.listEventTargets(ListEventTargetsRequest.getDefaultInstance())
+                server -> server.notifications()
+                        .listEventTargets(ListEventTargetsRequest.getDefaultInstance())
                         .getTargetsList(),
                 targets -> {
                     Table table = new Table("TARGET", "BUCKETS", "WAITING", "LAG", "REFUSED", "EXPIRED", "PROBLEM");
@@ -54,7 +55,7 @@ final class EventTargetCommands {
                 .setTarget(target)
                 .setBucket(bucket)
                 .build();
-        return admin.run(server -> server.listRefusedEvents(request), page -> {
+        return admin.run(server -> server.notifications().listRefusedEvents(request), page -> {
             Table table = new Table("TIME", "EVENT", "OBJECT", "REASON");
             for (RefusedEvent event : page.getEventsList()) {
                 table.row(
@@ -82,7 +83,7 @@ final class EventTargetCommands {
                 .setBucket(bucket)
                 .build();
         return admin.run(
-                server -> server.resendEvents(request),
+                server -> server.notifications().resendEvents(request),
                 result -> "events that will be sent again: " + result.getEvents()
                         + (result.getMore() ? "; repeat the command for the others" : ""));
     }

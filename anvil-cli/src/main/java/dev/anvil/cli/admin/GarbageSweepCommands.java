@@ -17,7 +17,8 @@ final class GarbageSweepCommands {
             mixinStandardHelpOptions = true)
     int status(@Mixin AdminCommandMixin admin) {
         return admin.run(
-                server -> server.getSweepState(GetSweepStateRequest.getDefaultInstance()), GarbageSweepCommands::text);
+                server -> server.tasks().getSweepState(GetSweepStateRequest.getDefaultInstance()),
+                GarbageSweepCommands::text);
     }
 
     @Command(
@@ -31,9 +32,10 @@ final class GarbageSweepCommands {
             })
     int resume(@Mixin AdminCommandMixin admin) {
         return admin.run(
-                server -> server.resumeSweep(ResumeSweepRequest.newBuilder()
-                        .setLossConfirmation(admin.confirmLoss(LossConfirmation.SWEEP))
-                        .build()),
+                server -> server.tasks()
+                        .resumeSweep(ResumeSweepRequest.newBuilder()
+                                .setLossConfirmation(admin.confirmLoss(LossConfirmation.SWEEP))
+                                .build()),
                 state -> "The sweep is now " + text(state));
     }
 

@@ -66,9 +66,10 @@ final class GatewaySettingCommands {
             }
         }
         return admin.run(
-                server -> server.putSetting(PutSettingRequest.newBuilder()
-                        .setSetting(Setting.newBuilder().setName(name).putAllFields(all))
-                        .build()),
+                server -> server.settings()
+                        .putSetting(PutSettingRequest.newBuilder()
+                                .setSetting(Setting.newBuilder().setName(name).putAllFields(all))
+                                .build()),
                 setting -> text(List.of(setting)));
     }
 
@@ -78,7 +79,8 @@ final class GatewaySettingCommands {
             mixinStandardHelpOptions = true)
     int list(@Mixin AdminCommandMixin admin) {
         return admin.run(
-                server -> server.listSettings(ListSettingsRequest.getDefaultInstance())
+                server -> server.settings()
+                        .listSettings(ListSettingsRequest.getDefaultInstance())
                         .getSettingsList(),
                 GatewaySettingCommands::text);
     }
@@ -102,8 +104,9 @@ final class GatewaySettingCommands {
             @Parameters(paramLabel = "SETTING", description = "The name of the setting.") String name) {
         return admin.delete(
                 name,
-                server -> server.deleteSetting(
-                        DeleteSettingRequest.newBuilder().setName(name).build()),
+                server -> server.settings()
+                        .deleteSetting(
+                                DeleteSettingRequest.newBuilder().setName(name).build()),
                 "deleted the setting " + name);
     }
 }

@@ -42,7 +42,8 @@ final class IdentityProviderCommands {
         return admin.run(
                 server -> Map.of(
                         "arn",
-                        server.createIdentityProvider(CreateIdentityProviderRequest.newBuilder()
+                        server.iam()
+                                .createIdentityProvider(CreateIdentityProviderRequest.newBuilder()
                                         .setTenant(provider.tenant().name(server))
                                         .setIssuer(provider.issuer())
                                         .addAllClientIds(clientIds)
@@ -64,7 +65,8 @@ final class IdentityProviderCommands {
                             description = "List the OpenID Connect providers of this tenant.")
                     String tenant) {
         return admin.run(
-                server -> server.listIdentityProviders(ListIdentityProvidersRequest.newBuilder()
+                server -> server.iam()
+                        .listIdentityProviders(ListIdentityProvidersRequest.newBuilder()
                                 .setTenant(tenant)
                                 .build())
                         .getProvidersList(),
@@ -92,10 +94,11 @@ final class IdentityProviderCommands {
     int delete(@Mixin AdminCommandMixin admin, @Mixin TenantOidcProviderOptions provider) {
         return admin.delete(
                 provider.issuer(),
-                server -> server.deleteIdentityProvider(DeleteIdentityProviderRequest.newBuilder()
-                        .setTenant(provider.tenant().name(server))
-                        .setIssuer(provider.issuer())
-                        .build()),
+                server -> server.iam()
+                        .deleteIdentityProvider(DeleteIdentityProviderRequest.newBuilder()
+                                .setTenant(provider.tenant().name(server))
+                                .setIssuer(provider.issuer())
+                                .build()),
                 "deleted the provider " + provider.issuer());
     }
 }

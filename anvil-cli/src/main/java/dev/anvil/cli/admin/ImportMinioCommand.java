@@ -1,9 +1,9 @@
 package dev.anvil.cli.admin;
 
-import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.cli.connection.S3Profile;
 import dev.anvil.cli.minio.MinioImport;
 import dev.anvil.cli.minio.MinioImport.Mode;
+import dev.anvil.client.AdminClient;
 import dev.anvil.client.CaFile;
 import dev.anvil.client.ClientFailure;
 import java.io.IOException;
@@ -137,7 +137,7 @@ final class ImportMinioCommand implements Callable<Integer> {
         return withoutMissing ? Mode.FINISH_WITHOUT_MISSING : mode.mode();
     }
 
-    private MinioImport.Result run(MinioImport copy, AdminServiceBlockingStub server) throws IOException {
+    private MinioImport.Result run(MinioImport copy, AdminClient server) throws IOException {
         try {
             return copy.run(mode(), buckets, drives, tenant, server);
         } catch (InterruptedException e) {

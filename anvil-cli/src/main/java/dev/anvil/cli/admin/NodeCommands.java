@@ -1,6 +1,5 @@
 package dev.anvil.cli.admin;
 
-import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.admin.v1.ClusterView;
 import dev.anvil.admin.v1.CountNodeShardsRequest;
 import dev.anvil.admin.v1.GetViewRequest;
@@ -8,6 +7,7 @@ import dev.anvil.admin.v1.Node;
 import dev.anvil.admin.v1.NodeState;
 import dev.anvil.admin.v1.SetNodeStateRequest;
 import dev.anvil.cli.output.Table;
+import dev.anvil.client.AdminClient;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.Listings;
 import dev.anvil.client.StoreHealth;
@@ -83,13 +83,13 @@ final class NodeCommands {
         return admin.run(server -> find(server, node), NodeCommands::text);
     }
 
-    private static List<NodeInfo> matching(AdminServiceBlockingStub server, String id) {
+    private static List<NodeInfo> matching(AdminClient server, String id) {
         return Listings.nodes(server).stream()
                 .filter(node -> node.nodeId().equals(id) || node.name().equals(id))
                 .toList();
     }
 
-    private static NodeInfo find(AdminServiceBlockingStub server, String id) {
+    private static NodeInfo find(AdminClient server, String id) {
         List<NodeInfo> found = matching(server, id);
         return switch (found.size()) {
             case 0 ->
@@ -127,7 +127,8 @@ final class NodeCommands {
             mixinStandardHelpOptions = true)
     int shards(@Mixin AdminCommandMixin admin, @Parameters(paramLabel = "NODE", description = NODE_ID) String node) {
         return admin.run(
-                server -> server.countNodeShards(CountNodeShardsRequest.newBuilder()
+                server -> server.nodes()
+                        .countNodeShards(CountNodeShardsRequest.newBuilder()
                                 .setNodeId(node)
                                 .build())
                         .getDrivesList(),
@@ -184,7 +185,7 @@ final class NodeCommands {
     }
 
     /** Returns when the node is not a member of the catalogue, or with false if no replacement begins. */
-    private static boolean awaitSuccessor(AdminServiceBlockingStub server, String nodeId) throws InterruptedException {
+    private static boolean awaitSuccessor(AdminClient server, String nodeId) throws InterruptedException {
         Optional<String> reported = Optional.empty();
         int idlePolls = 0;
         int silentPolls = 0;
@@ -219,7 +220,7 @@ final class NodeCommands {
     }
 
     /** The only server of a catalogue does not report the nodes that copy it, which can take hours. */
-    private static boolean hasOtherCandidate(AdminServiceBlockingStub server, String nodeId) {
+    private static boolean hasOtherCandidate(AdminClient server, String nodeId) {
         return Listings.nodes(server).stream()
                 .anyMatch(node -> !node.nodeId().equals(nodeId)
                         && node.state() == NodeInfo.State.UP
@@ -227,11 +228,12 @@ final class NodeCommands {
     }
 
     /** Leaves out an address that a new node has taken over. */
-    private static Set<String> ownAddresses(AdminServiceBlockingStub server, String nodeId) {
+    private static Set<String> ownAddresses(AdminClient server, String nodeId) {
         Set<String> own = new HashSet<>();
         Set<String> others = new HashSet<>();
-        for (Node service :
-                server.getClusterView(GetViewRequest.getDefaultInstance()).getNodesList()) {
+        for (Node service : server.nodes()
+                .getClusterView(GetViewRequest.getDefaultInstance())
+                .getNodesList()) {
             if (service.getProcessNodeId().equals(nodeId)) {
                 own.add(service.getGrpcAddress());
             } else if (NodeInfo.State.of(service) == NodeInfo.State.UP) {
@@ -242,7 +244,7 @@ final class NodeCommands {
         return own;
     }
 
-    private static void reportCatalogue(AdminServiceBlockingStub server, String removed) throws InterruptedException {
+    private static void reportCatalogue(AdminClient server, String removed) throws InterruptedException {
         for (NodeInfo node : matching(server, removed)) {
             if (awaitSuccessor(server, node.nodeId())) {
                 warnOfCatalogue(server, node.nodeId());
@@ -252,7 +254,7 @@ final class NodeCommands {
         }
     }
 
-    private static void warnOfCatalogue(AdminServiceBlockingStub server, String id) {
+    private static void warnOfCatalogue(AdminClient server, String id) {
         RedundancyReport redundancy = StoreHealth.redundancy(server);
         matching(server, id).stream()
                 .flatMap(node -> node.catalogueWarning(redundancy).stream())
@@ -271,7 +273,7 @@ final class NodeCommands {
             throws InterruptedException {
         return admin.run(
                 server -> {
-                    ClusterView view = server.setNodeState(loss.removalOf(node, admin));
+                    ClusterView view = server.nodes().setNodeState(loss.removalOf(node, admin));
                     reportCatalogue(server, node);
                     return NodeInfo.all(view);
                 },
@@ -282,10 +284,11 @@ final class NodeCommands {
     int activate(@Mixin AdminCommandMixin admin, @Parameters(paramLabel = "NODE", description = NODE_ID) String node)
             throws InterruptedException {
         return admin.run(
-                server -> NodeInfo.all(server.setNodeState(SetNodeStateRequest.newBuilder()
-                        .setNodeId(node)
-                        .setState(NodeState.NODE_STATE_UP)
-                        .build())),
+                server -> NodeInfo.all(server.nodes()
+                        .setNodeState(SetNodeStateRequest.newBuilder()
+                                .setNodeId(node)
+                                .setState(NodeState.NODE_STATE_UP)
+                                .build())),
                 _ -> announcement(node, NodeState.NODE_STATE_UP));
     }
 

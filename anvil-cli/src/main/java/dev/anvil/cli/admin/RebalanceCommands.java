@@ -15,7 +15,7 @@ final class RebalanceCommands {
     @Command(name = "status", description = "Show the progress and the expected end.", mixinStandardHelpOptions = true)
     int status(@Mixin AdminCommandMixin admin) {
         return admin.run(
-                server -> server.getRebalancing(GetRebalancingRequest.getDefaultInstance()),
+                server -> server.tasks().getRebalancing(GetRebalancingRequest.getDefaultInstance()),
                 rebalancing -> RebalancingProgressFormatter.of(rebalancing)
                         + RebalancingProgressFormatter.oldShards(rebalancing)
                                 .map(note -> "\n" + note)
@@ -28,16 +28,20 @@ final class RebalanceCommands {
             mixinStandardHelpOptions = true)
     int pause(@Mixin AdminCommandMixin admin) {
         return admin.run(
-                server -> server.pauseRebalancing(
-                        PauseRebalancingRequest.newBuilder().setPaused(true).build()),
+                server -> server.tasks()
+                        .pauseRebalancing(PauseRebalancingRequest.newBuilder()
+                                .setPaused(true)
+                                .build()),
                 RebalancingProgressFormatter::of);
     }
 
     @Command(name = "resume", description = "Continue after `pause`.", mixinStandardHelpOptions = true)
     int resume(@Mixin AdminCommandMixin admin) {
         return admin.run(
-                server -> server.pauseRebalancing(
-                        PauseRebalancingRequest.newBuilder().setPaused(false).build()),
+                server -> server.tasks()
+                        .pauseRebalancing(PauseRebalancingRequest.newBuilder()
+                                .setPaused(false)
+                                .build()),
                 RebalancingProgressFormatter::of);
     }
 }

@@ -1,12 +1,12 @@
 package dev.anvil.cli.admin;
 
-import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.admin.v1.CreateRegionRequest;
 import dev.anvil.admin.v1.DeleteRegionRequest;
 import dev.anvil.admin.v1.ListRegionsRequest;
 import dev.anvil.admin.v1.Region;
 import dev.anvil.admin.v1.UpdateRegionRequest;
 import dev.anvil.cli.output.Table;
+import dev.anvil.client.AdminClient;
 import dev.anvil.client.ClientFailure;
 import java.time.Instant;
 import picocli.CommandLine.Command;
@@ -32,17 +32,19 @@ final class RegionCommands {
                     String endpoint) {
         String regionName = name.value();
         return admin.run(
-                server -> server.createRegion(CreateRegionRequest.newBuilder()
-                        .setName(regionName)
-                        .setEndpoint(endpoint)
-                        .build()),
+                server -> server.regions()
+                        .createRegion(CreateRegionRequest.newBuilder()
+                                .setName(regionName)
+                                .setEndpoint(endpoint)
+                                .build()),
                 region -> "region " + region.getName() + " created");
     }
 
     @Command(name = "list", description = "List the regions.", mixinStandardHelpOptions = true)
     int list(@Mixin AdminCommandMixin admin) {
         return admin.run(
-                server -> server.listRegions(ListRegionsRequest.getDefaultInstance())
+                server -> server.regions()
+                        .listRegions(ListRegionsRequest.getDefaultInstance())
                         .getRegionsList(),
                 regions -> {
                     Table table = new Table("NAME", "ENDPOINT", "CREATED");
@@ -62,8 +64,8 @@ final class RegionCommands {
                         + "\ncreated   " + Instant.ofEpochMilli(region.getCreatedMillis()));
     }
 
-    private static Region find(AdminServiceBlockingStub server, String name) {
-        return server.listRegions(ListRegionsRequest.getDefaultInstance()).getRegionsList().stream()
+    private static Region find(AdminClient server, String name) {
+        return server.regions().listRegions(ListRegionsRequest.getDefaultInstance()).getRegionsList().stream()
                 .filter(region -> region.getName().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new ClientFailure(
@@ -81,10 +83,11 @@ final class RegionCommands {
                     String endpoint) {
         String regionName = name.value();
         return admin.run(
-                server -> server.updateRegion(UpdateRegionRequest.newBuilder()
-                        .setName(regionName)
-                        .setEndpoint(endpoint)
-                        .build()),
+                server -> server.regions()
+                        .updateRegion(UpdateRegionRequest.newBuilder()
+                                .setName(regionName)
+                                .setEndpoint(endpoint)
+                                .build()),
                 region -> "clients of region " + region.getName() + " are redirected to " + region.getEndpoint());
     }
 
@@ -93,8 +96,9 @@ final class RegionCommands {
         String region = name.value();
         return admin.delete(
                 region,
-                server -> server.deleteRegion(
-                        DeleteRegionRequest.newBuilder().setName(region).build()),
+                server -> server.regions()
+                        .deleteRegion(
+                                DeleteRegionRequest.newBuilder().setName(region).build()),
                 "region " + region + " deleted");
     }
 }

@@ -56,12 +56,14 @@ final class ReplicationCommands {
                     boolean restoreDeleted) {
         String secretKey = OtherStoreOptions.readSecret();
         return admin.run(
-                server -> server.putReplication(PutReplicationRequest.newBuilder()
-                        .setBucket(bucket)
-                        .setTarget(Replications.target(bucket, store.url, store.region, store.accessKey, secretKey))
-                        .setRestoresDeletedVersions(restoreDeleted)
-                        .addAllPrefixes(prefixes == null ? List.of() : prefixes)
-                        .build()),
+                server -> server.replication()
+                        .putReplication(PutReplicationRequest.newBuilder()
+                                .setBucket(bucket)
+                                .setTarget(Replications.target(
+                                        bucket, store.url, store.region, store.accessKey, secretKey))
+                                .setRestoresDeletedVersions(restoreDeleted)
+                                .addAllPrefixes(prefixes == null ? List.of() : prefixes)
+                                .build()),
                 replication -> "bucket " + replication.getBucket() + " is replicated to "
                         + Replications.destination(replication)
                         + (replication.getTarget().getSameVersionIds()
@@ -129,10 +131,11 @@ final class ReplicationCommands {
                     String target) {
         return admin.delete(
                 bucket,
-                server -> server.deleteReplication(DeleteReplicationRequest.newBuilder()
-                        .setBucket(bucket)
-                        .setTarget(target)
-                        .build()),
+                server -> server.replication()
+                        .deleteReplication(DeleteReplicationRequest.newBuilder()
+                                .setBucket(bucket)
+                                .setTarget(target)
+                                .build()),
                 "bucket " + bucket + " is no longer replicated" + (target.isEmpty() ? "" : " to " + target));
     }
 }

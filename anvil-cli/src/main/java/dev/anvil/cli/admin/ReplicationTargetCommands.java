@@ -39,12 +39,14 @@ final class ReplicationTargetCommands {
                     boolean objectLock) {
         String secretKey = OtherStoreOptions.readSecret();
         return admin.run(
-                server -> server.putReplicationTarget(TenantReplicationTarget.newBuilder()
-                        .setTenant(tenant.name(server))
-                        .setName(name)
-                        .setTarget(Replications.target(name, store.url, store.region, store.accessKey, secretKey))
-                        .setObjectLock(objectLock)
-                        .build()),
+                server -> server.replication()
+                        .putReplicationTarget(TenantReplicationTarget.newBuilder()
+                                .setTenant(tenant.name(server))
+                                .setName(name)
+                                .setTarget(
+                                        Replications.target(name, store.url, store.region, store.accessKey, secretKey))
+                                .setObjectLock(objectLock)
+                                .build()),
                 target -> "tenant " + target.getTenant() + " can replicate to " + Replications.url(target.getTarget())
                         + " with the destination " + Replications.arn(target));
     }
@@ -73,10 +75,11 @@ final class ReplicationTargetCommands {
             @Mixin TenantOption tenant) {
         return admin.delete(
                 name,
-                server -> server.deleteReplicationTarget(DeleteReplicationTargetRequest.newBuilder()
-                        .setTenant(tenant.name(server))
-                        .setName(name)
-                        .build()),
+                server -> server.replication()
+                        .deleteReplicationTarget(DeleteReplicationTargetRequest.newBuilder()
+                                .setTenant(tenant.name(server))
+                                .setName(name)
+                                .build()),
                 "deleted target " + name);
     }
 }

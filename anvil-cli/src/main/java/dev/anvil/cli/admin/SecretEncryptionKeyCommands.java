@@ -19,7 +19,10 @@ final class SecretEncryptionKeyCommands {
             mixinStandardHelpOptions = true)
     int list(@Mixin AdminCommandMixin admin) {
         return admin.run(
-                server -> server.listKeys(ListKeysRequest.getDefaultInstance()).getKeysList(), keys -> {
+                server -> server.settings()
+                        .listKeys(ListKeysRequest.getDefaultInstance())
+                        .getKeysList(),
+                keys -> {
                     Table table = new Table("KEY ID", "ENCRYPTS NEW SECRETS", "KNOWN TO THE SERVICE", "SECRETS");
                     keys.forEach(key -> table.row(key.getKeyId(), key.getFirst(), key.getHeld(), key.getSecrets()));
                     return table.render();
@@ -37,7 +40,7 @@ final class SecretEncryptionKeyCommands {
             })
     int rotate(@Mixin AdminCommandMixin admin) {
         return admin.run(
-                server -> server.rotateKeys(RotateKeysRequest.getDefaultInstance()),
+                server -> server.settings().rotateKeys(RotateKeysRequest.getDefaultInstance()),
                 rotation -> rotation.getChanged() + (rotation.getChanged() == 1 ? " secret" : " secrets")
                         + " re-encrypted; all secrets now use key " + rotation.getKeyId());
     }

@@ -1,6 +1,5 @@
 package dev.anvil.cli.admin;
 
-import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.admin.v1.Bucket;
 import dev.anvil.admin.v1.GetBucketUsageRequest;
 import dev.anvil.admin.v1.GetTenantRequest;
@@ -9,6 +8,7 @@ import dev.anvil.admin.v1.LookUpBucketRequest;
 import dev.anvil.admin.v1.Tenant;
 import dev.anvil.admin.v1.Usage;
 import dev.anvil.cli.output.Table;
+import dev.anvil.client.AdminClient;
 import dev.anvil.client.Listings;
 import dev.anvil.model.HumanReadableBytes;
 import dev.anvil.model.Quota;
@@ -76,14 +76,14 @@ final class ShowUsageCommand implements Callable<Integer> {
                 + ", metadata " + new HumanReadableBytes(usage.getMetadataBytes());
     }
 
-    private List<Line> lines(AdminServiceBlockingStub server) {
+    private List<Line> lines(AdminClient server) {
         if (bucket != null) {
             var request = LookUpBucketRequest.newBuilder().setName(bucket);
-            return List.of(line(server, server.getBucket(request.build())));
+            return List.of(line(server, server.buckets().getBucket(request.build())));
         }
         if (tenant != null) {
             var request = GetTenantRequest.newBuilder().setName(tenant);
-            Line total = line(server, server.getTenant(request.build()), "(all, with deleted buckets)");
+            Line total = line(server, server.tenants().getTenant(request.build()), "(all, with deleted buckets)");
             Stream<Line> buckets = Listings.buckets(server, tenant, "").stream().map(each -> line(server, each));
             return Stream.concat(buckets, Stream.of(total)).toList();
         }
@@ -92,14 +92,17 @@ final class ShowUsageCommand implements Callable<Integer> {
                 .toList();
     }
 
-    private static Line line(AdminServiceBlockingStub server, Bucket bucket) {
+    private static Line line(AdminClient server, Bucket bucket) {
         var request = GetBucketUsageRequest.newBuilder().setBucket(bucket.getName());
         return new Line(
-                bucket.getName(), server.getBucketUsage(request.build()), QuotaProtoConverter.quota(bucket.getQuota()));
+                bucket.getName(),
+                server.buckets().getBucketUsage(request.build()),
+                QuotaProtoConverter.quota(bucket.getQuota()));
     }
 
-    private static Line line(AdminServiceBlockingStub server, Tenant tenant, String label) {
+    private static Line line(AdminClient server, Tenant tenant, String label) {
         var request = GetTenantUsageRequest.newBuilder().setName(tenant.getName());
-        return new Line(label, server.getTenantUsage(request.build()), QuotaProtoConverter.quota(tenant.getQuota()));
+        return new Line(
+                label, server.tenants().getTenantUsage(request.build()), QuotaProtoConverter.quota(tenant.getQuota()));
     }
 }

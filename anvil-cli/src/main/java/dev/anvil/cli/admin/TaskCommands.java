@@ -71,8 +71,8 @@ final class TaskCommands {
     @Command(name = "show", description = "Show a task and its last error.", mixinStandardHelpOptions = true)
     int show(@Mixin AdminCommandMixin admin, @Parameters(paramLabel = "TASK_ID", description = TASK_ID) long taskId) {
         return admin.run(
-                server -> server.getTask(
-                        GetTaskRequest.newBuilder().setTaskId(taskId).build()),
+                server -> server.tasks()
+                        .getTask(GetTaskRequest.newBuilder().setTaskId(taskId).build()),
                 TaskCommands::text);
     }
 
@@ -91,7 +91,7 @@ final class TaskCommands {
 
     @Command(name = "count", description = "Count background tasks by type and state.", mixinStandardHelpOptions = true)
     int count(@Mixin AdminCommandMixin admin) {
-        return admin.run(server -> server.countTasks(CountTasksRequest.getDefaultInstance()), counts -> {
+        return admin.run(server -> server.tasks().countTasks(CountTasksRequest.getDefaultInstance()), counts -> {
             Table table = new Table("TYPE", "STATE", "COUNT");
             counts.getCountsList()
                     .forEach(count ->
@@ -103,8 +103,9 @@ final class TaskCommands {
     @Command(name = "retry", description = "Run a failed task again.", mixinStandardHelpOptions = true)
     int retry(@Mixin AdminCommandMixin admin, @Parameters(paramLabel = "TASK_ID", description = TASK_ID) long taskId) {
         return admin.run(
-                server -> server.retryTask(
-                        RetryTaskRequest.newBuilder().setTaskId(taskId).build()),
+                server -> server.tasks()
+                        .retryTask(
+                                RetryTaskRequest.newBuilder().setTaskId(taskId).build()),
                 task -> "task " + task.getTaskId() + " is " + EnumWords.of(task.getState()));
     }
 
@@ -114,8 +115,9 @@ final class TaskCommands {
             mixinStandardHelpOptions = true)
     int cancel(@Mixin AdminCommandMixin admin, @Parameters(paramLabel = "TASK_ID", description = TASK_ID) long taskId) {
         return admin.run(
-                server -> server.cancelTask(
-                        CancelTaskRequest.newBuilder().setTaskId(taskId).build()),
+                server -> server.tasks()
+                        .cancelTask(
+                                CancelTaskRequest.newBuilder().setTaskId(taskId).build()),
                 task -> "task " + task.getTaskId() + " (" + TaskMessages.typeOf(task) + " of " + task.getSubject()
                         + ") deleted");
     }

@@ -56,7 +56,7 @@ final class TenantCommands {
             request.setAccountId(accountId.equals("none") ? "" : accountId);
         }
         return admin.run(
-                server -> server.createTenant(request.build()),
+                server -> server.tenants().createTenant(request.build()),
                 created -> "tenant " + created.getName()
                         + " created; create its first user with: anvil user create NAME --tenant " + created.getName());
     }
@@ -82,12 +82,14 @@ final class TenantCommands {
         String tenantName = name.value();
         return admin.run(
                 server -> new TenantWithUsage(
-                        server.getTenant(GetTenantRequest.newBuilder()
-                                .setName(tenantName)
-                                .build()),
-                        server.getTenantUsage(GetTenantUsageRequest.newBuilder()
-                                .setName(tenantName)
-                                .build())),
+                        server.tenants()
+                                .getTenant(GetTenantRequest.newBuilder()
+                                        .setName(tenantName)
+                                        .build()),
+                        server.tenants()
+                                .getTenantUsage(GetTenantUsageRequest.newBuilder()
+                                        .setName(tenantName)
+                                        .build())),
                 details -> {
                     Tenant tenant = details.tenant();
                     Usage usage = details.usage();
@@ -153,7 +155,7 @@ final class TenantCommands {
             request.setRetentionLimits(limits);
         }
         return admin.run(
-                server -> server.updateTenant(request.build()),
+                server -> server.tenants().updateTenant(request.build()),
                 tenant -> "tenant " + tenant.getName() + ": " + tenant.getDisplayName() + ", " + tenant.getEmail()
                         + ", quota " + QuotaProtoConverter.quota(tenant.getQuota()) + ", "
                         + QuotaProtoConverter.limits(tenant.getRetentionLimits()));
@@ -168,8 +170,9 @@ final class TenantCommands {
         String tenant = name.value();
         return admin.delete(
                 tenant,
-                server -> server.deleteTenant(
-                        DeleteTenantRequest.newBuilder().setName(tenant).build()),
+                server -> server.tenants()
+                        .deleteTenant(
+                                DeleteTenantRequest.newBuilder().setName(tenant).build()),
                 "tenant " + tenant + " deleted");
     }
 }

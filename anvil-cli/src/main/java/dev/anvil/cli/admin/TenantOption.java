@@ -1,7 +1,7 @@
 package dev.anvil.cli.admin;
 
-import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.admin.v1.GetCallerRequest;
+import dev.anvil.client.AdminClient;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -10,9 +10,11 @@ final class TenantOption {
     @Option(names = "--tenant", paramLabel = "TENANT", description = "The tenant, if it is not your own.")
     private @Nullable String tenant;
 
-    String name(AdminServiceBlockingStub server) {
+    String name(AdminClient server) {
         if (tenant == null) {
-            tenant = server.getCaller(GetCallerRequest.getDefaultInstance()).getTenant();
+            tenant = server.users()
+                    .getCaller(GetCallerRequest.getDefaultInstance())
+                    .getTenant();
         }
         return tenant;
     }

@@ -1,7 +1,6 @@
 package dev.anvil.cli.admin;
 
 import dev.anvil.admin.v1.AdminRole;
-import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.admin.v1.CreateUserRequest;
 import dev.anvil.admin.v1.DeleteUserRequest;
 import dev.anvil.admin.v1.GetUserRequest;
@@ -16,6 +15,7 @@ import dev.anvil.admin.v1.UserWithSecret;
 import dev.anvil.cli.argument.DurationConverter;
 import dev.anvil.cli.argument.Expiry;
 import dev.anvil.cli.output.Table;
+import dev.anvil.client.AdminClient;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.Listings;
 import dev.anvil.client.MessageFields;
@@ -103,15 +103,16 @@ public final class UserCommands {
         List<UserPolicies.Requested> policies = permissions.policies();
         return admin.run(
                 server -> {
-                    UserWithSecret created = server.createUser(CreateUserRequest.newBuilder()
-                            .setTenant(tenant.name(server))
-                            .setName(user)
-                            .setAdminRole(role == null ? AdminRole.ADMIN_ROLE_NONE : role)
-                            .setExpiresMillis(expires == null ? 0 : expires.millis())
-                            .setRoot(root)
-                            .setClientId(existing == null ? "" : existing.clientId)
-                            .setClientSecret(existing == null ? "" : existing.clientSecret)
-                            .build());
+                    UserWithSecret created = server.users()
+                            .createUser(CreateUserRequest.newBuilder()
+                                    .setTenant(tenant.name(server))
+                                    .setName(user)
+                                    .setAdminRole(role == null ? AdminRole.ADMIN_ROLE_NONE : role)
+                                    .setExpiresMillis(expires == null ? 0 : expires.millis())
+                                    .setRoot(root)
+                                    .setClientId(existing == null ? "" : existing.clientId)
+                                    .setClientSecret(existing == null ? "" : existing.clientSecret)
+                                    .build());
                     grantOrDelete(server, created, policies);
                     return created;
                 },
@@ -120,7 +121,7 @@ public final class UserCommands {
 
     /** A policy that is refused must not leave a user behind whose secret was never shown. */
     private static void grantOrDelete(
-            AdminServiceBlockingStub server, UserWithSecret created, List<UserPolicies.Requested> policies) {
+            AdminClient server, UserWithSecret created, List<UserPolicies.Requested> policies) {
         try {
             new UserPolicies(
                             server,
@@ -128,10 +129,11 @@ public final class UserCommands {
                             created.getUser().getName())
                     .grant(policies);
         } catch (RuntimeException e) {
-            var _ = server.deleteUser(DeleteUserRequest.newBuilder()
-                    .setTenant(created.getUser().getTenantName())
-                    .setName(created.getUser().getName())
-                    .build());
+            var _ = server.users()
+                    .deleteUser(DeleteUserRequest.newBuilder()
+                            .setTenant(created.getUser().getTenantName())
+                            .setName(created.getUser().getName())
+                            .build());
             throw e;
         }
     }
@@ -163,7 +165,8 @@ public final class UserCommands {
             mixinStandardHelpOptions = true)
     int administrators(@Mixin AdminCommandMixin admin) {
         return admin.run(
-                server -> server.listAdministrators(ListAdministratorsRequest.getDefaultInstance())
+                server -> server.users()
+                        .listAdministrators(ListAdministratorsRequest.getDefaultInstance())
                         .getUsersList(),
                 users -> {
                     Table table = new Table("NAME", "TENANT", "ACCESS KEY", "ROLE", "ENABLED", "EXPIRES");
@@ -223,9 +226,12 @@ public final class UserCommands {
         });
     }
 
-    private static int showUser(AdminCommandMixin admin, AdminServiceBlockingStub server, String tenant, String name) {
-        User user = server.getUser(
-                GetUserRequest.newBuilder().setTenant(tenant).setName(name).build());
+    private static int showUser(AdminCommandMixin admin, AdminClient server, String tenant, String name) {
+        User user = server.users()
+                .getUser(GetUserRequest.newBuilder()
+                        .setTenant(tenant)
+                        .setName(name)
+                        .build());
         List<String> permissions = new UserPolicies(server, tenant, name).inWords();
         Map<String, @Nullable Object> fields = MessageFields.of(user);
         fields.put("permissions", permissions);
@@ -247,11 +253,12 @@ public final class UserCommands {
             @Parameters(paramLabel = "ACTION", description = "An action of IAM, such as s3:GetObject.") String action,
             @Parameters(paramLabel = "BUCKET[/KEY]", description = "The bucket or the object.") String resource,
             @Mixin TenantOption tenant) {
-        TestPolicyResponse answer = admin.send(server -> server.testPolicy(PolicyRequest.newBuilder()
-                .setTenant(tenant.name(server))
-                .setUser(user)
-                .setPolicy(ShortPolicies.message(new ShortPolicy(action, resource)))
-                .build()));
+        TestPolicyResponse answer = admin.send(server -> server.users()
+                .testPolicy(PolicyRequest.newBuilder()
+                        .setTenant(tenant.name(server))
+                        .setUser(user)
+                        .setPolicy(ShortPolicies.message(new ShortPolicy(action, resource)))
+                        .build()));
         admin.show(answer, result -> (result.getAllowed() ? "allowed: " : "denied: ") + result.getReason());
         return answer.getAllowed() ? 0 : 1;
     }
@@ -299,8 +306,8 @@ public final class UserCommands {
         Optional.ofNullable(role).ifPresent(request::setAdminRole);
         Optional.ofNullable(expires).map(Expiry::millis).ifPresent(request::setExpiresMillis);
         return admin.run(
-                server ->
-                        server.updateUser(request.setTenant(tenant.name(server)).build()),
+                server -> server.users()
+                        .updateUser(request.setTenant(tenant.name(server)).build()),
                 UserCommands::describe);
     }
 
@@ -311,10 +318,11 @@ public final class UserCommands {
     int resetSecret(@Mixin AdminCommandMixin admin, @Mixin NameOption name, @Mixin TenantOption tenant) {
         String user = name.value();
         return admin.run(
-                server -> server.resetSecret(ResetSecretRequest.newBuilder()
-                        .setTenant(tenant.name(server))
-                        .setName(user)
-                        .build()),
+                server -> server.users()
+                        .resetSecret(ResetSecretRequest.newBuilder()
+                                .setTenant(tenant.name(server))
+                                .setName(user)
+                                .build()),
                 UserCommands::text);
     }
 
@@ -336,11 +344,12 @@ public final class UserCommands {
                     Duration overlap) {
         String user = name.value();
         return admin.run(
-                server -> server.rotateSecret(RotateSecretRequest.newBuilder()
-                        .setTenant(tenant.name(server))
-                        .setName(user)
-                        .setOverlapSeconds((int) overlap.toSeconds())
-                        .build()),
+                server -> server.users()
+                        .rotateSecret(RotateSecretRequest.newBuilder()
+                                .setTenant(tenant.name(server))
+                                .setName(user)
+                                .setOverlapSeconds((int) overlap.toSeconds())
+                                .build()),
                 secret -> text(secret)
                         + " Older secrets expire automatically; `anvil user reset-secret` invalidates them immediately.");
     }
@@ -353,10 +362,11 @@ public final class UserCommands {
         String user = name.value();
         return admin.delete(
                 user,
-                server -> server.deleteUser(DeleteUserRequest.newBuilder()
-                        .setTenant(tenant.name(server))
-                        .setName(user)
-                        .build()),
+                server -> server.users()
+                        .deleteUser(DeleteUserRequest.newBuilder()
+                                .setTenant(tenant.name(server))
+                                .setName(user)
+                                .build()),
                 "user " + user + " deleted");
     }
 

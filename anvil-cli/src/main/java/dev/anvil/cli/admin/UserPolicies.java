@@ -1,7 +1,7 @@
 package dev.anvil.cli.admin;
 
-import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.admin.v1.PolicyRequest;
+import dev.anvil.client.AdminClient;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.FolderPermission;
 import dev.anvil.client.IamCalls;
@@ -36,11 +36,11 @@ final class UserPolicies {
         }
     }
 
-    private final AdminServiceBlockingStub server;
+    private final AdminClient server;
     private final String tenant;
     private final String user;
 
-    UserPolicies(AdminServiceBlockingStub server, String tenant, String user) {
+    UserPolicies(AdminClient server, String tenant, String user) {
         this.server = server;
         this.tenant = tenant;
         this.user = user;
@@ -56,11 +56,12 @@ final class UserPolicies {
             case Inline(String name, String document) ->
                 () -> call("PutUserPolicy", Map.of(NAME, name, "PolicyDocument", document));
             case ShortForm(ShortPolicy policy) ->
-                () -> server.grantPolicy(PolicyRequest.newBuilder()
-                        .setTenant(tenant)
-                        .setUser(user)
-                        .setPolicy(ShortPolicies.message(policy))
-                        .build());
+                () -> server.users()
+                        .grantPolicy(PolicyRequest.newBuilder()
+                                .setTenant(tenant)
+                                .setUser(user)
+                                .setPolicy(ShortPolicies.message(policy))
+                                .build());
             case Named(String name) -> {
                 String arn = find(list("ListPolicies", "Policies"), "Arn", name)
                         .orElseThrow(() -> new ClientFailure(

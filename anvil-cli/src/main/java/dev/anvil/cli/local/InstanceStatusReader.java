@@ -67,7 +67,8 @@ final class InstanceStatusReader {
         if (hasView) {
             try (GatewayConnection server = ConnectionOptions.to(folder.root()).open()) {
                 try {
-                    view = Optional.of(server.administration().getClusterView(GetViewRequest.getDefaultInstance()));
+                    view = Optional.of(
+                            server.administration().nodes().getClusterView(GetViewRequest.getDefaultInstance()));
                     Supplier<RedundancyReport> report = () -> StoreHealth.redundancy(server.administration());
                     Optional<String> summary = fetch(report).map(RedundancyReport::summary);
                     findings = StoreHealth.findings(server.administration());
@@ -78,7 +79,7 @@ final class InstanceStatusReader {
                     }
                     // The view comes from gossip, whereas this call needs the catalogue, as all objects do.
                     rebalancing = Optional.of(
-                            server.administration().getRebalancing(GetRebalancingRequest.getDefaultInstance()));
+                            server.administration().tasks().getRebalancing(GetRebalancingRequest.getDefaultInstance()));
                 } catch (StatusRuntimeException e) {
                     state = stateAfter(e, view.isPresent());
                     whyNoPrimary = RefusalReasonTrailer.whyNoPrimary(e);

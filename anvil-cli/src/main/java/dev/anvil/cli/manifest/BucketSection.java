@@ -128,6 +128,7 @@ record BucketSection(ManifestTenant tenant, ManifestPlan plan, ManifestReference
                 ? null
                 : fields(
                         QuotaProtoConverter.quota(tenant.server()
+                                .buckets()
                                 .getBucket(LookUpBucketRequest.newBuilder()
                                         .setName(name)
                                         .build())
@@ -155,6 +156,7 @@ record BucketSection(ManifestTenant tenant, ManifestPlan plan, ManifestReference
                         Phase.BUCKETS,
                         source,
                         () -> tenant.server()
+                                .buckets()
                                 .createBucket(CreateTenantBucketRequest.newBuilder()
                                         .setName(name)
                                         .setTenant(tenant.name())
@@ -220,6 +222,7 @@ record BucketSection(ManifestTenant tenant, ManifestPlan plan, ManifestReference
     private void store(String name, Map<String, String> documents, Map<String, Object> after, Set<String> changed) {
         if (changed.contains(QuotaField.NAME)) {
             var _ = tenant.server()
+                    .buckets()
                     .updateBucket(UpdateBucketRequest.newBuilder()
                             .setName(name)
                             .setQuota(QuotaField.update(after))
@@ -239,7 +242,7 @@ record BucketSection(ManifestTenant tenant, ManifestPlan plan, ManifestReference
             history.setSchedules(SnapshotSchedule.message(schedules(text(after, SNAPSHOTS))));
         }
         Map<String, String> problems =
-                tenant.server().configureBucket(request.build()).getProblemsMap();
+                tenant.server().buckets().configureBucket(request.build()).getProblemsMap();
         if (!problems.isEmpty()) {
             throw new ClientFailure(String.join(" ", problems.values()));
         }

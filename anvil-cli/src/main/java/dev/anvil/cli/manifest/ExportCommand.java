@@ -1,12 +1,12 @@
 package dev.anvil.cli.manifest;
 
-import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.admin.v1.GetCallerRequest;
 import dev.anvil.admin.v1.GetTenantRequest;
 import dev.anvil.admin.v1.Tenant;
 import dev.anvil.cli.connection.ConnectionOptions;
 import dev.anvil.cli.manifest.StoredIdentities.Kind;
 import dev.anvil.cli.output.CommandOutputMixin;
+import dev.anvil.client.AdminClient;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.Listings;
@@ -79,16 +79,20 @@ public final class ExportCommand implements Callable<Integer> {
         Map<String, Object> file = new LinkedHashMap<>();
         Map<String, Object> others = new LinkedHashMap<>();
         try (GatewayConnection gateway = connection.open()) {
-            AdminServiceBlockingStub server = gateway.administration();
+            AdminClient server = gateway.administration();
             ManifestFile.requireSuperAdmin(server);
-            String own = server.getCaller(GetCallerRequest.getDefaultInstance()).getTenant();
+            String own = server.users()
+                    .getCaller(GetCallerRequest.getDefaultInstance())
+                    .getTenant();
             List<Tenant> tenants = Listings.tenants(server);
             Map<String, String> accounts =
                     tenants.stream().collect(Collectors.toMap(Tenant::getAccountId, Tenant::getName));
             for (Tenant stored : onlyTenant == null
                     ? tenants
-                    : List.of(server.getTenant(
-                            GetTenantRequest.newBuilder().setName(onlyTenant).build()))) {
+                    : List.of(server.tenants()
+                            .getTenant(GetTenantRequest.newBuilder()
+                                    .setName(onlyTenant)
+                                    .build()))) {
                 String name = stored.getName();
                 ManifestTenant tenant =
                         new ManifestTenant(server, name, stored.getAccountId(), stored, name.equals(own));

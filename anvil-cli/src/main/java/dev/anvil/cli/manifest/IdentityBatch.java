@@ -6,11 +6,11 @@ import static dev.anvil.cli.manifest.PlainValues.text;
 import static dev.anvil.cli.manifest.PlainValues.texts;
 import static dev.anvil.cli.manifest.PlainValues.toJson;
 
-import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.admin.v1.IamBatchRequest;
 import dev.anvil.admin.v1.IamBatchRequest.Action;
 import dev.anvil.admin.v1.IamBatchResponse;
 import dev.anvil.cli.manifest.StoredIdentities.Kind;
+import dev.anvil.client.AdminClient;
 import dev.anvil.client.FolderPermission;
 import dev.anvil.model.HumanDurationFormat;
 import dev.anvil.model.ShortPolicy;
@@ -41,10 +41,10 @@ final class IdentityBatch {
     }
 
     /** Executes all actions or none, and reports a refused one at its line. */
-    void send(AdminServiceBlockingStub server, IamBatchRequest.Builder request) {
+    void send(AdminClient server, IamBatchRequest.Builder request) {
         List<Entry> all = Stream.concat(first.stream(), entries.stream()).toList();
         all.forEach(entry -> request.addActions(entry.action()));
-        IamBatchResponse response = server.callIamBatch(request.build());
+        IamBatchResponse response = server.iam().callIamBatch(request.build());
         if (response.getResultsCount() < all.size()) {
             throw all.get(response.getRefused()).source().problem(response.getErrorMessage());
         }

@@ -7,11 +7,11 @@ import static dev.anvil.cli.manifest.PlainValues.text;
 import static dev.anvil.cli.manifest.PlainValues.texts;
 
 import dev.anvil.admin.v1.AdminRole;
-import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.admin.v1.GetCallerRequest;
 import dev.anvil.admin.v1.IamBatchRequest;
 import dev.anvil.cli.manifest.ManifestPlan.Phase;
 import dev.anvil.cli.manifest.StoredIdentities.Kind;
+import dev.anvil.client.AdminClient;
 import dev.anvil.client.FolderPermission;
 import dev.anvil.client.IamCalls;
 import dev.anvil.client.XmlResponseElement;
@@ -71,13 +71,17 @@ final class IdentitySections {
         this.file = file;
         this.keyIds = keyIds;
         this.stored = new StoredIdentities(tenant);
-        AdminServiceBlockingStub server = tenant.server();
+        AdminClient server = tenant.server();
         this.callerArn = tenant.isOwn()
-                ? server.getCaller(GetCallerRequest.getDefaultInstance()).getArn()
+                ? server.users()
+                        .getCaller(GetCallerRequest.getDefaultInstance())
+                        .getArn()
                 : "";
         this.predefinedPolicies = IamCalls.call(
                         server,
-                        server.getCaller(GetCallerRequest.getDefaultInstance()).getTenant(),
+                        server.users()
+                                .getCaller(GetCallerRequest.getDefaultInstance())
+                                .getTenant(),
                         "ListPolicies",
                         Map.of("Scope", "AWS"))
                 .findAll("PolicyName")
@@ -113,7 +117,7 @@ final class IdentitySections {
                 batch.deletePolicy(file.at(POLICIES), policy);
             }
         });
-        AdminServiceBlockingStub server = tenant.server();
+        AdminClient server = tenant.server();
         // After a mistake the batch is incomplete, and its refusal would only be a consequence.
         if (plan.problems().size() == knownProblems && (!batch.isEmpty() || !tenant.exists())) {
             batch.send(

@@ -5,12 +5,12 @@ import static dev.anvil.cli.manifest.PlainValues.text;
 import static dev.anvil.cli.manifest.PlainValues.withoutUnset;
 
 import dev.anvil.admin.v1.AdminRole;
-import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.admin.v1.CreateTenantRequest;
 import dev.anvil.admin.v1.GetCallerRequest;
 import dev.anvil.admin.v1.Tenant;
 import dev.anvil.admin.v1.UpdateTenantRequest;
 import dev.anvil.cli.manifest.ManifestPlan.Phase;
+import dev.anvil.client.AdminClient;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.Listings;
 import dev.anvil.client.RetentionLimitParser;
@@ -85,7 +85,7 @@ public final class ManifestFile {
     }
 
     /** Checks the whole file against the store before it changes anything. */
-    public ManifestReport apply(AdminServiceBlockingStub server, boolean prune, boolean dryRun) {
+    public ManifestReport apply(AdminClient server, boolean prune, boolean dryRun) {
         requireSuperAdmin(server);
         ManifestPlan plan = new ManifestPlan(prune);
         plan(server, plan);
@@ -105,15 +105,16 @@ public final class ManifestFile {
         return plan.report(dryRun);
     }
 
-    static void requireSuperAdmin(AdminServiceBlockingStub server) {
-        if (server.getCaller(GetCallerRequest.getDefaultInstance()).getAdminRole()
+    static void requireSuperAdmin(AdminClient server) {
+        if (server.users().getCaller(GetCallerRequest.getDefaultInstance()).getAdminRole()
                 != AdminRole.ADMIN_ROLE_SUPER_ADMIN) {
             throw new ClientFailure("this command needs the access key of a super-admin");
         }
     }
 
-    private void plan(AdminServiceBlockingStub server, ManifestPlan plan) {
-        String own = server.getCaller(GetCallerRequest.getDefaultInstance()).getTenant();
+    private void plan(AdminClient server, ManifestPlan plan) {
+        String own =
+                server.users().getCaller(GetCallerRequest.getDefaultInstance()).getTenant();
         Map<String, YamlValue> sources = sources(own, plan);
         Map<String, Tenant> stored = new HashMap<>();
         Map<String, String> accounts = new HashMap<>();
@@ -185,24 +186,26 @@ public final class ManifestFile {
         String history = after.getOrDefault("maxHistory", "unlimited").toString();
         String lock = after.getOrDefault("maxLock", "unlimited").toString();
         if (plan.compare(subject, before, after)) {
-            AdminServiceBlockingStub server = tenant.server();
+            AdminClient server = tenant.server();
             if (before == null) {
                 plan.add(
                         Phase.TENANTS,
                         source,
-                        () -> server.createTenant(CreateTenantRequest.newBuilder()
-                                .setName(tenant.name())
-                                .setAccountId(tenant.accountId())
-                                .build()));
+                        () -> server.tenants()
+                                .createTenant(CreateTenantRequest.newBuilder()
+                                        .setName(tenant.name())
+                                        .setAccountId(tenant.accountId())
+                                        .build()));
             }
             plan.add(
                     Phase.TENANTS,
                     source,
-                    () -> server.updateTenant(UpdateTenantRequest.newBuilder()
-                            .setName(tenant.name())
-                            .setQuota(QuotaField.update(after))
-                            .setRetentionLimits(RetentionLimitParser.change(history, lock))
-                            .build()));
+                    () -> server.tenants()
+                            .updateTenant(UpdateTenantRequest.newBuilder()
+                                    .setName(tenant.name())
+                                    .setQuota(QuotaField.update(after))
+                                    .setRetentionLimits(RetentionLimitParser.change(history, lock))
+                                    .build()));
         }
         return new RetentionLimits(limit(history), limit(lock));
     }

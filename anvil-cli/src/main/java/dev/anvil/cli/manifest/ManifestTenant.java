@@ -1,11 +1,11 @@
 package dev.anvil.cli.manifest;
 
-import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.admin.v1.ConfigureBucketRequest;
 import dev.anvil.admin.v1.ConfigureBucketResponse;
 import dev.anvil.admin.v1.IamBatchRequest;
 import dev.anvil.admin.v1.IamBatchResponse;
 import dev.anvil.admin.v1.Tenant;
+import dev.anvil.client.AdminClient;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.IamCalls;
 import dev.anvil.client.XmlResponseElement;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param isOwn whether the caller belongs to it
  */
 record ManifestTenant(
-        AdminServiceBlockingStub server,
+        AdminClient server,
         String name,
         String accountId,
         @Nullable Tenant stored,
@@ -41,7 +41,7 @@ record ManifestTenant(
     XmlResponseElement read(String action, Map<String, String> parameters, String confirmation) {
         var request = IamBatchRequest.newBuilder().setTenant(name).setConfirmation(confirmation);
         request.addActionsBuilder().setName(action).putAllParameters(parameters);
-        IamBatchResponse response = server.callIamBatch(request.build());
+        IamBatchResponse response = server.iam().callIamBatch(request.build());
         if (response.getResultsCount() == 0) {
             throw new ClientFailure(response.getErrorMessage());
         }
@@ -55,11 +55,12 @@ record ManifestTenant(
 
     /** Returns the settings that a bucket would have with these documents. The bucket need not exist. */
     ConfigureBucketResponse preview(String bucket, Map<String, String> documents) {
-        return server.configureBucket(ConfigureBucketRequest.newBuilder()
-                .setTenant(name)
-                .setName(bucket)
-                .putAllSettings(documents)
-                .setDryRun(true)
-                .build());
+        return server.buckets()
+                .configureBucket(ConfigureBucketRequest.newBuilder()
+                        .setTenant(name)
+                        .setName(bucket)
+                        .putAllSettings(documents)
+                        .setDryRun(true)
+                        .build());
     }
 }

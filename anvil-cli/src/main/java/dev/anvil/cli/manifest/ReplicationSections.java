@@ -131,6 +131,7 @@ record ReplicationSections(
                         after,
                         Map.of("Bucket", bucket),
                         secret -> tenant.server()
+                                .replication()
                                 .putReplication(PutReplicationRequest.newBuilder()
                                         .setBucket(bucket)
                                         .setTarget(Replications.target(
@@ -151,6 +152,7 @@ record ReplicationSections(
                     subject,
                     section,
                     () -> tenant.server()
+                            .replication()
                             .deleteReplication(DeleteReplicationRequest.newBuilder()
                                     .setBucket(stored.getBucket())
                                     .setTarget(Replications.url(stored.getTarget()))
@@ -175,6 +177,7 @@ record ReplicationSections(
                     after,
                     Map.of("Target", name),
                     secret -> tenant.server()
+                            .replication()
                             .putReplicationTarget(TenantReplicationTarget.newBuilder()
                                     .setTenant(tenant.name())
                                     .setName(name)
@@ -193,6 +196,7 @@ record ReplicationSections(
                         tenant.subject("replication target", name),
                         section,
                         () -> tenant.server()
+                                .replication()
                                 .deleteReplicationTarget(DeleteReplicationTargetRequest.newBuilder()
                                         .setTenant(tenant.name())
                                         .setName(name)

@@ -1,10 +1,10 @@
 package dev.anvil.cli.minio;
 
 import com.google.gson.JsonElement;
-import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.admin.v1.QuotaChange;
 import dev.anvil.admin.v1.UpdateBucketRequest;
 import dev.anvil.cli.minio.S3Store.RefusedException;
+import dev.anvil.client.AdminClient;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.Json;
 import java.util.List;
@@ -109,21 +109,23 @@ final class BucketSettingsImport {
         }
     }
 
-    private void copyQuota(AdminServiceBlockingStub server) {
+    private void copyQuota(AdminClient server) {
         JsonElement bytes = Json.parseObject(minio.admin("get-bucket-quota", Map.of("bucket", bucket))
                         .asUtf8String())
                 .get("quota");
         if (bytes != null && bytes.getAsLong() > 0) {
-            var _ = server.updateBucket(UpdateBucketRequest.newBuilder()
-                    .setName(bucket)
-                    .setQuota(
-                            QuotaChange.newBuilder().setBytes(bytes.getAsLong()).build())
-                    .build());
+            var _ = server.buckets()
+                    .updateBucket(UpdateBucketRequest.newBuilder()
+                            .setName(bucket)
+                            .setQuota(QuotaChange.newBuilder()
+                                    .setBytes(bytes.getAsLong())
+                                    .build())
+                            .build());
         }
     }
 
     /** Copies the settings that would have disturbed the import, and removes the mark. */
-    void finish(AdminServiceBlockingStub server) {
+    void finish(AdminClient server) {
         copy("lifecycle", "");
         copyQuota(server);
         if (versioning().equals("Suspended")) {

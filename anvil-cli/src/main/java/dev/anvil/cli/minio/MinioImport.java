@@ -1,11 +1,11 @@
 package dev.anvil.cli.minio;
 
-import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.admin.v1.GetTenantRequest;
 import dev.anvil.admin.v1.ImportIdentityRequest;
 import dev.anvil.cli.connection.S3Profile;
 import dev.anvil.cli.minio.S3Store.RefusedException;
 import dev.anvil.cli.output.Table;
+import dev.anvil.client.AdminClient;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.IamCalls;
 import dev.anvil.model.HumanReadableText;
@@ -162,7 +162,7 @@ public final class MinioImport implements AutoCloseable {
      * @param only the buckets to import; empty for all
      * @param drives folders of MinIO in which to search for objects that it does not list
      */
-    public Result run(Mode mode, List<String> only, List<Path> drives, String tenant, AdminServiceBlockingStub server)
+    public Result run(Mode mode, List<String> only, List<Path> drives, String tenant, AdminClient server)
             throws IOException, InterruptedException {
         List<String> buckets = buckets(mode == Mode.BACK ? anvil : minio);
         if (!buckets.containsAll(only)) {
@@ -193,8 +193,7 @@ public final class MinioImport implements AutoCloseable {
         }
     }
 
-    private Result importAll(
-            Mode mode, List<String> buckets, List<Path> drives, String tenant, AdminServiceBlockingStub server)
+    private Result importAll(Mode mode, List<String> buckets, List<Path> drives, String tenant, AdminClient server)
             throws IOException, InterruptedException {
         // Fails before anything is changed if the address is not that of MinIO, for example that of Anvil itself.
         MinioIdentities identities = identities();
@@ -248,15 +247,16 @@ public final class MinioImport implements AutoCloseable {
         }
     }
 
-    private IdentityImport.Result importUsers(
-            MinioIdentities identities, String tenant, AdminServiceBlockingStub server) {
+    private IdentityImport.Result importUsers(MinioIdentities identities, String tenant, AdminClient server) {
         return new IdentityImport(
-                        (action, parameters) -> server.importIdentity(ImportIdentityRequest.newBuilder()
-                                .setTenant(tenant)
-                                .setAction(action)
-                                .putAllParameters(parameters)
-                                .build()),
-                        server.getTenant(GetTenantRequest.newBuilder()
+                        (action, parameters) -> server.iam()
+                                .importIdentity(ImportIdentityRequest.newBuilder()
+                                        .setTenant(tenant)
+                                        .setAction(action)
+                                        .putAllParameters(parameters)
+                                        .build()),
+                        server.tenants()
+                                .getTenant(GetTenantRequest.newBuilder()
                                         .setName(tenant)
                                         .build())
                                 .getAccountId(),
@@ -264,7 +264,7 @@ public final class MinioImport implements AutoCloseable {
                 .run(rootUser, Optional.of(rootSecret));
     }
 
-    private List<String> removedIdentities(MinioIdentities identities, String tenant, AdminServiceBlockingStub server) {
+    private List<String> removedIdentities(MinioIdentities identities, String tenant, AdminClient server) {
         RemovedIdentityFinder.Lists lists = (action, list, parameters) -> IamCalls.pages(
                         parameters, page -> IamCalls.call(server, tenant, action, page))
                 .flatMap(page -> page.find(list).children().stream())

@@ -3,7 +3,6 @@ package dev.anvil.cli.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
-import dev.anvil.admin.v1.AdminServiceGrpc;
 import dev.anvil.admin.v1.DeleteTenantRequest;
 import dev.anvil.admin.v1.DeleteTenantResponse;
 import dev.anvil.admin.v1.GetUserRequest;
@@ -13,9 +12,11 @@ import dev.anvil.admin.v1.PolicyRequest;
 import dev.anvil.admin.v1.QuotaChange;
 import dev.anvil.admin.v1.RetentionLimits;
 import dev.anvil.admin.v1.Tenant;
+import dev.anvil.admin.v1.TenantAdminGrpc;
 import dev.anvil.admin.v1.UpdateTenantRequest;
 import dev.anvil.admin.v1.UpdateUserRequest;
 import dev.anvil.admin.v1.User;
+import dev.anvil.admin.v1.UserAdminGrpc;
 import dev.anvil.api.v1.AuthServiceGrpc;
 import dev.anvil.api.v1.GetAccessTokenRequest;
 import dev.anvil.api.v1.GetAccessTokenResponse;
@@ -55,7 +56,8 @@ class AdminCommandsIT {
         this.data = data;
         this.server = NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
                 .addService(new Tokens())
-                .addService(new Administration())
+                .addService(new Tenants())
+                .addService(new Users())
                 .build()
                 .start();
         new EnvFile(Map.of(
@@ -163,7 +165,7 @@ class AdminCommandsIT {
         }
     }
 
-    private final class Administration extends AdminServiceGrpc.AdminServiceImplBase {
+    private final class Tenants extends TenantAdminGrpc.TenantAdminImplBase {
         @Override
         public void listTenants(ListTenantsRequest request, StreamObserver<ListTenantsResponse> observer) {
             boolean first = !request.getAfter().equals("acme");
@@ -191,7 +193,9 @@ class AdminCommandsIT {
                         .asException());
             }
         }
+    }
 
+    private final class Users extends UserAdminGrpc.UserAdminImplBase {
         @Override
         public void updateUser(UpdateUserRequest request, StreamObserver<User> observer) {
             requests.add(request);

@@ -44,7 +44,7 @@ class ErrorMessageFormatterTest {
     @Test
     void gatewayWithoutAdministrationIsReportedAsTheCause() {
         Status status =
-                Status.UNIMPLEMENTED.withDescription("Method not found: anvil.admin.v1.AdminService/ListTenants");
+                Status.UNIMPLEMENTED.withDescription("Method not found: anvil.admin.v1.TenantAdmin/ListTenants");
         assertThat(ErrorMessageFormatter.of(status.asRuntimeException())).contains("ANVIL_ADMIN_API=true");
     }
 }

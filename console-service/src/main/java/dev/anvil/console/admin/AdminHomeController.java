@@ -1,11 +1,11 @@
 package dev.anvil.console.admin;
 
-import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.admin.v1.ClusterView;
 import dev.anvil.admin.v1.GetViewRequest;
 import dev.anvil.api.v1.Bucket;
 import dev.anvil.api.v1.BucketServiceGrpc.BucketServiceBlockingStub;
 import dev.anvil.api.v1.History;
+import dev.anvil.client.AdminClient;
 import dev.anvil.client.BucketOverview;
 import dev.anvil.client.Listings;
 import dev.anvil.client.MessageTimes;
@@ -60,7 +60,7 @@ final class AdminHomeController {
         if (!gateway.isAdministrator(session)) {
             return "redirect:/buckets";
         }
-        AdminServiceBlockingStub server = gateway.administration(session);
+        AdminClient server = gateway.administration(session);
         List<Finding> findings = StoreHealth.findings(server);
         if (findings.stream().anyMatch(finding -> finding.kind() == Finding.Kind.CATALOGUE_UNREACHABLE)) {
             // Only that page can show the findings and the nodes without the catalogue.
@@ -77,13 +77,13 @@ final class AdminHomeController {
     /** The part of the page that is refreshed. It does not read the traffic of the whole hour. */
     @GetMapping("/admin/home/status")
     String status(ConsoleSession session, Model model) {
-        AdminServiceBlockingStub server = gateway.administration(session);
+        AdminClient server = gateway.administration(session);
         DriveSpace _ = addStatus(server, StoreHealth.findings(server), model);
         return "admin/home :: status";
     }
 
-    private DriveSpace addStatus(AdminServiceBlockingStub server, List<Finding> findings, Model model) {
-        ClusterView cluster = server.getClusterView(GetViewRequest.getDefaultInstance());
+    private DriveSpace addStatus(AdminClient server, List<Finding> findings, Model model) {
+        ClusterView cluster = server.nodes().getClusterView(GetViewRequest.getDefaultInstance());
         List<NodeInfo> nodes = NodeInfo.active(cluster);
         TrafficTotals traffic =
                 TrafficTotals.of(Listings.traffic(server, clock.instant().minus(RECENT)));

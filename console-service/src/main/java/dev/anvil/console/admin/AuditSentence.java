@@ -1,9 +1,9 @@
 package dev.anvil.console.admin;
 
-import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.admin.v1.AuditEntry;
 import dev.anvil.admin.v1.GetTenantRequest;
 import dev.anvil.admin.v1.Tenant;
+import dev.anvil.client.AdminClient;
 import dev.anvil.client.Listings;
 import dev.anvil.console.peer.GatewayClient;
 import dev.anvil.console.session.ConsoleSession;
@@ -142,11 +142,12 @@ public record AuditSentence(String actor, List<Fragment> parts, AuditEntry entry
 
     /** Returns the newest entries. */
     static Stream<AuditSentence> newest(GatewayClient gateway, ConsoleSession session, int limit) {
-        AdminServiceBlockingStub server = gateway.administration(session);
+        AdminClient server = gateway.administration(session);
         Stream<AuditEntry> entries = Listings.audit(server, limit);
-        Tenant own = server.getTenant(GetTenantRequest.newBuilder()
-                .setName(gateway.profile(session).tenant())
-                .build());
+        Tenant own = server.tenants()
+                .getTenant(GetTenantRequest.newBuilder()
+                        .setName(gateway.profile(session).tenant())
+                        .build());
         return entries.map(entry -> of(entry, own.getName(), own.getAccountId()));
     }
 

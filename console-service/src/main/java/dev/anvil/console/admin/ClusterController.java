@@ -1,6 +1,5 @@
 package dev.anvil.console.admin;
 
-import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.admin.v1.ClusterView;
 import dev.anvil.admin.v1.CountNodeShardsRequest;
 import dev.anvil.admin.v1.CountTasksRequest;
@@ -18,6 +17,7 @@ import dev.anvil.admin.v1.RebalancingStatus;
 import dev.anvil.admin.v1.SetNodeStateRequest;
 import dev.anvil.admin.v1.TaskState;
 import dev.anvil.admin.v1.TaskType;
+import dev.anvil.client.AdminClient;
 import dev.anvil.client.Listings;
 import dev.anvil.client.StoreHealth;
 import dev.anvil.console.page.FlashMessage;
@@ -58,7 +58,8 @@ final class ClusterController {
 
     @GetMapping("/admin/cluster")
     String cluster(ConsoleSession session, Model model) {
-        ClusterView cluster = gateway.administration(session).getClusterView(GetViewRequest.getDefaultInstance());
+        ClusterView cluster =
+                gateway.administration(session).nodes().getClusterView(GetViewRequest.getDefaultInstance());
         List<NodeInfo> nodes = NodeInfo.active(cluster);
         List<NodeInfo.Drive> drives =
                 nodes.stream().flatMap(node -> node.drives().stream()).toList();
@@ -95,6 +96,7 @@ final class ClusterController {
         model.addAttribute(
                 "canInvite",
                 gateway.administration(session)
+                        .users()
                         .getCaller(GetCallerRequest.getDefaultInstance())
                         .getCanInviteNodes());
         return "admin/cluster";
@@ -104,7 +106,7 @@ final class ClusterController {
     @PostMapping("/admin/cluster/invitations")
     String invite(ConsoleSession session, Model model) {
         InviteNodeResponse invitation =
-                gateway.administration(session).inviteNode(InviteNodeRequest.getDefaultInstance());
+                gateway.administration(session).nodes().inviteNode(InviteNodeRequest.getDefaultInstance());
         model.addAttribute("invitation", invitation.getCommand());
         model.addAttribute("expires", clock.instant().plus(Duration.ofSeconds(invitation.getValidSeconds())));
         return "admin/node :: invitation";
@@ -117,6 +119,7 @@ final class ClusterController {
         model.addAttribute(
                 "plan",
                 gateway.administration(session)
+                        .nodes()
                         .getDrainPreview(GetDrainPreviewRequest.newBuilder()
                                 .setNodeId(id)
                                 .build()));
@@ -148,7 +151,8 @@ final class ClusterController {
 
     @GetMapping("/admin/cluster/repairs")
     String failedRepairs(ConsoleSession session, Model model) {
-        CountTasksResponse tasks = gateway.administration(session).countTasks(CountTasksRequest.getDefaultInstance());
+        CountTasksResponse tasks =
+                gateway.administration(session).tasks().countTasks(CountTasksRequest.getDefaultInstance());
         model.addAttribute(
                 "failed", TaskMessages.count(tasks, TaskType.TASK_TYPE_REPAIR_BLOB, TaskState.TASK_STATE_DEAD_LETTER));
         return "admin/progress :: failedRepairs";
@@ -157,7 +161,7 @@ final class ClusterController {
     @GetMapping("/admin/cluster/rebalancing")
     String rebalancing(ConsoleSession session, Model model) {
         RebalancingStatus rebalancing =
-                gateway.administration(session).getRebalancing(GetRebalancingRequest.getDefaultInstance());
+                gateway.administration(session).tasks().getRebalancing(GetRebalancingRequest.getDefaultInstance());
         model.addAttribute("rebalancing", rebalancing);
         model.addAttribute("remaining", Duration.ofSeconds(rebalancing.getRemainingSeconds()));
         model.addAttribute("keepsOldShards", rebalancing.getKeepsOldShards());
@@ -167,6 +171,7 @@ final class ClusterController {
     @PostMapping("/admin/cluster/rebalancing")
     String pauseRebalancing(@RequestParam boolean paused, ConsoleSession session, HttpServletResponse response) {
         var _ = gateway.administration(session)
+                .tasks()
                 .pauseRebalancing(
                         PauseRebalancingRequest.newBuilder().setPaused(paused).build());
         FlashMessage.success(response, paused ? "Rebalancing was paused" : "Rebalancing was resumed");
@@ -181,16 +186,18 @@ final class ClusterController {
             @RequestParam(defaultValue = "0") long first,
             ConsoleSession session,
             Model model) {
-        AdminServiceBlockingStub server = gateway.administration(session);
+        AdminClient server = gateway.administration(session);
         model.addAttribute(
                 "isDrive",
                 Listings.nodes(server).stream().noneMatch(any -> any.nodeId().equals(node)));
-        List<DriveShards> counts = server.countNodeShards(
+        List<DriveShards> counts = server.nodes()
+                .countNodeShards(
                         CountNodeShardsRequest.newBuilder().setNodeId(node).build())
                 .getDrivesList();
         List<String> drives = counts.stream().map(DriveShards::getDriveId).toList();
         model.addAttribute(
-                "obstacle", DrainDelays.read(server::listTasks).ofAny(drives).orElse(null));
+                "obstacle",
+                DrainDelays.read(server.tasks()::listTasks).ofAny(drives).orElse(null));
         long left = counts.stream().mapToLong(DriveShards::getShards).sum();
         model.addAttribute("node", node);
         model.addAttribute("shards", ProgressEstimate.of(clock.instant(), since, first, left));
@@ -213,6 +220,7 @@ final class ClusterController {
                         HttpStatus.BAD_REQUEST, "Unknown state '" + state + "'", "Use the buttons of the page.");
         };
         var _ = gateway.administration(session)
+                .nodes()
                 .setNodeState(SetNodeStateRequest.newBuilder()
                         .setNodeId(node)
                         .setState(EnumWords.parse(NodeState.class, state).orElseThrow())

@@ -1,13 +1,13 @@
 package dev.anvil.console.admin;
 
 import dev.anvil.admin.v1.AddDriveRequest;
-import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.admin.v1.CountNodeShardsRequest;
 import dev.anvil.admin.v1.DriveShards;
 import dev.anvil.admin.v1.GetDrainPreviewRequest;
 import dev.anvil.admin.v1.NodeState;
 import dev.anvil.admin.v1.ReleaseDriveRequest;
 import dev.anvil.admin.v1.SetNodeStateRequest;
+import dev.anvil.client.AdminClient;
 import dev.anvil.client.Listings;
 import dev.anvil.client.StoreHealth;
 import dev.anvil.console.page.FlashMessage;
@@ -75,7 +75,7 @@ final class DriveController {
             @RequestParam(defaultValue = "0") long first,
             ConsoleSession session,
             Model model) {
-        AdminServiceBlockingStub server = gateway.administration(session);
+        AdminClient server = gateway.administration(session);
         List<NodeInfo> nodes = Listings.activeNodes(server);
         Optional<DriveOfNode> missing =
                 find(nodes, id).filter(found -> !found.drive().isReadable());
@@ -83,6 +83,7 @@ final class DriveController {
             return "admin/progress :: driveChanged";
         }
         long left = server
+                .nodes()
                 .countNodeShards(CountNodeShardsRequest.newBuilder()
                         .setNodeId(missing.get().node().nodeId())
                         .build())
@@ -113,6 +114,7 @@ final class DriveController {
             ConsoleSession session,
             HttpServletResponse response) {
         String _ = gateway.administration(session)
+                .nodes()
                 .addDrive(AddDriveRequest.newBuilder()
                         .setNodeId(node)
                         .setPath(path.strip())
@@ -125,6 +127,7 @@ final class DriveController {
     @PostMapping("/admin/cluster/drives/{id}/release")
     String release(@PathVariable String id, ConsoleSession session, HttpServletResponse response) {
         var _ = gateway.administration(session)
+                .nodes()
                 .releaseDrive(ReleaseDriveRequest.newBuilder().setDriveId(id).build());
         FlashMessage.success(response, "The drive was released: unmount it, and mount an empty disk");
         return "redirect:/admin/cluster";
@@ -133,14 +136,17 @@ final class DriveController {
     /** Returns the content of the dialog that says what a drain costs, or that removes a drive without shards. */
     @GetMapping("/admin/cluster/drives/{id}/remove")
     String removeDialog(@PathVariable String id, ConsoleSession session, Model model) {
-        AdminServiceBlockingStub server = gateway.administration(session);
+        AdminClient server = gateway.administration(session);
         model.addAttribute(
                 "plan",
-                server.getDrainPreview(
-                        GetDrainPreviewRequest.newBuilder().setNodeId(id).build()));
+                server.nodes()
+                        .getDrainPreview(GetDrainPreviewRequest.newBuilder()
+                                .setNodeId(id)
+                                .build()));
         model.addAttribute(
                 "drained",
                 server
+                        .nodes()
                         .countNodeShards(CountNodeShardsRequest.newBuilder()
                                 .setNodeId(id)
                                 .build())
@@ -162,6 +168,7 @@ final class DriveController {
                         HttpStatus.BAD_REQUEST, "Unknown state '" + state + "'", "Use the buttons of the page.");
         };
         var _ = gateway.administration(session)
+                .nodes()
                 .setNodeState(SetNodeStateRequest.newBuilder()
                         .setNodeId(id)
                         .setState(EnumWords.parse(NodeState.class, state).orElseThrow())

@@ -1,12 +1,12 @@
 package dev.anvil.console.admin;
 
-import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.admin.v1.GetBucketUsageRequest;
 import dev.anvil.admin.v1.LookUpBucketRequest;
 import dev.anvil.admin.v1.QuotaChange;
 import dev.anvil.admin.v1.RetentionLimits;
 import dev.anvil.admin.v1.UpdateBucketRequest;
 import dev.anvil.admin.v1.UpdateTenantRequest;
+import dev.anvil.client.AdminClient;
 import dev.anvil.client.RetentionLimitParser;
 import dev.anvil.client.SizeLimitParser;
 import dev.anvil.console.bucket.SettingsOverview;
@@ -37,16 +37,19 @@ final class QuotaController {
 
     @GetMapping("/buckets/{bucket}/settings/quota")
     String ofBucket(@PathVariable String bucket, ConsoleSession session, Model model) {
-        AdminServiceBlockingStub server = gateway.administration(session);
+        AdminClient server = gateway.administration(session);
         overview.add(bucket, session, model);
         model.addAttribute(
                 "detail",
-                server.getBucket(
-                        LookUpBucketRequest.newBuilder().setName(bucket).build()));
+                server.buckets()
+                        .getBucket(
+                                LookUpBucketRequest.newBuilder().setName(bucket).build()));
         model.addAttribute(
                 "usage",
-                server.getBucketUsage(
-                        GetBucketUsageRequest.newBuilder().setBucket(bucket).build()));
+                server.buckets()
+                        .getBucketUsage(GetBucketUsageRequest.newBuilder()
+                                .setBucket(bucket)
+                                .build()));
         return "admin/bucket-quota";
     }
 
@@ -58,6 +61,7 @@ final class QuotaController {
             ConsoleSession session,
             HttpServletResponse response) {
         var _ = gateway.administration(session)
+                .buckets()
                 .updateBucket(UpdateBucketRequest.newBuilder()
                         .setName(bucket)
                         .setQuota(QuotaChange.newBuilder()
@@ -79,6 +83,7 @@ final class QuotaController {
             ConsoleSession session,
             HttpServletResponse response) {
         var _ = gateway.administration(session)
+                .tenants()
                 .updateTenant(UpdateTenantRequest.newBuilder()
                         .setName(tenant)
                         .setQuota(QuotaChange.newBuilder()

@@ -1,6 +1,5 @@
 package dev.anvil.console.admin;
 
-import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.admin.v1.DeleteReplicationRequest;
 import dev.anvil.admin.v1.DeleteReplicationTargetRequest;
 import dev.anvil.admin.v1.GetCallerRequest;
@@ -8,6 +7,7 @@ import dev.anvil.admin.v1.PutReplicationRequest;
 import dev.anvil.admin.v1.Replication;
 import dev.anvil.admin.v1.TenantReplicationTarget;
 import dev.anvil.api.v1.Bucket;
+import dev.anvil.client.AdminClient;
 import dev.anvil.client.Listings;
 import dev.anvil.client.Replications;
 import dev.anvil.console.bucket.SettingsOverview;
@@ -79,6 +79,7 @@ final class ReplicationsController {
             ConsoleSession session,
             HttpServletResponse response) {
         Replication created = gateway.administration(session)
+                .replication()
                 .putReplication(PutReplicationRequest.newBuilder()
                         .setBucket(bucket.strip())
                         .setTarget(Replications.target(
@@ -113,6 +114,7 @@ final class ReplicationsController {
             ConsoleSession session,
             HttpServletResponse response) {
         var _ = gateway.administration(session)
+                .replication()
                 .deleteReplication(DeleteReplicationRequest.newBuilder()
                         .setBucket(bucket)
                         .setTarget(to)
@@ -132,18 +134,20 @@ final class ReplicationsController {
             @RequestParam(defaultValue = "false") boolean objectLock,
             ConsoleSession session,
             HttpServletResponse response) {
-        AdminServiceBlockingStub admin = gateway.administration(session);
-        TenantReplicationTarget created = admin.putReplicationTarget(TenantReplicationTarget.newBuilder()
-                .setTenant(
-                        tenant.isBlank()
-                                ? admin.getCaller(GetCallerRequest.getDefaultInstance())
-                                        .getTenant()
-                                : tenant.strip())
-                .setName(name.strip())
-                .setTarget(Replications.target(
-                        name.strip(), address(to.strip()), region.strip(), accessKey.strip(), secretKey))
-                .setObjectLock(objectLock)
-                .build());
+        AdminClient admin = gateway.administration(session);
+        TenantReplicationTarget created = admin.replication()
+                .putReplicationTarget(TenantReplicationTarget.newBuilder()
+                        .setTenant(
+                                tenant.isBlank()
+                                        ? admin.users()
+                                                .getCaller(GetCallerRequest.getDefaultInstance())
+                                                .getTenant()
+                                        : tenant.strip())
+                        .setName(name.strip())
+                        .setTarget(Replications.target(
+                                name.strip(), address(to.strip()), region.strip(), accessKey.strip(), secretKey))
+                        .setObjectLock(objectLock)
+                        .build());
         FlashMessage.success(
                 response, "Tenant " + created.getTenant() + " can replicate to " + Replications.arn(created));
         return "redirect:/admin/replications";
@@ -156,6 +160,7 @@ final class ReplicationsController {
             ConsoleSession session,
             HttpServletResponse response) {
         var _ = gateway.administration(session)
+                .replication()
                 .deleteReplicationTarget(DeleteReplicationTargetRequest.newBuilder()
                         .setTenant(tenant)
                         .setName(name)

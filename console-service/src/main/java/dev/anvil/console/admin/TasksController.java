@@ -1,6 +1,5 @@
 package dev.anvil.console.admin;
 
-import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.admin.v1.CancelTaskRequest;
 import dev.anvil.admin.v1.CountTasksRequest;
 import dev.anvil.admin.v1.GetSweepStateRequest;
@@ -10,6 +9,7 @@ import dev.anvil.admin.v1.RetryTaskRequest;
 import dev.anvil.admin.v1.Task;
 import dev.anvil.admin.v1.TaskState;
 import dev.anvil.admin.v1.TaskType;
+import dev.anvil.client.AdminClient;
 import dev.anvil.client.Listings;
 import dev.anvil.console.page.FlashMessage;
 import dev.anvil.console.page.ProblemException;
@@ -44,9 +44,9 @@ final class TasksController {
             @RequestParam(defaultValue = "") String type,
             ConsoleSession session,
             Model model) {
-        AdminServiceBlockingStub server = gateway.administration(session);
-        model.addAttribute("counts", server.countTasks(CountTasksRequest.getDefaultInstance()));
-        model.addAttribute("sweep", server.getSweepState(GetSweepStateRequest.getDefaultInstance()));
+        AdminClient server = gateway.administration(session);
+        model.addAttribute("counts", server.tasks().countTasks(CountTasksRequest.getDefaultInstance()));
+        model.addAttribute("sweep", server.tasks().getSweepState(GetSweepStateRequest.getDefaultInstance()));
         model.addAttribute("tasks", Listings.tasks(server, filter(state, type)));
         model.addAttribute("words", new TaskWords());
         model.addAttribute("shown", MAX_SHOWN);
@@ -75,14 +75,14 @@ final class TasksController {
             @RequestParam String action,
             ConsoleSession session,
             HttpServletResponse response) {
-        AdminServiceBlockingStub server = gateway.administration(session);
+        AdminClient server = gateway.administration(session);
         if (action.equals("cancel")) {
-            var _ = server.cancelTask(
-                    CancelTaskRequest.newBuilder().setTaskId(task).build());
+            var _ = server.tasks()
+                    .cancelTask(CancelTaskRequest.newBuilder().setTaskId(task).build());
             FlashMessage.success(response, "Deleted task " + task);
         } else {
-            var _ = server.retryTask(
-                    RetryTaskRequest.newBuilder().setTaskId(task).build());
+            var _ = server.tasks()
+                    .retryTask(RetryTaskRequest.newBuilder().setTaskId(task).build());
             FlashMessage.success(response, "Task " + task + " runs again");
         }
         return "redirect:/admin/tasks";
@@ -92,11 +92,13 @@ final class TasksController {
     @PostMapping("/admin/tasks")
     String retryAll(
             @RequestParam(defaultValue = "") String type, ConsoleSession session, HttpServletResponse response) {
-        AdminServiceBlockingStub server = gateway.administration(session);
+        AdminClient server = gateway.administration(session);
         List<Task> failed = Listings.tasks(server, filter("dead-letter", type));
         for (Task task : failed) {
-            var _ = server.retryTask(
-                    RetryTaskRequest.newBuilder().setTaskId(task.getTaskId()).build());
+            var _ = server.tasks()
+                    .retryTask(RetryTaskRequest.newBuilder()
+                            .setTaskId(task.getTaskId())
+                            .build());
         }
         FlashMessage.success(response, failed.size() == 1 ? "1 task runs again" : failed.size() + " tasks run again");
         return "redirect:/admin/tasks";
@@ -104,7 +106,7 @@ final class TasksController {
 
     @PostMapping("/admin/tasks/sweep")
     String resumeSweep(ConsoleSession session, HttpServletResponse response) {
-        var _ = gateway.administration(session).resumeSweep(ResumeSweepRequest.getDefaultInstance());
+        var _ = gateway.administration(session).tasks().resumeSweep(ResumeSweepRequest.getDefaultInstance());
         FlashMessage.success(response, "Deletion of unused data was resumed");
         return "redirect:/admin/tasks";
     }

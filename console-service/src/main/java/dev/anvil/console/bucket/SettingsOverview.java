@@ -78,6 +78,7 @@ public final class SettingsOverview {
                     "Quota",
                     "drive",
                     () -> summary(QuotaProtoConverter.quota(gateway.administration(session)
+                            .buckets()
                             .getBucket(LookUpBucketRequest.newBuilder()
                                     .setName(bucket)
                                     .build())

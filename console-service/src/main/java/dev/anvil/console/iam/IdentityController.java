@@ -143,6 +143,7 @@ final class IdentityController {
                 model.addAttribute(
                         "userInfo",
                         account.administration()
+                                .users()
                                 .getUser(GetUserRequest.newBuilder()
                                         .setTenant(account.tenant())
                                         .setName(name)

@@ -144,6 +144,7 @@ final class RecentRequestsController {
     private List<RecentRequest> find(ConsoleSession session, String tenant, ListRequestsRequest filter) {
         return gateway.isAdministrator(session)
                 ? gateway.administration(session)
+                        .traffic()
                         .listRequests(ListTenantRequestsRequest.newBuilder()
                                 .setTenant(tenant)
                                 .setFilter(filter)

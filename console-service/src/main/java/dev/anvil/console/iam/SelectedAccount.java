@@ -1,9 +1,9 @@
 package dev.anvil.console.iam;
 
 import dev.anvil.admin.v1.AdminRole;
-import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.admin.v1.GetCallerRequest;
 import dev.anvil.admin.v1.ListAllBucketsRequest;
+import dev.anvil.client.AdminClient;
 import dev.anvil.client.Listings;
 import dev.anvil.console.peer.EmptyIfAccessDenied;
 import dev.anvil.console.peer.GatewayClient;
@@ -40,6 +40,7 @@ public final class SelectedAccount {
         this.role = gateway.role(session);
         String own = gateway.isAdministrator(session)
                 ? gateway.administration(session)
+                        .users()
                         .getCaller(GetCallerRequest.getDefaultInstance())
                         .getTenant()
                 : "";
@@ -72,6 +73,7 @@ public final class SelectedAccount {
     public List<String> buckets() {
         return byAdminRole
                 ? administration()
+                        .buckets()
                         .listBuckets(ListAllBucketsRequest.newBuilder()
                                 .setTenant(tenant)
                                 .setLimit(MAX_CHOICES)
@@ -110,7 +112,7 @@ public final class SelectedAccount {
         return new ManagedPolicyClient(iam);
     }
 
-    AdminServiceBlockingStub administration() {
+    AdminClient administration() {
         return gateway.administration(session);
     }
 }

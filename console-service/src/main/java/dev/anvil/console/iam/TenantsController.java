@@ -57,6 +57,7 @@ final class TenantsController {
             ConsoleSession session,
             HttpServletResponse response) {
         Tenant created = gateway.administration(session)
+                .tenants()
                 .createTenant(CreateTenantRequest.newBuilder()
                         .setName(name.strip())
                         .setEmail(email.strip())
@@ -71,6 +72,7 @@ final class TenantsController {
         model.addAttribute(
                 "usage",
                 gateway.administration(session)
+                        .tenants()
                         .getTenantUsage(
                                 GetTenantUsageRequest.newBuilder().setName(name).build()));
         return "access/tenants :: usage";
@@ -79,12 +81,14 @@ final class TenantsController {
     @GetMapping("/access/tenants/{name}/quota")
     String quota(@PathVariable String name, ConsoleSession session, Model model) {
         Tenant tenant = gateway.administration(session)
+                .tenants()
                 .getTenant(GetTenantRequest.newBuilder().setName(name).build());
         model.addAttribute("quota", QuotaProtoConverter.quota(tenant.getQuota()));
         model.addAttribute("limits", QuotaProtoConverter.limits(tenant.getRetentionLimits()));
         model.addAttribute(
                 "usage",
                 gateway.administration(session)
+                        .tenants()
                         .getTenantUsage(
                                 GetTenantUsageRequest.newBuilder().setName(name).build()));
         return "access/tenants :: quota";
@@ -93,12 +97,14 @@ final class TenantsController {
     @PostMapping("/access/tenants/{tenant}/delete")
     String delete(@PathVariable String tenant, ConsoleSession session, HttpServletResponse response) {
         if (tenant.equals(gateway.administration(session)
+                .users()
                 .getCaller(GetCallerRequest.getDefaultInstance())
                 .getTenant())) {
             throw new ProblemException(
                     HttpStatus.CONFLICT, "You belong to this tenant", "Deleting it would delete your own access key.");
         }
         var _ = gateway.administration(session)
+                .tenants()
                 .deleteTenant(DeleteTenantRequest.newBuilder().setName(tenant).build());
         FlashMessage.success(response, "Deleted the tenant " + tenant);
         return "redirect:/access/tenants";

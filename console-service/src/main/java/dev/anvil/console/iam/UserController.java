@@ -74,6 +74,7 @@ final class UserController {
     @PostMapping("/access/users/{name}/secret")
     String rotateSecret(@PathVariable String name, SelectedAccount account, HttpServletResponse response, Model model) {
         UserWithSecret key = account.administration()
+                .users()
                 .rotateSecret(RotateSecretRequest.newBuilder()
                         .setTenant(account.tenant())
                         .setName(name)
@@ -91,6 +92,7 @@ final class UserController {
             SelectedAccount account,
             HttpServletResponse response) {
         var _ = account.administration()
+                .users()
                 .updateUser(UpdateUserRequest.newBuilder()
                         .setTenant(account.tenant())
                         .setName(name)

@@ -2,7 +2,6 @@ package dev.anvil.console.peer;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import dev.anvil.admin.v1.AdminRole;
-import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.admin.v1.GetCallerRequest;
 import dev.anvil.api.v1.BucketServiceGrpc.BucketServiceBlockingStub;
 import dev.anvil.api.v1.Burst;
@@ -18,6 +17,7 @@ import dev.anvil.api.v1.ListBurstsRequest;
 import dev.anvil.api.v1.ListEditsRequest;
 import dev.anvil.api.v1.ListRequestsRequest;
 import dev.anvil.api.v1.RecentRequest;
+import dev.anvil.client.AdminClient;
 import dev.anvil.client.BucketOverview;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.console.session.ConsoleSession;
@@ -75,7 +75,7 @@ public final class GatewayClient implements CredentialCheck, UserNameLookup, Aut
     }
 
     /** The calls for administrators. They fail with PERMISSION_DENIED if the person has no admin role. */
-    public AdminServiceBlockingStub administration(ConsoleSession session) {
+    public AdminClient administration(ConsoleSession session) {
         return connectionOf(session).administration();
     }
 
@@ -207,6 +207,7 @@ public final class GatewayClient implements CredentialCheck, UserNameLookup, Aut
     private static AdminRole roleOf(GatewayConnection gateway) {
         try {
             return gateway.administration()
+                    .users()
                     .getCaller(GetCallerRequest.getDefaultInstance())
                     .getAdminRole();
         } catch (StatusRuntimeException _) {

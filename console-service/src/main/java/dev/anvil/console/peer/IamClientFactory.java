@@ -1,7 +1,7 @@
 package dev.anvil.console.peer;
 
-import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.admin.v1.GetTenantRequest;
+import dev.anvil.client.AdminClient;
 import dev.anvil.client.IamCalls;
 import dev.anvil.client.XmlResponseElement;
 import dev.anvil.console.session.ConsoleSession;
@@ -25,7 +25,7 @@ public final class IamClientFactory {
     }
 
     /** Returns IAM of any tenant, for administrators of the installation. */
-    public static IamClient of(AdminServiceBlockingStub administration, String tenant) {
+    public static IamClient of(AdminClient administration, String tenant) {
         return new IamClient() {
             @Override
             public XmlResponseElement call(String action, Map<String, String> parameters) {
@@ -35,6 +35,7 @@ public final class IamClientFactory {
             @Override
             public String accountId() {
                 return administration
+                        .tenants()
                         .getTenant(GetTenantRequest.newBuilder().setName(tenant).build())
                         .getAccountId();
             }

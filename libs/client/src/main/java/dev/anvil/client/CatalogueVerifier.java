@@ -1,7 +1,6 @@
 package dev.anvil.client;
 
 import com.google.protobuf.ByteString;
-import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.admin.v1.DamagedBlob;
 import dev.anvil.admin.v1.OrphanedShard;
 import dev.anvil.admin.v1.VerifyBlobsRequest;
@@ -30,7 +29,7 @@ public final class CatalogueVerifier {
      */
     private static final Duration RECENT = Duration.ofMinutes(10);
 
-    private final AdminServiceBlockingStub stub;
+    private final AdminClient stub;
     private final int limit;
     private final Consumer<String> progress;
     private final Map<String, String> silent = new LinkedHashMap<>();
@@ -42,7 +41,7 @@ public final class CatalogueVerifier {
     private long lost;
     private boolean catalogueWentBack;
 
-    public CatalogueVerifier(AdminServiceBlockingStub stub, int limit, Consumer<String> progress) {
+    public CatalogueVerifier(AdminClient stub, int limit, Consumer<String> progress) {
         this.progress = progress;
         this.stub = stub;
         this.limit = limit;
@@ -85,10 +84,11 @@ public final class CatalogueVerifier {
         ByteString after = ByteString.EMPTY;
         boolean more = true;
         while (more) {
-            VerifyBlobsResponse page = stub.verifyBlobs(VerifyBlobsRequest.newBuilder()
-                    .setAfter(after)
-                    .setLimit(BLOB_PAGE_SIZE)
-                    .build());
+            VerifyBlobsResponse page = stub.verification()
+                    .verifyBlobs(VerifyBlobsRequest.newBuilder()
+                            .setAfter(after)
+                            .setLimit(BLOB_PAGE_SIZE)
+                            .build());
             page.getSilentList().forEach(drive -> silent.putIfAbsent(drive.getDriveId(), drive.getProblem()));
             page.getDamagedList().forEach(this::addDamaged);
             blobs += page.getBlobs();
@@ -146,11 +146,12 @@ public final class CatalogueVerifier {
         boolean more = true;
         try {
             while (more) {
-                VerifyDriveResponse page = stub.verifyDrive(VerifyDriveRequest.newBuilder()
-                        .setDriveId(driveId)
-                        .setAfter(after)
-                        .setLimit(SHARD_PAGE_SIZE)
-                        .build());
+                VerifyDriveResponse page = stub.verification()
+                        .verifyDrive(VerifyDriveRequest.newBuilder()
+                                .setDriveId(driveId)
+                                .setAfter(after)
+                                .setLimit(SHARD_PAGE_SIZE)
+                                .build());
                 for (OrphanedShard shard : page.getOrphanedList()) {
                     Instant created = Instant.ofEpochMilli(shard.getBornMillis());
                     orphaned++;

@@ -1,7 +1,5 @@
 package dev.anvil.client;
 
-import dev.anvil.admin.v1.AdminServiceGrpc;
-import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.api.v1.AuthServiceGrpc;
 import dev.anvil.api.v1.AuthServiceGrpc.AuthServiceBlockingStub;
 import dev.anvil.api.v1.BucketServiceGrpc;
@@ -114,8 +112,8 @@ public final class GatewayConnection implements AutoCloseable {
         return AuthServiceGrpc.newBlockingStub(channel).withCallCredentials(credentials);
     }
 
-    public AdminServiceBlockingStub administration() {
-        return AdminServiceGrpc.newBlockingStub(channel).withCallCredentials(credentials);
+    public AdminClient administration() {
+        return new AdminClient(channel, credentials);
     }
 
     @Override

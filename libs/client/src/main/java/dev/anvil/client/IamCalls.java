@@ -1,6 +1,5 @@
 package dev.anvil.client;
 
-import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.admin.v1.CallIamRequest;
 import dev.anvil.model.LazyPages;
 import java.io.IOException;
@@ -15,10 +14,10 @@ public final class IamCalls {
 
     /** Executes an action with all permissions in the account of a tenant. */
     public static XmlResponseElement call(
-            AdminServiceBlockingStub server, String tenant, String action, Map<String, String> parameters) {
+            AdminClient server, String tenant, String action, Map<String, String> parameters) {
         var request =
                 CallIamRequest.newBuilder().setTenant(tenant).setAction(action).putAllParameters(parameters);
-        return parse(server.callIam(request.build()).getResult());
+        return parse(server.iam().callIam(request.build()).getResult());
     }
 
     /** Returns the pages of a list, however its calls are sent. */

@@ -1,6 +1,5 @@
 package dev.anvil.client;
 
-import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.admin.v1.AuditEntry;
 import dev.anvil.admin.v1.Bucket;
 import dev.anvil.admin.v1.GetTrafficRequest;
@@ -43,10 +42,10 @@ public final class Listings {
 
     private Listings() {}
 
-    public static List<Tenant> tenants(AdminServiceBlockingStub server) {
+    public static List<Tenant> tenants(AdminClient server) {
         var request = ListTenantsRequest.newBuilder().setLimit(PAGE_SIZE);
         return items(
-                        () -> server.listTenants(request.build()),
+                        () -> server.tenants().listTenants(request.build()),
                         ListTenantsResponse::getTenantsList,
                         ListTenantsResponse::getMore,
                         last -> request.setAfter(last.getName()))
@@ -54,16 +53,16 @@ public final class Listings {
     }
 
     /** Returns the names of the first tenants. */
-    public static List<String> tenantNames(AdminServiceBlockingStub server, int limit) {
-        var page = server.listTenants(
-                ListTenantsRequest.newBuilder().setLimit(limit).build());
+    public static List<String> tenantNames(AdminClient server, int limit) {
+        var page = server.tenants()
+                .listTenants(ListTenantsRequest.newBuilder().setLimit(limit).build());
         return page.getTenantsList().stream().map(Tenant::getName).toList();
     }
 
-    public static List<User> users(AdminServiceBlockingStub server, String tenant) {
+    public static List<User> users(AdminClient server, String tenant) {
         var request = ListUsersRequest.newBuilder().setLimit(PAGE_SIZE).setTenant(tenant);
         return items(
-                        () -> server.listUsers(request.build()),
+                        () -> server.users().listUsers(request.build()),
                         ListUsersResponse::getUsersList,
                         ListUsersResponse::getMore,
                         last -> request.setAfter(last.getName()))
@@ -71,10 +70,10 @@ public final class Listings {
     }
 
     /** @param tenant empty for all tenants */
-    public static List<Bucket> buckets(AdminServiceBlockingStub server, String tenant, String prefix) {
+    public static List<Bucket> buckets(AdminClient server, String tenant, String prefix) {
         var request = ListAllBucketsRequest.newBuilder().setTenant(tenant).setPrefix(prefix);
         return items(
-                        () -> server.listBuckets(request.build()),
+                        () -> server.buckets().listBuckets(request.build()),
                         ListBucketsResponse::getBucketsList,
                         ListBucketsResponse::getMore,
                         last -> request.setAfter(last.getName()))
@@ -92,20 +91,20 @@ public final class Listings {
                 .flatMap(page -> page.getBucketsList().stream());
     }
 
-    public static List<Replication> replications(AdminServiceBlockingStub server) {
+    public static List<Replication> replications(AdminClient server) {
         var request = ListReplicationsRequest.newBuilder().setLimit(PAGE_SIZE);
         return items(
-                        () -> server.listReplications(request.build()),
+                        () -> server.replication().listReplications(request.build()),
                         ListReplicationsResponse::getReplicationsList,
                         ListReplicationsResponse::getMore,
                         last -> request.setAfter(last.getBucket()))
                 .toList();
     }
 
-    public static List<TenantReplicationTarget> replicationTargets(AdminServiceBlockingStub server) {
+    public static List<TenantReplicationTarget> replicationTargets(AdminClient server) {
         var request = ListReplicationTargetsRequest.newBuilder();
         return items(
-                        () -> server.listReplicationTargets(request.build()),
+                        () -> server.replication().listReplicationTargets(request.build()),
                         ListReplicationTargetsResponse::getTargetsList,
                         ListReplicationTargetsResponse::getMore,
                         last -> request.setAfterTenant(last.getTenant()).setAfterName(last.getName()))
@@ -113,10 +112,10 @@ public final class Listings {
     }
 
     /** Returns the oldest tasks. The limit of the filter may exceed a page, and 0 means one page. */
-    public static List<Task> tasks(AdminServiceBlockingStub server, ListTasksRequest filter) {
+    public static List<Task> tasks(AdminClient server, ListTasksRequest filter) {
         var request = filter.toBuilder().setLimit(Math.min(PAGE_SIZE, filter.getLimit()));
         return items(
-                        () -> server.listTasks(request.build()),
+                        () -> server.tasks().listTasks(request.build()),
                         ListTasksResponse::getTasksList,
                         ListTasksResponse::getMore,
                         last -> request.setAfter(last.getTaskId()))
@@ -125,28 +124,28 @@ public final class Listings {
     }
 
     /** Returns the newest entries. Further pages are requested while the stream is read. */
-    public static Stream<AuditEntry> audit(AdminServiceBlockingStub server, int limit) {
+    public static Stream<AuditEntry> audit(AdminClient server, int limit) {
         var request = ListAuditRequest.newBuilder().setLimit(Math.min(PAGE_SIZE, limit));
         return items(
-                        () -> server.listAudit(request.build()),
+                        () -> server.audit().listAudit(request.build()),
                         ListAuditResponse::getEntriesList,
                         ListAuditResponse::getMore,
                         last -> request.setBefore(last.getAuditId()))
                 .limit(limit);
     }
 
-    public static List<NodeInfo> nodes(AdminServiceBlockingStub server) {
-        return NodeInfo.all(server.getClusterView(GetViewRequest.getDefaultInstance()));
+    public static List<NodeInfo> nodes(AdminClient server) {
+        return NodeInfo.all(server.nodes().getClusterView(GetViewRequest.getDefaultInstance()));
     }
 
-    public static List<NodeInfo> activeNodes(AdminServiceBlockingStub server) {
-        return NodeInfo.active(server.getClusterView(GetViewRequest.getDefaultInstance()));
+    public static List<NodeInfo> activeNodes(AdminClient server) {
+        return NodeInfo.active(server.nodes().getClusterView(GetViewRequest.getDefaultInstance()));
     }
 
     /** Returns what the gateways of the region served in the last hour, in samples of ten seconds. */
-    public static List<TrafficStatistics> traffic(AdminServiceBlockingStub server, Instant after) {
+    public static List<TrafficStatistics> traffic(AdminClient server, Instant after) {
         var request = GetTrafficRequest.newBuilder().setAfterMillis(after.toEpochMilli());
-        return server.getTraffic(request.build()).getSamplesList().stream()
+        return server.traffic().getTraffic(request.build()).getSamplesList().stream()
                 .map(TrafficStatistics::of)
                 .toList();
     }

@@ -1,7 +1,6 @@
 package dev.anvil.client;
 
 import com.google.protobuf.ByteString;
-import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.admin.v1.FindObjectsOfBlobsRequest;
 import dev.anvil.admin.v1.FindObjectsOfBlobsResponse;
 import dev.anvil.admin.v1.ObjectOfBlobs;
@@ -17,9 +16,9 @@ final class ObjectsByBlobLookup {
     /** Copies of an object share a blob. */
     private static final int MAX_OBJECTS_PER_BLOB = 10;
 
-    private final AdminServiceBlockingStub stub;
+    private final AdminClient stub;
 
-    ObjectsByBlobLookup(AdminServiceBlockingStub stub) {
+    ObjectsByBlobLookup(AdminClient stub) {
         this.stub = stub;
     }
 
@@ -45,10 +44,11 @@ final class ObjectsByBlobLookup {
     private void scan(List<ByteString> blobs, Map<ByteString, List<ObjectOfBlobs>> found) {
         FindObjectsOfBlobsResponse page = FindObjectsOfBlobsResponse.getDefaultInstance();
         do {
-            page = stub.findObjectsOfBlobs(FindObjectsOfBlobsRequest.newBuilder()
-                    .addAllBlobIds(blobs)
-                    .setAfter(page.getNext())
-                    .build());
+            page = stub.verification()
+                    .findObjectsOfBlobs(FindObjectsOfBlobsRequest.newBuilder()
+                            .addAllBlobIds(blobs)
+                            .setAfter(page.getNext())
+                            .build());
             for (ObjectOfBlobs object : page.getObjectsList()) {
                 for (ByteString blob : object.getBlobIdsList()) {
                     List<ObjectOfBlobs> objects = found.computeIfAbsent(blob, _ -> new ArrayList<>());

@@ -1,6 +1,5 @@
 package dev.anvil.client;
 
-import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.admin.v1.GetRedundancyRequest;
 import dev.anvil.admin.v1.ListFindingsRequest;
 import dev.anvil.model.finding.Finding;
@@ -14,9 +13,10 @@ public final class StoreHealth {
     private StoreHealth() {}
 
     /** Returns which failures the store survives now. */
-    public static RedundancyReport redundancy(AdminServiceBlockingStub server) {
+    public static RedundancyReport redundancy(AdminClient server) {
         try {
-            return RedundancyProtoConverter.report(server.getRedundancy(GetRedundancyRequest.getDefaultInstance()));
+            return RedundancyProtoConverter.report(
+                    server.health().getRedundancy(GetRedundancyRequest.getDefaultInstance()));
         } catch (StatusRuntimeException e) {
             return switch (e.getStatus().getCode()) {
                 case UNAVAILABLE, DEADLINE_EXCEEDED -> RedundancyReport.unknown(null, "The store does not answer.");
@@ -26,9 +26,9 @@ public final class StoreHealth {
     }
 
     /** Returns all problems and notices of the region, the most urgent first. */
-    public static List<Finding> findings(AdminServiceBlockingStub server) {
+    public static List<Finding> findings(AdminClient server) {
         try {
-            return server.listFindings(ListFindingsRequest.getDefaultInstance()).getFindingsList().stream()
+            return server.health().listFindings(ListFindingsRequest.getDefaultInstance()).getFindingsList().stream()
                     .map(RedundancyProtoConverter::finding)
                     .toList();
         } catch (StatusRuntimeException e) {

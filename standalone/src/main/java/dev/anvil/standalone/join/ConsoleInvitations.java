@@ -1,7 +1,7 @@
 package dev.anvil.standalone.join;
 
 import dev.anvil.client.ClientFailure;
-import dev.anvil.gateway.protocol.grpc.NodeInviter;
+import dev.anvil.gateway.admin.NodeInviter;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.standalone.setting.UpSettings;
 import java.io.IOException;

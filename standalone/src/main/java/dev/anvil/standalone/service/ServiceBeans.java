@@ -6,8 +6,8 @@ import static dev.anvil.standalone.service.HostedService.METADATA;
 import static dev.anvil.standalone.service.HostedService.STORAGE;
 import static dev.anvil.standalone.service.RunningService.register;
 
+import dev.anvil.gateway.admin.NodeInviter;
 import dev.anvil.gateway.backend.cluster.CatalogueMemberCount;
-import dev.anvil.gateway.protocol.grpc.NodeInviter;
 import dev.anvil.gateway.protocol.http.ReadinessCondition;
 import dev.anvil.gateway.protocol.http.oneport.InterNodeRelayTarget;
 import dev.anvil.metadata.database.MovedDatabaseUrls;

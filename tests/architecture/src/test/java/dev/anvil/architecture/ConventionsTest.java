@@ -159,7 +159,7 @@ class ConventionsTest {
         assertThat(conditions)
                 .as("classes with conditions on settings: add new settings to AotContexts, and the class to this list")
                 .containsExactlyInAnyOrder(
-                        "ApiConfiguration",
+                        "AdminServices",
                         "ClusterTlsAutoConfiguration",
                         "CollectorConfigured",
                         "DriveConfiguration",

@@ -156,7 +156,7 @@ class LayersTest {
 
     @Test
     void foldersOfTheGatewayUseOnlyThoseBelowThem() {
-        String[] layers = Stream.of("protocol", "peer", "background", "operation", "security", "backend")
+        String[] layers = Stream.of("admin", "protocol", "peer", "background", "operation", "security", "backend")
                 .map(name -> "dev.anvil.gateway." + name + "..")
                 .toArray(String[]::new);
         classes()

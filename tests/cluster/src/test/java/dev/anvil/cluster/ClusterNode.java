@@ -1,6 +1,5 @@
 package dev.anvil.cluster;
 
-import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.admin.v1.ClusterView;
 import dev.anvil.admin.v1.CountNodeShardsRequest;
 import dev.anvil.admin.v1.DriveShards;
@@ -8,6 +7,7 @@ import dev.anvil.admin.v1.GetRebalancingRequest;
 import dev.anvil.admin.v1.GetViewRequest;
 import dev.anvil.admin.v1.PauseRebalancingRequest;
 import dev.anvil.admin.v1.RebalancingStatus;
+import dev.anvil.client.AdminClient;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.status.NodeInfo;
 import dev.anvil.testkit.Checkout;
@@ -119,13 +119,14 @@ final class ClusterNode implements Suite {
 
     /** Returns the view of this node. */
     ClusterView view() {
-        return server().administration().getClusterView(GetViewRequest.getDefaultInstance());
+        return server().administration().nodes().getClusterView(GetViewRequest.getDefaultInstance());
     }
 
     /** Returns how many objects have shards on the drives of a node, according to the catalogue. */
     long shardsOn(String nodeId) {
         return server()
                 .administration()
+                .nodes()
                 .countNodeShards(
                         CountNodeShardsRequest.newBuilder().setNodeId(nodeId).build())
                 .getDrivesList()
@@ -134,16 +135,17 @@ final class ClusterNode implements Suite {
                 .sum();
     }
 
-    AdminServiceBlockingStub administration() {
+    AdminClient administration() {
         return server().administration();
     }
 
     RebalancingStatus rebalancing() {
-        return server().administration().getRebalancing(GetRebalancingRequest.getDefaultInstance());
+        return server().administration().tasks().getRebalancing(GetRebalancingRequest.getDefaultInstance());
     }
 
     void pauseRebalancing(boolean paused) {
         var _ = server().administration()
+                .tasks()
                 .pauseRebalancing(
                         PauseRebalancingRequest.newBuilder().setPaused(paused).build());
     }

@@ -205,6 +205,7 @@ class DiskCampaignIT {
             case DRAIN -> {
                 String second = secondNodeId();
                 var _ = node().administration()
+                        .nodes()
                         .setNodeState(SetNodeStateRequest.newBuilder()
                                 .setNodeId(second)
                                 .setState(NodeState.NODE_STATE_DRAINING)
@@ -217,6 +218,7 @@ class DiskCampaignIT {
     /** Members store a request a moment after their answer, so the fault may have taken it. The next one must not. */
     private void repeatDrainRequest() {
         var _ = node().administration()
+                .nodes()
                 .setNodeState(SetNodeStateRequest.newBuilder()
                         .setNodeId(secondNodeId())
                         .setState(NodeState.NODE_STATE_DRAINING)
@@ -242,6 +244,7 @@ class DiskCampaignIT {
             startMachines();
         } else {
             var _ = node().administration()
+                    .nodes()
                     .setNodeState(SetNodeStateRequest.newBuilder()
                             .setNodeId(secondNodeId())
                             .setState(NodeState.NODE_STATE_UP)
@@ -322,6 +325,7 @@ class DiskCampaignIT {
     private void requireEverything(RecordedLoad load) {
         assertThat(load.violations()).isEmpty();
         assertThat(node().administration()
+                        .tasks()
                         .getSweepState(GetSweepStateRequest.getDefaultInstance())
                         .getHalted())
                 .as("deletions are halted")

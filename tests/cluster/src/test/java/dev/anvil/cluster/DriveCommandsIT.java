@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.anvil.admin.v1.AddDriveRequest;
-import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
+import dev.anvil.client.AdminClient;
 import dev.anvil.client.CatalogueVerifier;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.Listings;
@@ -127,7 +127,8 @@ class DriveCommandsIT {
 
     private void addDisk() throws IOException {
         Path letter = Files.createFile(folder.resolve("d7/letter.txt"));
-        assertThatThrownBy(() -> ask(admin -> admin.addDrive(AddDriveRequest.newBuilder()
+        assertThatThrownBy(() -> ask(admin -> admin.nodes()
+                        .addDrive(AddDriveRequest.newBuilder()
                                 .setNodeId(Listings.nodes(admin).getFirst().nodeId())
                                 .setPath(path(7))
                                 .build())
@@ -224,7 +225,7 @@ class DriveCommandsIT {
         }
     }
 
-    private <T> T ask(Function<AdminServiceBlockingStub, T> call) {
+    private <T> T ask(Function<AdminClient, T> call) {
         try (GatewayConnection server = new GatewayConnection(
                 up.apiEndpoint().getHost(),
                 up.apiEndpoint().getPort(),

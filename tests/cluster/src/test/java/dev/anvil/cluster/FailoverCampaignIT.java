@@ -238,6 +238,7 @@ class FailoverCampaignIT {
             assertThat(cluster.ask(
                                     "the sweep",
                                     node -> node.administration()
+                                            .tasks()
                                             .getSweepState(GetSweepStateRequest.getDefaultInstance()))
                             .getHalted())
                     .as("deletions are halted")

@@ -365,7 +365,7 @@ class FaultyDrivesIT {
     }
 
     private static boolean isReclaiming() {
-        CountTasksResponse tasks = server.administration().countTasks(CountTasksRequest.getDefaultInstance());
+        CountTasksResponse tasks = server.administration().tasks().countTasks(CountTasksRequest.getDefaultInstance());
         return tasks.getOutbox()
                         + TaskMessages.count(tasks, TaskType.TASK_TYPE_RECLAIM_BLOB, TaskState.TASK_STATE_PENDING)
                         + TaskMessages.count(tasks, TaskType.TASK_TYPE_RECLAIM_BLOB, TaskState.TASK_STATE_RUNNING)

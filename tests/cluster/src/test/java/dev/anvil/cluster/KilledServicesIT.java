@@ -3,10 +3,10 @@ package dev.anvil.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.admin.v1.CountTasksRequest;
 import dev.anvil.admin.v1.CountTasksResponse;
 import dev.anvil.admin.v1.GetViewRequest;
+import dev.anvil.client.AdminClient;
 import dev.anvil.client.CatalogueVerificationResult;
 import dev.anvil.client.CatalogueVerifier;
 import dev.anvil.client.GatewayConnection;
@@ -195,7 +195,7 @@ class KilledServicesIT {
 
     private static String nodeId(ServiceProcess service) {
         return administration(administration ->
-                administration.getClusterView(GetViewRequest.getDefaultInstance()).getNodesList().stream()
+                administration.nodes().getClusterView(GetViewRequest.getDefaultInstance()).getNodesList().stream()
                         .filter(known -> known.getGrpcAddress()
                                 .equals(ServiceKind.Ports.address(
                                         service.ports().management())))
@@ -208,7 +208,7 @@ class KilledServicesIT {
     private static void awaitAllDone() {
         Waiting.until("all tasks are completed", LEASE.plus(TAKEN_OVER), () -> {
             CountTasksResponse tasks =
-                    administration(server -> server.countTasks(CountTasksRequest.getDefaultInstance()));
+                    administration(server -> server.tasks().countTasks(CountTasksRequest.getDefaultInstance()));
             return tasks.getOutbox() == 0
                     && tasks.getCountsList().stream()
                             .noneMatch(count ->
@@ -219,7 +219,7 @@ class KilledServicesIT {
         assertThat(found.fine()).as("%s", found).isTrue();
     }
 
-    private static <T> T administration(Function<AdminServiceBlockingStub, T> question) {
+    private static <T> T administration(Function<AdminClient, T> question) {
         ServiceKind.Ports gateway = suite.first(ServiceKind.GATEWAY);
         Suite.Keys keys = suite.keys();
         try (GatewayConnection server =

@@ -448,6 +448,7 @@ final class RecordedLoad implements AutoCloseable {
                         () -> nodes
                                 .get()
                                 .administration()
+                                .settings()
                                 .listSettings(ListSettingsRequest.getDefaultInstance())
                                 .getSettingsList()
                                 .stream()
@@ -463,6 +464,7 @@ final class RecordedLoad implements AutoCloseable {
                     url,
                     () -> nodes.get()
                             .administration()
+                            .settings()
                             .putSetting(PutSettingRequest.newBuilder()
                                     .setSetting(Setting.newBuilder()
                                             .setName(webhook)

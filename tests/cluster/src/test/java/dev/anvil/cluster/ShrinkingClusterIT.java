@@ -118,18 +118,21 @@ class ShrinkingClusterIT {
         String drive =
                 NodeInfo.active(node.view()).getFirst().drives().getLast().driveId();
         assertThatThrownBy(() -> node.administration()
+                        .nodes()
                         .setNodeState(SetNodeStateRequest.newBuilder()
                                 .setNodeId(drive)
                                 .setState(NodeState.NODE_STATE_DECOMMISSIONED)
                                 .build()))
                 .hasMessageContaining("drain it first");
         var _ = node.administration()
+                .nodes()
                 .setNodeState(SetNodeStateRequest.newBuilder()
                         .setNodeId(drive)
                         .setState(NodeState.NODE_STATE_DRAINING)
                         .build());
         Waiting.until("the drive is empty", LIMIT, () -> node.shardsOn(drive) == 0);
         var _ = node.administration()
+                .nodes()
                 .setNodeState(SetNodeStateRequest.newBuilder()
                         .setNodeId(drive)
                         .setState(NodeState.NODE_STATE_DECOMMISSIONED)

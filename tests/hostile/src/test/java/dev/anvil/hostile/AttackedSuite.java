@@ -104,6 +104,7 @@ record AttackedSuite(Instance process, Target target, SigV4 wellBehaved, SlowSer
                         .putFields("servers", target.slowServer().getAuthority())
                         .putFields(destination, "events");
                 var _ = server.administration()
+                        .settings()
                         .putSetting(PutSettingRequest.newBuilder()
                                 .setSetting(broker)
                                 .build());
@@ -115,6 +116,7 @@ record AttackedSuite(Instance process, Target target, SigV4 wellBehaved, SlowSer
         SigV4 admin = target.credentials();
         try (GatewayConnection server = target.connect()) {
             UserWithSecret user = server.administration()
+                    .users()
                     .createUser(CreateUserRequest.newBuilder()
                             .setTenant("default")
                             .setName("well-behaved")
@@ -122,6 +124,7 @@ record AttackedSuite(Instance process, Target target, SigV4 wellBehaved, SlowSer
                             .addPolicies(ShortPolicies.message(ShortPolicy.parse("*|*")))
                             .build());
             var _ = server.administration()
+                    .replication()
                     .putReplication(PutReplicationRequest.newBuilder()
                             .setBucket(Target.REPLICATED_BUCKET)
                             .setTarget(Replications.target(
@@ -133,6 +136,7 @@ record AttackedSuite(Instance process, Target target, SigV4 wellBehaved, SlowSer
                             .build());
             URI replica = target.slowServer().resolve("/" + Target.REPLICATED_BUCKET);
             var _ = server.administration()
+                    .replication()
                     .putReplicationTarget(TenantReplicationTarget.newBuilder()
                             .setTenant("default")
                             .setName(ChangingReplications.DESTINATION)

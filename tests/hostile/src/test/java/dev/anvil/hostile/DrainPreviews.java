@@ -30,6 +30,7 @@ record DrainPreviews(Target target) implements Attack {
     private static void preview(GatewayConnection server, String drive) {
         try {
             var _ = server.administration()
+                    .nodes()
                     .getDrainPreview(
                             GetDrainPreviewRequest.newBuilder().setNodeId(drive).build());
         } catch (StatusRuntimeException e) {

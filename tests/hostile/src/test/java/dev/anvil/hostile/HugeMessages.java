@@ -39,7 +39,7 @@ final class HugeMessages implements Attack {
             "anvil.v1.FeedService/ReadEvents",
             "anvil.v1.HistoryService/Restore",
             "anvil.v1.ObjectService/CompleteUpload",
-            "anvil.admin.v1.AdminService/ListNodes",
+            "anvil.admin.v1.NodeAdmin/GetClusterView",
             "grpc.reflection.v1.ServerReflection/ServerReflectionInfo",
             "no.such.Service/Call");
 

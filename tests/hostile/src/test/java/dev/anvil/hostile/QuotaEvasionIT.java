@@ -50,6 +50,7 @@ class QuotaEvasionIT {
     void createTenant(Instance up) {
         server = ConnectionOptions.to(up.data()).open();
         var _ = server.administration()
+                .tenants()
                 .createTenant(CreateTenantRequest.newBuilder().setName(name).build());
         up.anvil(
                         "admin",
@@ -65,6 +66,7 @@ class QuotaEvasionIT {
                         "2d")
                 .succeeded();
         UserWithSecret user = server.administration()
+                .users()
                 .createUser(CreateUserRequest.newBuilder()
                         .setTenant(name)
                         .setName("app")

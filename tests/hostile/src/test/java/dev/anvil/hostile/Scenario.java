@@ -161,7 +161,7 @@ enum Scenario {
             "grpc anvil.v1.HistoryService",
             "grpc anvil.v1.ObjectService",
             "grpc anvil.v1.RequestService",
-            "grpc anvil.admin.v1.AdminService"),
+            "grpc anvil.admin.v1.*"),
     FORMS_OF_APIS(
             ANONYMOUS,
             "forms for IAM and STS, and documents for MinIO's administration API",
@@ -230,17 +230,13 @@ enum Scenario {
             "events and versions that a slow webhook, broker or replica does not accept",
             SlowEventTargets::new,
             "s3 PutBucketNotificationConfiguration",
-            "grpc anvil.admin.v1.AdminService"),
+            "grpc anvil.admin.v1.*"),
     CHANGING_REPLICATIONS(
             SIGNED_IN,
             "rules of replications, and versions that are due again",
             ChangingReplications::new,
             "s3 *BucketReplication"),
-    DRAIN_PREVIEWS(
-            SIGNED_IN,
-            "scans of all blobs",
-            (target, _) -> new DrainPreviews(target),
-            "grpc anvil.admin.v1.AdminService"),
+    DRAIN_PREVIEWS(SIGNED_IN, "scans of all blobs", (target, _) -> new DrainPreviews(target), "grpc anvil.admin.v1.*"),
 
     // The console.
     CONSOLE_FORMS(

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.admin.v1.AddDriveRequest;
-import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import dev.anvil.admin.v1.NodeState;
 import dev.anvil.admin.v1.ResumeSweepRequest;
 import dev.anvil.admin.v1.SetNodeStateRequest;
 import dev.anvil.cli.connection.ConnectionOptions;
+import dev.anvil.client.AdminClient;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.Listings;
 import dev.anvil.model.crypto.LossConfirmation;
@@ -42,21 +42,23 @@ class StolenKeyIT {
         try (S3Client s3 = up.client();
                 GatewayConnection server = ConnectionOptions.to(up.data()).open()) {
             s3.createBucket(create -> create.bucket("stolen-lock").objectLockEnabledForBucket(true));
-            AdminServiceBlockingStub admin = server.administration();
+            AdminClient admin = server.administration();
             String node = Listings.nodes(admin).getFirst().nodeId();
             String guessed = LossConfirmation.withSecret(up.keys().secret()).create(node, Instant.now());
 
             for (String confirmation : List.of("", guessed)) {
-                assertThatThrownBy(() -> admin.setNodeState(SetNodeStateRequest.newBuilder()
-                                .setNodeId(node)
-                                .setState(NodeState.NODE_STATE_DECOMMISSIONED)
-                                .setAcceptLoss(true)
-                                .setLossConfirmation(confirmation)
-                                .build()))
+                assertThatThrownBy(() -> admin.nodes()
+                                .setNodeState(SetNodeStateRequest.newBuilder()
+                                        .setNodeId(node)
+                                        .setState(NodeState.NODE_STATE_DECOMMISSIONED)
+                                        .setAcceptLoss(true)
+                                        .setLossConfirmation(confirmation)
+                                        .build()))
                         .hasMessageContaining("ANVIL_CLUSTER_SECRET");
-                assertThatThrownBy(() -> admin.resumeSweep(ResumeSweepRequest.newBuilder()
-                                .setLossConfirmation(confirmation)
-                                .build()))
+                assertThatThrownBy(() -> admin.tasks()
+                                .resumeSweep(ResumeSweepRequest.newBuilder()
+                                        .setLossConfirmation(confirmation)
+                                        .build()))
                         .hasMessageContaining("ANVIL_CLUSTER_SECRET");
             }
 
@@ -105,7 +107,8 @@ class StolenKeyIT {
                                     get -> get.bucket(bucket + "--at-clean").key(KEY))
                             .asUtf8String())
                     .isEqualTo("good");
-            assertThatThrownBy(() -> server.administration().resumeSweep(ResumeSweepRequest.getDefaultInstance()))
+            assertThatThrownBy(
+                            () -> server.administration().tasks().resumeSweep(ResumeSweepRequest.getDefaultInstance()))
                     .hasMessageContaining("locked snapshots");
         }
     }
@@ -136,12 +139,13 @@ class StolenKeyIT {
     @Test
     void accessKeyCannotChooseOrExploreFolders(Instance up, @TempDir Path empty) {
         try (GatewayConnection server = ConnectionOptions.to(up.data()).open()) {
-            AdminServiceBlockingStub admin = server.administration();
+            AdminClient admin = server.administration();
             NodeInfo node = Listings.nodes(admin).getFirst();
             for (String path : List.of(
                     empty.toString(), "/etc/passwd", "/no/such/folder", "/dev/shm", up.data() + "/drives/drive-1/..")) {
                 String guessed = LossConfirmation.withSecret(up.keys().secret()).create(path, Instant.now());
-                assertThatThrownBy(() -> admin.addDrive(AddDriveRequest.newBuilder()
+                assertThatThrownBy(() -> admin.nodes()
+                                .addDrive(AddDriveRequest.newBuilder()
                                         .setNodeId(node.nodeId())
                                         .setPath(path)
                                         .setConfirmation(guessed)
@@ -149,7 +153,8 @@ class StolenKeyIT {
                                 .getDriveId())
                         .hasMessageContaining("no local disk is mounted");
             }
-            assertThatThrownBy(() -> admin.addDrive(AddDriveRequest.newBuilder()
+            assertThatThrownBy(() -> admin.nodes()
+                            .addDrive(AddDriveRequest.newBuilder()
                                     .setNodeId(node.nodeId())
                                     .setPath("/a\ndrive /etc")
                                     .build())

@@ -19,6 +19,7 @@ import io.grpc.Context;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,7 @@ public record ApiCaller(
         AccessKeyResolver keys,
         ConditionContext conditionKeys) {
     static final Context.Key<ApiCaller> KEY = Context.key("anvil-caller");
+    static final Context.Key<Supplier<ApiCaller>> LOOK_UP = Context.key("anvil-caller-look-up");
     static final Context.Key<Supplier<ApiCaller>> AGAIN = Context.key("anvil-caller-again");
 
     public ApiCaller {
@@ -97,6 +99,19 @@ public record ApiCaller(
     /** Authenticates the current call as if it arrived now. */
     public static ApiCaller authenticateAgain() {
         return Objects.requireNonNull(AGAIN.get()).get();
+    }
+
+    /** Returns a check whether the caller of the current call still exists and has the role, for a later time. */
+    public static BooleanSupplier laterCheckOf(AdminRole role) {
+        Supplier<ApiCaller> lookUp = Objects.requireNonNull(LOOK_UP.get());
+        return () -> {
+            try {
+                lookUp.get().requireRole(role);
+                return true;
+            } catch (ServiceFailure _) {
+                return false;
+            }
+        };
     }
 
     /** Returns whether both the user's policies and the token's scopes allow the action. */
@@ -176,7 +191,7 @@ public record ApiCaller(
     }
 
     /** A token with scopes is not valid for administration. */
-    void requireRole(AdminRole min) {
+    public void requireRole(AdminRole min) {
         if (!scopes.isEmpty() || adminRole.compareTo(min) < 0) {
             throw denied("this call requires a user with the admin role " + min);
         }

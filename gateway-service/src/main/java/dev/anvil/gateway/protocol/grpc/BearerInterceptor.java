@@ -25,8 +25,6 @@ import io.grpc.ServerInterceptor;
 import io.grpc.StatusException;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Objects;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.annotation.Order;
@@ -40,7 +38,6 @@ import org.springframework.stereotype.Component;
 final class BearerInterceptor implements ServerInterceptor {
     static final Metadata.Key<String> AUTHORIZATION =
             Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
-    private static final Context.Key<Supplier<ApiCaller>> LOOK_UP = Context.key("anvil-caller-look-up");
     private static final String SCHEME = "Bearer ";
     private static final String GET_TOKEN =
             AuthServiceGrpc.getGetAccessTokenMethod().getFullMethodName();
@@ -90,8 +87,8 @@ final class BearerInterceptor implements ServerInterceptor {
             }
             Supplier<ApiCaller> again = () -> authenticate(authorization, conditionKeys.at(clock.instant()))
                     .get();
-            Context context =
-                    Context.current().withValues(ApiCaller.KEY, caller, LOOK_UP, lookUp, ApiCaller.AGAIN, again);
+            Context context = Context.current()
+                    .withValues(ApiCaller.KEY, caller, ApiCaller.LOOK_UP, lookUp, ApiCaller.AGAIN, again);
             return Contexts.interceptCall(context, call, headers, next);
         } catch (ServiceFailure e) {
             StatusException status = GrpcStatusConverter.toStatus(e);
@@ -104,19 +101,6 @@ final class BearerInterceptor implements ServerInterceptor {
     private static boolean needsToken(MethodDescriptor<?, ?> method) {
         String name = method.getFullMethodName();
         return !name.equals(GET_TOKEN) && PublicGrpcServices.PREFIXES.stream().anyMatch(name::startsWith);
-    }
-
-    /** Returns a check whether the caller of the current call still exists and has the role, for a later time. */
-    static BooleanSupplier laterCheckOf(AdminRole role) {
-        Supplier<ApiCaller> lookUp = Objects.requireNonNull(LOOK_UP.get());
-        return () -> {
-            try {
-                lookUp.get().requireRole(role);
-                return true;
-            } catch (ServiceFailure _) {
-                return false;
-            }
-        };
     }
 
     /** Verifies the token. The result looks up its owner, and fails if that was deleted or disabled. */

@@ -1,7 +1,6 @@
 package dev.anvil.gateway.protocol.grpc;
 
 import com.google.protobuf.MessageLite;
-import dev.anvil.admin.v1.AdminServiceGrpc;
 import dev.anvil.gateway.security.admission.Admission;
 import dev.anvil.gateway.security.admission.GrpcCallMemoryLimiter;
 import dev.anvil.gateway.security.admission.SlowTransferDetector;
@@ -62,8 +61,7 @@ public final class GrpcAdmissionInterceptor implements ServerInterceptor {
         if (caller == null || method.getType() != MethodDescriptor.MethodType.UNARY) {
             return next.startCall(call, headers);
         }
-        boolean administers =
-                AdminServiceGrpc.SERVICE_NAME.equals(method.getServiceName()) && caller.adminRole() != AdminRole.NONE;
+        boolean administers = PublicGrpcServices.isAdminCall(method) && caller.adminRole() != AdminRole.NONE;
         AdmittedCall<Q, A> admitted = new AdmittedCall<>(
                 call, administers ? administration : caller.user().id());
         return new SimpleForwardingServerCallListener<>(next.startCall(admitted, headers)) {

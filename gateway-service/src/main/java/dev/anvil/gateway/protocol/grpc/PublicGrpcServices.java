@@ -1,6 +1,7 @@
 package dev.anvil.gateway.protocol.grpc;
 
-import dev.anvil.admin.v1.AdminServiceGrpc;
+import dev.anvil.admin.v1.BucketAdminGrpc;
+import dev.anvil.admin.v1.IamAdminGrpc;
 import dev.anvil.api.v1.AuthServiceGrpc;
 import dev.anvil.api.v1.ObjectServiceGrpc;
 import dev.anvil.gateway.security.admission.GrpcCallSizeLimits;
@@ -11,8 +12,10 @@ import java.util.stream.Stream;
 
 /** The gRPC services that clients can call. */
 final class PublicGrpcServices {
+    private static final String ADMIN = "anvil.admin.v1.";
+
     /** Services whose calls carry an access token. */
-    static final List<String> PREFIXES = List.of("anvil.v1.", "anvil.admin.v1.");
+    static final List<String> PREFIXES = List.of("anvil.v1.", ADMIN);
 
     /** New nodes have an invitation instead of a token. */
     private static final String JOIN = "anvil.join.v1.";
@@ -36,8 +39,8 @@ final class PublicGrpcServices {
 
     /** The limits of large calls that only super-admins may send. Others are refused before a message is read. */
     private static final Map<String, Long> MAX_ADMIN_CALL_BYTES = Map.of(
-            path(AdminServiceGrpc.getCallIamBatchMethod()), 4L << 20,
-            path(AdminServiceGrpc.getConfigureBucketMethod()), 512L << 10);
+            path(IamAdminGrpc.getCallIamBatchMethod()), 4L << 20,
+            path(BucketAdminGrpc.getConfigureBucketMethod()), 512L << 10);
 
     private PublicGrpcServices() {}
 
@@ -45,9 +48,12 @@ final class PublicGrpcServices {
         return "/" + method.getFullMethodName();
     }
 
+    static boolean isAdminCall(MethodDescriptor<?, ?> method) {
+        return method.getFullMethodName().startsWith(ADMIN);
+    }
+
     static boolean isLargeAdminCall(MethodDescriptor<?, ?> method) {
-        return AdminServiceGrpc.SERVICE_NAME.equals(method.getServiceName())
-                && MAX_ADMIN_CALL_BYTES.containsKey(path(method));
+        return isAdminCall(method) && MAX_ADMIN_CALL_BYTES.containsKey(path(method));
     }
 
     static long maxBytes(String path) {

@@ -4,7 +4,10 @@ import dev.anvil.api.v1.ListRequestsRequest;
 import dev.anvil.api.v1.ListRequestsResponse;
 import dev.anvil.api.v1.RequestServiceGrpc.RequestServiceImplBase;
 import dev.anvil.metadata.v1.FindRequestsRequest;
+import dev.anvil.metadata.v1.RecentTrafficGrpc;
+import dev.anvil.metadata.v1.RecentTrafficGrpc.RecentTrafficBlockingStub;
 import dev.anvil.runtime.failure.RefusalReason;
+import io.grpc.Channel;
 import io.grpc.stub.StreamObserver;
 import org.springframework.grpc.server.service.GrpcService;
 
@@ -14,10 +17,10 @@ final class RecentRequestsGrpcService extends RequestServiceImplBase {
     /** Not an action of S3, so that policies with {@code s3:List*} do not include it. */
     private static final String PERMISSION = "anvil:ListRequests";
 
-    private final AdminBackendClients backends;
+    private final RecentTrafficBlockingStub traffic;
 
-    RecentRequestsGrpcService(AdminBackendClients backends) {
-        this.backends = backends;
+    RecentRequestsGrpcService(Channel metadata) {
+        this.traffic = RecentTrafficGrpc.newBlockingStub(metadata);
     }
 
     @Override
@@ -29,11 +32,10 @@ final class RecentRequestsGrpcService extends RequestServiceImplBase {
                     PERMISSION, "arn:aws:iam::" + caller.user().tenant().accountId() + ":root")) {
                 throw RefusalReason.ACCESS_DENIED.failure("this call needs the permission " + PERMISSION);
             }
-            return backends.traffic()
-                    .findRequests(FindRequestsRequest.newBuilder()
-                            .setTenantId(caller.user().tenant().id().toString())
-                            .setFilter(request)
-                            .build());
+            return traffic.findRequests(FindRequestsRequest.newBuilder()
+                    .setTenantId(caller.user().tenant().id().toString())
+                    .setFilter(request)
+                    .build());
         });
     }
 }

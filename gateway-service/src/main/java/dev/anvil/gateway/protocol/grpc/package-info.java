@@ -1,7 +1,6 @@
 /**
- * The public gRPC API: tokens, buckets, objects and administration. It uses the same catalogues, policies and content
- * as S3. Every call except for the one that requests a token carries a token; data is streamed with flow control in
- * both directions.
+ * The public gRPC API: tokens, buckets and objects. It uses the same catalogues, policies and content as S3. Every call
+ * except for the one that requests a token carries a token; data is streamed with flow control in both directions.
  */
 @NullMarked
 package dev.anvil.gateway.protocol.grpc;

@@ -4,16 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import dev.anvil.admin.v1.AdminServiceGrpc;
 import dev.anvil.admin.v1.CallIamRequest;
 import dev.anvil.admin.v1.CreateRegionRequest;
 import dev.anvil.admin.v1.CreateTenantRequest;
 import dev.anvil.admin.v1.GetTrafficRequest;
+import dev.anvil.admin.v1.IamAdminGrpc;
 import dev.anvil.admin.v1.ListRegionsRequest;
 import dev.anvil.admin.v1.ListTenantRequestsRequest;
 import dev.anvil.admin.v1.PutReplicationRequest;
 import dev.anvil.admin.v1.PutSettingRequest;
+import dev.anvil.admin.v1.RegionAdminGrpc;
+import dev.anvil.admin.v1.ReplicationAdminGrpc;
 import dev.anvil.admin.v1.Setting;
+import dev.anvil.admin.v1.SettingAdminGrpc;
+import dev.anvil.admin.v1.TenantAdminGrpc;
+import dev.anvil.admin.v1.TrafficAdminGrpc;
 import dev.anvil.admin.v1.UpdateRegionRequest;
 import dev.anvil.api.v1.AuthServiceGrpc;
 import dev.anvil.api.v1.BeginUploadRequest;
@@ -291,7 +296,7 @@ final class ApiTest {
     @Test
     void aLargeResponseNeedsPlacesForItsSize() {
         addUser("operator", AdminRole.READ_ONLY_VIEWER);
-        var admin = as(AdminServiceGrpc.newBlockingStub(channel), "operator");
+        var admin = as(RegionAdminGrpc.newBlockingStub(channel), "operator");
         ListRegionsRequest request = ListRegionsRequest.getDefaultInstance();
         api.regionEndpoint = "x".repeat(Admission.RESPONSE_BYTES_PER_PLACE);
 
@@ -306,7 +311,9 @@ final class ApiTest {
     @Test
     void administratorsCannotSetLocalAddresses() {
         addUser("operator", AdminRole.SUPER_ADMIN);
-        var admin = as(AdminServiceGrpc.newBlockingStub(channel), "operator");
+        var settings = as(SettingAdminGrpc.newBlockingStub(channel), "operator");
+        var replications = as(ReplicationAdminGrpc.newBlockingStub(channel), "operator");
+        var regions = as(RegionAdminGrpc.newBlockingStub(channel), "operator");
         String url = "http://169.254.169.254";
         Function<String, PutSettingRequest> setting = field -> PutSettingRequest.newBuilder()
                 .setSetting(Setting.newBuilder().setName("hook").putFields(field, url))
@@ -314,12 +321,12 @@ final class ApiTest {
         PutReplicationRequest.Builder replication = PutReplicationRequest.newBuilder();
         replication.getTargetBuilder().setEndpoint(url);
         List<Supplier<?>> calls = List.of(
-                () -> admin.putSetting(setting.apply("url")),
-                () -> admin.putSetting(setting.apply("issuer")),
-                () -> admin.putReplication(replication.build()),
-                () -> admin.createRegion(
+                () -> settings.putSetting(setting.apply("url")),
+                () -> settings.putSetting(setting.apply("issuer")),
+                () -> replications.putReplication(replication.build()),
+                () -> regions.createRegion(
                         CreateRegionRequest.newBuilder().setEndpoint(url).build()),
-                () -> admin.updateRegion(
+                () -> regions.updateRegion(
                         UpdateRegionRequest.newBuilder().setEndpoint(url).build()));
 
         for (Supplier<?> call : calls) {
@@ -576,7 +583,7 @@ final class ApiTest {
                 () -> as(requests, "READERREADERREADERRE").listRequests(all));
         assertRefused(
                 Status.Code.PERMISSION_DENIED,
-                () -> allowed(AdminServiceGrpc.newBlockingStub(channel))
+                () -> allowed(TrafficAdminGrpc.newBlockingStub(channel))
                         .listRequests(ListTenantRequestsRequest.getDefaultInstance()));
     }
 
@@ -603,7 +610,7 @@ final class ApiTest {
     void onlySuperAdminsChangeTheUsersOfAnyTenant() {
         addUser("VIEWERVIEWERVIEWERVI", AdminRole.READ_ONLY_VIEWER);
         addUser("ADMINADMINADMINADMIN", AdminRole.SUPER_ADMIN);
-        var admin = AdminServiceGrpc.newBlockingStub(channel);
+        var admin = IamAdminGrpc.newBlockingStub(channel);
         CallIamRequest list = CallIamRequest.newBuilder()
                 .setTenant("other")
                 .setAction("ListUsers")
@@ -643,7 +650,7 @@ final class ApiTest {
     void administrationRequiresARoleAndATokenWithoutScopes() {
         addUser("ADMINADMINADMINADMIN", AdminRole.SUPER_ADMIN);
         addUser("VIEWERVIEWERVIEWERVI", AdminRole.READ_ONLY_VIEWER);
-        var admin = AdminServiceGrpc.newBlockingStub(channel);
+        var admin = RegionAdminGrpc.newBlockingStub(channel);
         ListRegionsRequest look = ListRegionsRequest.getDefaultInstance();
         assertThat(as(admin, "ADMINADMINADMINADMIN").listRegions(look).getRegionsCount())
                 .isOne();
@@ -655,14 +662,17 @@ final class ApiTest {
                 () -> as(admin, "ADMINADMINADMINADMIN", "*|*").listRegions(look));
         assertRefused(
                 Status.Code.PERMISSION_DENIED,
-                () -> as(admin, "VIEWERVIEWERVIEWERVI").createTenant(CreateTenantRequest.getDefaultInstance()));
+                () -> as(TenantAdminGrpc.newBlockingStub(channel), "VIEWERVIEWERVIEWERVI")
+                        .createTenant(CreateTenantRequest.getDefaultInstance()));
         assertRefused(
                 Status.Code.UNIMPLEMENTED,
-                () -> as(admin, "ADMINADMINADMINADMIN").createTenant(CreateTenantRequest.getDefaultInstance()));
+                () -> as(TenantAdminGrpc.newBlockingStub(channel), "ADMINADMINADMINADMIN")
+                        .createTenant(CreateTenantRequest.getDefaultInstance()));
         // The metadata service of this test does not implement the call, so the viewer's request reached it.
         assertRefused(
                 Status.Code.UNIMPLEMENTED,
-                () -> as(admin, "VIEWERVIEWERVIEWERVI").getTraffic(GetTrafficRequest.getDefaultInstance()));
+                () -> as(TrafficAdminGrpc.newBlockingStub(channel), "VIEWERVIEWERVIEWERVI")
+                        .getTraffic(GetTrafficRequest.getDefaultInstance()));
     }
 
     private void putPart(String upload, int number, byte[] bytes) throws Exception {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import dev.anvil.admin.v1.AdminServiceGrpc;
 import dev.anvil.api.v1.AuthServiceGrpc;
 import dev.anvil.api.v1.BucketServiceGrpc;
 import dev.anvil.api.v1.ObjectServiceGrpc;
@@ -43,14 +42,11 @@ final class IsolationTest {
     private static final List<ServiceDescriptor> SERVICES = List.of(
             AuthServiceGrpc.getServiceDescriptor(),
             BucketServiceGrpc.getServiceDescriptor(),
-            ObjectServiceGrpc.getServiceDescriptor(),
-            AdminServiceGrpc.getServiceDescriptor());
+            ObjectServiceGrpc.getServiceDescriptor());
 
     /** Methods that do not name the bucket of another tenant. */
     private static final Set<String> ABOUT_THE_CALLER =
             Set.of("ListBuckets", "CreateBucket", "ListAllowedActions", "ListAllowedFolders", "GetIdentity");
-
-    private static final List<String> READING_VERBS = List.of("List", "Get", "Find", "Count", "Test", "Verify");
 
     private static final Set<Status.Code> REFUSALS = Set.of(Status.Code.PERMISSION_DENIED, Status.Code.NOT_FOUND);
 
@@ -60,13 +56,8 @@ final class IsolationTest {
         Caller.User owner = MemoryGateway.user("acme", new ShortPolicy("*", "*"));
         api.gateway.buckets.create(
                 new NewBucket(new BucketName(BUCKET), owner.tenant().id(), MemoryGateway.REGION, Map.of()), "acme");
-        addUserOfAnotherTenant("OTHER", AdminRole.NONE);
-        addUserOfAnotherTenant("VIEWER", AdminRole.READ_ONLY_VIEWER);
-    }
-
-    private void addUserOfAnotherTenant(String clientId, AdminRole role) {
         api.credentials.put(
-                clientId, MemoryGateway.credential("other-tenant", clientId, role, new ShortPolicy("*", "*")));
+                "OTHER", MemoryGateway.credential("other-tenant", "OTHER", AdminRole.NONE, new ShortPolicy("*", "*")));
     }
 
     @AfterEach
@@ -77,12 +68,12 @@ final class IsolationTest {
     @TestFactory
     Stream<DynamicTest> callsForAResourceOfAnotherTenantAreRefused() {
         return methods()
-                .filter(method -> !ABOUT_THE_CALLER.contains(method.getBareMethodName()) || isAdmin(method))
+                .filter(method -> !ABOUT_THE_CALLER.contains(method.getBareMethodName()))
                 .map(method -> DynamicTest.dynamicTest(method.getFullMethodName(), () -> {
                     Outcome outcome = call(method, Optional.of(api.tokenOf("OTHER", List.of())));
                     assertThat(outcome.status().getCode())
                             .as(outcome.status().toString())
-                            .isIn(isAdmin(method) ? Set.of(Status.Code.PERMISSION_DENIED) : REFUSALS);
+                            .isIn(REFUSALS);
                     assertThat(outcome.messages()).isEmpty();
                 }));
     }
@@ -96,25 +87,10 @@ final class IsolationTest {
                                 .isEqualTo(Status.Code.UNAUTHENTICATED)));
     }
 
-    /** A method changes something unless its name starts with a reading verb. */
-    @TestFactory
-    Stream<DynamicTest> viewersCannotCallMethodsThatChangeSomething() {
-        return methods()
-                .filter(IsolationTest::isAdmin)
-                .filter(method -> READING_VERBS.stream()
-                        .noneMatch(Objects.requireNonNull(method.getBareMethodName())::startsWith))
-                .map(method -> DynamicTest.dynamicTest(
-                        method.getFullMethodName(),
-                        () -> assertThat(call(method, Optional.of(api.tokenOf("VIEWER", List.of())))
-                                        .status()
-                                        .getCode())
-                                .isEqualTo(Status.Code.PERMISSION_DENIED)));
-    }
-
     @TestFactory
     Stream<DynamicTest> methodsAboutTheCallerRevealNothingOfOtherTenants() {
         return methods()
-                .filter(method -> ABOUT_THE_CALLER.contains(method.getBareMethodName()) && !isAdmin(method))
+                .filter(method -> ABOUT_THE_CALLER.contains(method.getBareMethodName()))
                 .map(method -> DynamicTest.dynamicTest(method.getFullMethodName(), () -> {
                     Outcome outcome = call(method, Optional.of(api.tokenOf("OTHER", List.of())));
                     assertThat(outcome.messages().toString()).doesNotContain(BUCKET);
@@ -135,10 +111,6 @@ final class IsolationTest {
         return SERVICES.stream()
                 .flatMap(service -> service.getMethods().stream())
                 .filter(method -> !method.getFullMethodName().equals(requestsToken));
-    }
-
-    private static boolean isAdmin(MethodDescriptor<?, ?> method) {
-        return AdminServiceGrpc.SERVICE_NAME.equals(method.getServiceName());
     }
 
     private record Outcome(Status status, List<Object> messages) {}

@@ -6,15 +6,12 @@ import dev.anvil.admin.v1.ListRegionsResponse;
 import dev.anvil.admin.v1.Region;
 import dev.anvil.admin.v1.Tenant;
 import dev.anvil.api.v1.ListRequestsResponse;
+import dev.anvil.gateway.admin.MemoryAdministration;
 import dev.anvil.gateway.backend.cache.CredentialLookup;
 import dev.anvil.gateway.backend.cache.InvalidationListeners;
 import dev.anvil.gateway.backend.catalogue.Credential;
 import dev.anvil.gateway.backend.catalogue.IdentityCatalogue;
 import dev.anvil.gateway.backend.catalogue.PrincipalPolicies;
-import dev.anvil.gateway.backend.outbound.LocalAddressFilter;
-import dev.anvil.gateway.backend.setting.StoredSetting;
-import dev.anvil.gateway.backend.setting.StoredSettingCache;
-import dev.anvil.gateway.backend.setting.StoredSettingSchema;
 import dev.anvil.gateway.memory.KeptRequests;
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.operation.bucket.StaleBucketRetry;
@@ -24,28 +21,23 @@ import dev.anvil.gateway.operation.object.ObjectDelete;
 import dev.anvil.gateway.operation.object.ObjectGet;
 import dev.anvil.gateway.operation.object.ObjectPut;
 import dev.anvil.gateway.protocol.http.ClientAddressResolver;
-import dev.anvil.gateway.protocol.iam.PolicySimulator;
-import dev.anvil.gateway.protocol.s3.bucket.BucketSettingsCheck;
 import dev.anvil.gateway.security.admission.Admission;
 import dev.anvil.gateway.security.admission.MinRate;
 import dev.anvil.gateway.security.admission.UserRateLimiter;
 import dev.anvil.gateway.security.auth.Authorizer;
-import dev.anvil.gateway.security.identityprovider.IdentityProviderStatus;
-import dev.anvil.gateway.security.identityprovider.ProviderDiagnostics;
 import dev.anvil.metadata.v1.FindRequestsRequest;
 import dev.anvil.metadata.v1.RecentTrafficGrpc;
 import dev.anvil.metadata.v1.RegionCatalogueGrpc;
 import dev.anvil.metadata.v1.TenantCatalogueGrpc;
 import dev.anvil.model.IamErrorCode;
-import dev.anvil.model.RegionName;
 import dev.anvil.model.TenantId;
 import dev.anvil.model.finding.Finding.Kind;
-import dev.anvil.model.redundancy.RedundancyReport;
 import dev.anvil.runtime.credential.ClientFacingGrpcServices;
-import dev.anvil.runtime.credential.ClusterSecret;
-import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.request.RequestIdServerInterceptor;
 import io.grpc.Attributes;
+import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
+import io.grpc.Context;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
@@ -56,6 +48,7 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
+import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -65,34 +58,31 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import org.apache.hc.client5.http.SystemDefaultDnsResolver;
 
 /** The public API on a store in memory, with all its interceptors. */
-final class MemoryApi implements AutoCloseable {
-    static final TenantId TENANT = TenantId.parse("11111111-2222-3333-4444-555555555555");
+public final class MemoryApi implements AutoCloseable {
+    public static final TenantId TENANT = TenantId.parse("11111111-2222-3333-4444-555555555555");
 
     final MeterRegistry meters = new SimpleMeterRegistry();
     final MemoryGateway gateway = new MemoryGateway();
-    final Map<String, Credential> credentials = new HashMap<>();
+    public final Map<String, Credential> credentials = new HashMap<>();
     final AccessTokenCodec tokens =
             new AccessTokenCodec(() -> List.of(AccessTokenSigningKey.of("0123456789abcdef")), gateway.clock);
     final Admission admission = new Admission(3, Duration.ofMillis(50), MinRate.NONE);
-    final RecordedActions identities = new RecordedActions();
+    public final RecordedActions identities = new RecordedActions();
     final KeptRequests recent = new KeptRequests();
     volatile String regionEndpoint = "";
     private final Server server;
     private final Server metadata;
-    final ManagedChannel channel;
+    public final ManagedChannel channel;
     private final ManagedChannel metadataChannel;
 
-    MemoryApi() {
+    public MemoryApi() {
         metadata = started(InProcessServerBuilder.forName("metadata-" + System.identityHashCode(this))
                 .addService(new RegionCatalogueGrpc.RegionCatalogueImplBase() {
                     @Override
@@ -135,7 +125,6 @@ final class MemoryApi implements AutoCloseable {
                 new AuthorizingBucketLookup(gateway.buckets, authorizer, MemoryGateway.REGION);
         StaleBucketRetry retry = gateway.part(StaleBucketRetry.class);
         InvalidationListeners listeners = new InvalidationListeners(List.of());
-        LocalAddressFilter addresses = LocalAddressFilter.allowing(Set.of(), SystemDefaultDnsResolver.INSTANCE);
         server = started(InProcessServerBuilder.forName("api-" + System.identityHashCode(this))
                 .addService(new AccessTokenGrpcService(tokens, directory, MemoryGateway.accessKeys(directory)))
                 .addService(new BucketGrpcService(
@@ -153,44 +142,8 @@ final class MemoryApi implements AutoCloseable {
                                 gateway.blocks,
                                 admission)
                         .bindService()))
-                .addService(new RecentRequestsGrpcService(
-                        new AdminBackendClients(metadataChannel, Optional::empty, _ -> metadataChannel)))
-                .addService(new AdminGrpcService(
-                        new AdminBackendClients(metadataChannel, Optional::empty, _ -> metadataChannel),
-                        new LockedDataGuard(
-                                new AdminBackendClients(metadataChannel, Optional::empty, _ -> metadataChannel),
-                                ClusterSecret.of("the secret of the cluster"),
-                                gateway.clock),
-                        new StorageNodeClients(() -> ClusterView.EMPTY, _ -> metadataChannel),
-                        listeners,
-                        new PolicyExplainer(
-                                directory,
-                                MemoryGateway.accessKeys(directory),
-                                new PolicySimulator(authorizer, gateway.buckets, gateway.clock)),
-                        (_, account, action, _) -> account.name() + " " + action,
-                        new IdentityProviderAdministration(new TenantIamClient(identities), new NoReports()),
-                        new IdentityImporter(new TenantIamClient(identities), identities),
-                        new AlertAdministration(List::of, (_, _) -> List.of()),
-                        new ManifestAdministration(
-                                new AdminBackendClients(metadataChannel, Optional::empty, _ -> metadataChannel),
-                                gateway.buckets,
-                                gateway.part(BucketSettingsCheck.class),
-                                listeners,
-                                new LockedDataGuard(
-                                        new AdminBackendClients(metadataChannel, Optional::empty, _ -> metadataChannel),
-                                        ClusterSecret.of("the secret of the cluster"),
-                                        gateway.clock),
-                                RegionName.DEFAULT,
-                                gateway.clock),
-                        new SettingAdministration(
-                                List.of(new StoredSettingSchema<>(
-                                        "hook", false, "", List.of("url", "issuer"), Set.of(), StoredSetting::name)),
-                                new StoredSettingCache(List::of, () -> 0),
-                                addresses),
-                        addresses,
-                        Optional.empty(),
-                        () -> RedundancyReport.unknown(null, "No drive is available."),
-                        (target, _) -> target))
+                .addService(new RecentRequestsGrpcService(metadataChannel))
+                .addServices(MemoryAdministration.services(gateway, metadataChannel, directory, identities))
                 .intercept(new GrpcAdmissionInterceptor(admission))
                 .intercept(new BearerInterceptor(
                         tokens,
@@ -205,6 +158,18 @@ final class MemoryApi implements AutoCloseable {
                 .build());
         channel = InProcessChannelBuilder.forName("api-" + System.identityHashCode(this))
                 .build();
+    }
+
+    /** Returns a channel whose calls carry a token of this access key. */
+    public Channel channelOf(String clientId, String... scopes) {
+        Metadata headers = new Metadata();
+        headers.put(BearerInterceptor.AUTHORIZATION, "Bearer " + tokenOf(clientId, List.of(scopes)));
+        return ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(headers));
+    }
+
+    /** Runs an operation as if it were a part of a call. */
+    public static void runAs(ApiCaller caller, Runnable operation) {
+        Context.current().withValue(ApiCaller.KEY, caller).run(operation);
     }
 
     /** Calls within the process have no IP address, so this sets that of the local machine. */
@@ -229,10 +194,10 @@ final class MemoryApi implements AutoCloseable {
     }
 
     /** Records the actions of IAM and has one OpenID Connect provider. */
-    static final class RecordedActions implements IdentityCatalogue {
-        final List<Action> actions = new ArrayList<>();
+    public static final class RecordedActions implements IdentityCatalogue {
+        public final List<Action> actions = new ArrayList<>();
         /** Whether there is a user "web" with the path "/minio/", and all actions fail because something exists. */
-        boolean exists;
+        public boolean exists;
 
         @Override
         public Result execute(Action action) {
@@ -265,21 +230,6 @@ final class MemoryApi implements AutoCloseable {
         @Override
         public Optional<String> policy(TenantId account, String arn, String version) {
             return Optional.empty();
-        }
-    }
-
-    /** Reports the names of providers only. */
-    private static final class NoReports implements ProviderDiagnostics {
-        @Override
-        public List<IdentityProviderStatus> checkSignInProviders() {
-            return List.of();
-        }
-
-        @Override
-        public List<IdentityProviderStatus> checkAccountProviders(Collection<String> arns) {
-            return arns.stream()
-                    .map(arn -> new IdentityProviderStatus(arn, "", List.of(), List.of(), List.of()))
-                    .toList();
         }
     }
 

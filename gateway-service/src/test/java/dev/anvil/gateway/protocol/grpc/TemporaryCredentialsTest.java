@@ -3,8 +3,8 @@ package dev.anvil.gateway.protocol.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.anvil.admin.v1.AdminServiceGrpc;
 import dev.anvil.admin.v1.GetCallerRequest;
+import dev.anvil.admin.v1.UserAdminGrpc;
 import dev.anvil.api.v1.AuthServiceGrpc;
 import dev.anvil.api.v1.BucketServiceGrpc;
 import dev.anvil.api.v1.GetAccessTokenRequest;
@@ -165,7 +165,7 @@ class TemporaryCredentialsTest {
     }
 
     private dev.anvil.admin.v1.AdminRole adminRole(String accessToken) {
-        return AdminServiceGrpc.newBlockingStub(api.channel)
+        return UserAdminGrpc.newBlockingStub(api.channel)
                 .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(bearer(accessToken)))
                 .getCaller(GetCallerRequest.getDefaultInstance())
                 .getAdminRole();

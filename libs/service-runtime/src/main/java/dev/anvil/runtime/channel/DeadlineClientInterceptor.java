@@ -9,10 +9,10 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /** Sets a deadline for every unary call that has none. Streams may last as long as their callers need them. */
-final class DeadlineClientInterceptor implements ClientInterceptor {
+public final class DeadlineClientInterceptor implements ClientInterceptor {
     private final Duration deadline;
 
-    DeadlineClientInterceptor(Duration deadline) {
+    public DeadlineClientInterceptor(Duration deadline) {
         this.deadline = deadline;
     }
 

@@ -1,7 +1,6 @@
 package dev.anvil.cluster.peer;
 
-import dev.anvil.admin.v1.AdminServiceGrpc;
-import dev.anvil.admin.v1.AdminServiceGrpc.AdminServiceBlockingStub;
+import com.google.protobuf.Message;
 import dev.anvil.admin.v1.AuditEntry;
 import dev.anvil.admin.v1.CallIamRequest;
 import dev.anvil.admin.v1.CancelTaskRequest;
@@ -46,14 +45,10 @@ import dev.anvil.admin.v1.UpdateBucketRequest;
 import dev.anvil.admin.v1.UpdateRegionRequest;
 import dev.anvil.admin.v1.UpdateTenantRequest;
 import dev.anvil.admin.v1.UpdateUserRequest;
-import dev.anvil.api.v1.AuthServiceGrpc;
-import dev.anvil.api.v1.GetAccessTokenRequest;
+import dev.anvil.client.AdminClient;
+import dev.anvil.client.GatewayConnection;
 import dev.anvil.model.crypto.LossConfirmation;
-import io.grpc.ManagedChannel;
-import io.grpc.ManagedChannelBuilder;
-import io.grpc.Metadata;
-import io.grpc.MethodDescriptor;
-import io.grpc.stub.MetadataUtils;
+import java.lang.reflect.Method;
 import java.net.URI;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -61,8 +56,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Makes every kind of change that operators can make, and reads the audit log entries for them. */
 public final class OperatorChanges implements AutoCloseable {
@@ -74,16 +69,14 @@ public final class OperatorChanges implements AutoCloseable {
     /** Buckets with versioning, which the caller creates. The first one is replicated to the second. */
     public static final List<String> VERSIONED_BUCKETS = List.of("audited-originals", "audited-replicas");
 
-    private final ManagedChannel channel;
+    private final GatewayConnection gateway;
     private final LossConfirmation confirmations;
     private final ReplicationTarget ownStore;
-    private final AdminServiceBlockingStub admin;
+    private final AdminClient admin;
 
     public OperatorChanges(URI api, String clientId, String clientSecret, String clusterSecret) {
         confirmations = LossConfirmation.withSecret(clusterSecret);
-        channel = ManagedChannelBuilder.forAddress(api.getHost(), api.getPort())
-                .usePlaintext()
-                .build();
+        gateway = new GatewayConnection(api.getHost(), api.getPort(), false, clientId, clientSecret);
         ownStore = ReplicationTarget.newBuilder()
                 .setEndpoint(api.toString())
                 .setBucket(VERSIONED_BUCKETS.getLast())
@@ -91,24 +84,16 @@ public final class OperatorChanges implements AutoCloseable {
                 .setAccessKey(clientId)
                 .setSecretKey(clientSecret)
                 .build();
-        Metadata headers = new Metadata();
-        headers.put(
-                Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER),
-                "Bearer "
-                        + AuthServiceGrpc.newBlockingStub(channel)
-                                .getAccessToken(GetAccessTokenRequest.newBuilder()
-                                        .setClientId(clientId)
-                                        .setClientSecret(clientSecret)
-                                        .build())
-                                .getAccessToken());
-        admin = AdminServiceGrpc.newBlockingStub(channel)
-                .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers));
+        admin = gateway.administration();
     }
 
     /** Returns the methods of the contract whose names do not start with a reading verb. */
     public static Set<String> all() {
-        return AdminServiceGrpc.getServiceDescriptor().getMethods().stream()
-                .map(MethodDescriptor::getBareMethodName)
+        return Stream.of(AdminClient.class.getDeclaredMethods())
+                .flatMap(service -> Stream.of(service.getReturnType().getDeclaredMethods()))
+                .filter(method -> Message.class.isAssignableFrom(method.getReturnType()))
+                .map(Method::getName)
+                .map(name -> Character.toUpperCase(name.charAt(0)) + name.substring(1))
                 .filter(name -> LOOKING.stream().noneMatch(name::startsWith))
                 // It needs a node in a network. JoinIT checks its entry.
                 .filter(name -> !name.equals("InviteNode"))
@@ -133,54 +118,64 @@ public final class OperatorChanges implements AutoCloseable {
         identityProviders(changes);
         changes.put(
                 "PutReplication",
-                () -> admin.putReplication(PutReplicationRequest.newBuilder()
-                        .setBucket(VERSIONED_BUCKETS.getFirst())
-                        .setTarget(ownStore)
-                        .build()));
+                () -> admin.replication()
+                        .putReplication(PutReplicationRequest.newBuilder()
+                                .setBucket(VERSIONED_BUCKETS.getFirst())
+                                .setTarget(ownStore)
+                                .build()));
         changes.put(
                 "DeleteReplication",
-                () -> admin.deleteReplication(DeleteReplicationRequest.newBuilder()
-                        .setBucket(VERSIONED_BUCKETS.getFirst())
-                        .build()));
+                () -> admin.replication()
+                        .deleteReplication(DeleteReplicationRequest.newBuilder()
+                                .setBucket(VERSIONED_BUCKETS.getFirst())
+                                .build()));
         changes.put(
                 "PutReplicationTarget",
-                () -> admin.putReplicationTarget(TenantReplicationTarget.newBuilder()
-                        .setTenant(TENANT)
-                        .setName("site")
-                        .setTarget(ownStore)
-                        .build()));
+                () -> admin.replication()
+                        .putReplicationTarget(TenantReplicationTarget.newBuilder()
+                                .setTenant(TENANT)
+                                .setName("site")
+                                .setTarget(ownStore)
+                                .build()));
         changes.put(
                 "DeleteReplicationTarget",
-                () -> admin.deleteReplicationTarget(DeleteReplicationTargetRequest.newBuilder()
-                        .setTenant(TENANT)
-                        .setName("site")
-                        .build()));
+                () -> admin.replication()
+                        .deleteReplicationTarget(DeleteReplicationTargetRequest.newBuilder()
+                                .setTenant(TENANT)
+                                .setName("site")
+                                .build()));
         changes.put(
                 "RetryTask",
-                () -> admin.retryTask(
-                        RetryTaskRequest.newBuilder().setTaskId(task).build()));
+                () -> admin.tasks()
+                        .retryTask(RetryTaskRequest.newBuilder().setTaskId(task).build()));
         changes.put(
                 "CancelTask",
-                () -> admin.cancelTask(
-                        CancelTaskRequest.newBuilder().setTaskId(task).build()));
+                () -> admin.tasks()
+                        .cancelTask(
+                                CancelTaskRequest.newBuilder().setTaskId(task).build()));
         changes.put(
                 "PutSetting",
-                () -> admin.putSetting(PutSettingRequest.newBuilder()
-                        .setSetting(
-                                Setting.newBuilder().setName("webhook/audited").putFields("url", "https://example.com"))
-                        .build()));
+                () -> admin.settings()
+                        .putSetting(PutSettingRequest.newBuilder()
+                                .setSetting(Setting.newBuilder()
+                                        .setName("webhook/audited")
+                                        .putFields("url", "https://example.com"))
+                                .build()));
         changes.put(
                 "DeleteSetting",
-                () -> admin.deleteSetting(DeleteSettingRequest.newBuilder()
-                        .setName("webhook/audited")
-                        .build()));
+                () -> admin.settings()
+                        .deleteSetting(DeleteSettingRequest.newBuilder()
+                                .setName("webhook/audited")
+                                .build()));
         changes.put(
                 "ResumeSweep",
-                () -> admin.resumeSweep(ResumeSweepRequest.newBuilder()
-                        .setLossConfirmation(confirmations.create(LossConfirmation.SWEEP, Instant.now()))
-                        .build()));
-        changes.put("PauseRebalancing", () -> admin.pauseRebalancing(PauseRebalancingRequest.getDefaultInstance()));
-        changes.put("RotateKeys", () -> admin.rotateKeys(RotateKeysRequest.getDefaultInstance()));
+                () -> admin.tasks()
+                        .resumeSweep(ResumeSweepRequest.newBuilder()
+                                .setLossConfirmation(confirmations.create(LossConfirmation.SWEEP, Instant.now()))
+                                .build()));
+        changes.put(
+                "PauseRebalancing", () -> admin.tasks().pauseRebalancing(PauseRebalancingRequest.getDefaultInstance()));
+        changes.put("RotateKeys", () -> admin.settings().rotateKeys(RotateKeysRequest.getDefaultInstance()));
         changes.put("SetNodeState", this::tellANode);
         removals(changes);
         Map<String, List<String>> noted = new LinkedHashMap<>();
@@ -195,170 +190,193 @@ public final class OperatorChanges implements AutoCloseable {
     private void regionsAndTenants(Map<String, Runnable> changes) {
         changes.put(
                 "CreateRegion",
-                () -> admin.createRegion(
-                        CreateRegionRequest.newBuilder().setName(REGION).build()));
+                () -> admin.regions()
+                        .createRegion(
+                                CreateRegionRequest.newBuilder().setName(REGION).build()));
         changes.put(
                 "UpdateRegion",
-                () -> admin.updateRegion(UpdateRegionRequest.newBuilder()
-                        .setName(REGION)
-                        .setEndpoint("http://127.0.0.1:1")
-                        .build()));
+                () -> admin.regions()
+                        .updateRegion(UpdateRegionRequest.newBuilder()
+                                .setName(REGION)
+                                .setEndpoint("http://127.0.0.1:1")
+                                .build()));
         changes.put(
                 "CreateTenant",
-                () -> admin.createTenant(CreateTenantRequest.newBuilder()
-                        .setName(TENANT)
-                        .setEmail("ops@example.com")
-                        .build()));
+                () -> admin.tenants()
+                        .createTenant(CreateTenantRequest.newBuilder()
+                                .setName(TENANT)
+                                .setEmail("ops@example.com")
+                                .build()));
         changes.put(
                 "UpdateTenant",
-                () -> admin.updateTenant(UpdateTenantRequest.newBuilder()
-                        .setName(TENANT)
-                        .setDisplayName("Audited")
-                        .build()));
+                () -> admin.tenants()
+                        .updateTenant(UpdateTenantRequest.newBuilder()
+                                .setName(TENANT)
+                                .setDisplayName("Audited")
+                                .build()));
     }
 
     private void users(Map<String, Runnable> changes) {
         changes.put(
                 "CreateUser",
-                () -> admin.createUser(CreateUserRequest.newBuilder()
-                        .setTenant(TENANT)
-                        .setName("app")
-                        .build()));
+                () -> admin.users()
+                        .createUser(CreateUserRequest.newBuilder()
+                                .setTenant(TENANT)
+                                .setName("app")
+                                .build()));
         changes.put(
                 "UpdateUser",
-                () -> admin.updateUser(UpdateUserRequest.newBuilder()
-                        .setTenant(TENANT)
-                        .setName("app")
-                        .setEnabled(false)
-                        .build()));
+                () -> admin.users()
+                        .updateUser(UpdateUserRequest.newBuilder()
+                                .setTenant(TENANT)
+                                .setName("app")
+                                .setEnabled(false)
+                                .build()));
         changes.put(
                 "ResetSecret",
-                () -> admin.resetSecret(ResetSecretRequest.newBuilder()
-                        .setTenant(TENANT)
-                        .setName("app")
-                        .build()));
+                () -> admin.users()
+                        .resetSecret(ResetSecretRequest.newBuilder()
+                                .setTenant(TENANT)
+                                .setName("app")
+                                .build()));
         changes.put(
                 "RotateSecret",
-                () -> admin.rotateSecret(RotateSecretRequest.newBuilder()
-                        .setTenant(TENANT)
-                        .setName("app")
-                        .setOverlapSeconds(60)
-                        .build()));
+                () -> admin.users()
+                        .rotateSecret(RotateSecretRequest.newBuilder()
+                                .setTenant(TENANT)
+                                .setName("app")
+                                .setOverlapSeconds(60)
+                                .build()));
         PolicyRequest policy = PolicyRequest.newBuilder()
                 .setTenant(TENANT)
                 .setUser("app")
                 .setPolicy(Policy.newBuilder().setAction("object:read").setResource("photos/*"))
                 .build();
-        changes.put("GrantPolicy", () -> admin.grantPolicy(policy));
-        changes.put("RevokePolicy", () -> admin.revokePolicy(policy));
+        changes.put("GrantPolicy", () -> admin.users().grantPolicy(policy));
+        changes.put("RevokePolicy", () -> admin.users().revokePolicy(policy));
         changes.put(
                 "CallIam",
-                () -> admin.callIam(CallIamRequest.newBuilder()
-                        .setTenant(TENANT)
-                        .setAction("CreateGroup")
-                        .putParameters("GroupName", "audited")
-                        .build()));
+                () -> admin.iam()
+                        .callIam(CallIamRequest.newBuilder()
+                                .setTenant(TENANT)
+                                .setAction("CreateGroup")
+                                .putParameters("GroupName", "audited")
+                                .build()));
         changes.put(
                 "CallIamBatch",
-                () -> admin.callIamBatch(IamBatchRequest.newBuilder()
-                        .setTenant(TENANT)
-                        .addActions(IamBatchRequest.Action.newBuilder()
-                                .setName("CreateGroup")
-                                .putParameters("GroupName", "batch"))
-                        .build()));
+                () -> admin.iam()
+                        .callIamBatch(IamBatchRequest.newBuilder()
+                                .setTenant(TENANT)
+                                .addActions(IamBatchRequest.Action.newBuilder()
+                                        .setName("CreateGroup")
+                                        .putParameters("GroupName", "batch"))
+                                .build()));
         changes.put(
                 "ImportIdentity",
-                () -> admin.importIdentity(ImportIdentityRequest.newBuilder()
-                        .setTenant(TENANT)
-                        .setAction("ImportAccessKey")
-                        .putParameters("UserName", "app")
-                        .putParameters("AccessKeyId", "audited-key")
-                        .putParameters("SecretAccessKey", "audited-secret")
-                        .putParameters("Status", "Active")
-                        .build()));
+                () -> admin.iam()
+                        .importIdentity(ImportIdentityRequest.newBuilder()
+                                .setTenant(TENANT)
+                                .setAction("ImportAccessKey")
+                                .putParameters("UserName", "app")
+                                .putParameters("AccessKeyId", "audited-key")
+                                .putParameters("SecretAccessKey", "audited-secret")
+                                .putParameters("Status", "Active")
+                                .build()));
     }
 
     private void buckets(Map<String, Runnable> changes) {
         changes.put(
                 "CreateBucket",
-                () -> admin.createBucket(CreateTenantBucketRequest.newBuilder()
-                        .setName(BUCKET)
-                        .setTenant(TENANT)
-                        .build()));
+                () -> admin.buckets()
+                        .createBucket(CreateTenantBucketRequest.newBuilder()
+                                .setName(BUCKET)
+                                .setTenant(TENANT)
+                                .build()));
         changes.put(
                 "UpdateBucket",
-                () -> admin.updateBucket(UpdateBucketRequest.newBuilder()
-                        .setName(BUCKET)
-                        .setQuota(QuotaChange.newBuilder().setObjects(5))
-                        .build()));
+                () -> admin.buckets()
+                        .updateBucket(UpdateBucketRequest.newBuilder()
+                                .setName(BUCKET)
+                                .setQuota(QuotaChange.newBuilder().setObjects(5))
+                                .build()));
         changes.put(
                 "ConfigureBucket",
-                () -> admin.configureBucket(ConfigureBucketRequest.newBuilder()
-                        .setName(BUCKET)
-                        .setTenant(TENANT)
-                        .putSettings("versioning", "Enabled")
-                        .build()));
+                () -> admin.buckets()
+                        .configureBucket(ConfigureBucketRequest.newBuilder()
+                                .setName(BUCKET)
+                                .setTenant(TENANT)
+                                .putSettings("versioning", "Enabled")
+                                .build()));
         changes.put(
                 "SetBucketPublicAccess",
-                () -> admin.setBucketPublicAccess(SetBucketPublicAccessRequest.newBuilder()
-                        .setName(BUCKET)
-                        .setPublic(true)
-                        .build()));
+                () -> admin.buckets()
+                        .setBucketPublicAccess(SetBucketPublicAccessRequest.newBuilder()
+                                .setName(BUCKET)
+                                .setPublic(true)
+                                .build()));
         changes.put(
                 "DeleteBucketPolicy",
-                () -> admin.deleteBucketPolicy(
-                        LookUpBucketRequest.newBuilder().setName(BUCKET).build()));
+                () -> admin.buckets()
+                        .deleteBucketPolicy(
+                                LookUpBucketRequest.newBuilder().setName(BUCKET).build()));
         changes.put(
                 "DeleteBucket",
-                () -> admin.deleteBucket(
-                        LookUpBucketRequest.newBuilder().setName(BUCKET).build()));
+                () -> admin.buckets()
+                        .deleteBucket(
+                                LookUpBucketRequest.newBuilder().setName(BUCKET).build()));
     }
 
     private void identityProviders(Map<String, Runnable> changes) {
         String issuer = "https://login.example.com";
         changes.put(
                 "CreateIdentityProvider",
-                () -> admin.createIdentityProvider(CreateIdentityProviderRequest.newBuilder()
-                        .setTenant(TENANT)
-                        .setIssuer(issuer)
-                        .addClientIds("anvil")
-                        .build()));
+                () -> admin.iam()
+                        .createIdentityProvider(CreateIdentityProviderRequest.newBuilder()
+                                .setTenant(TENANT)
+                                .setIssuer(issuer)
+                                .addClientIds("anvil")
+                                .build()));
         changes.put(
                 "DeleteIdentityProvider",
-                () -> admin.deleteIdentityProvider(DeleteIdentityProviderRequest.newBuilder()
-                        .setTenant(TENANT)
-                        .setIssuer(issuer)
-                        .build()));
+                () -> admin.iam()
+                        .deleteIdentityProvider(DeleteIdentityProviderRequest.newBuilder()
+                                .setTenant(TENANT)
+                                .setIssuer(issuer)
+                                .build()));
     }
 
     private void removals(Map<String, Runnable> changes) {
         changes.put(
                 "DeleteUser",
-                () -> admin.deleteUser(DeleteUserRequest.newBuilder()
-                        .setTenant(TENANT)
-                        .setName("app")
-                        .build()));
+                () -> admin.users()
+                        .deleteUser(DeleteUserRequest.newBuilder()
+                                .setTenant(TENANT)
+                                .setName("app")
+                                .build()));
         changes.put(
                 "DeleteTenant",
-                () -> admin.deleteTenant(
-                        DeleteTenantRequest.newBuilder().setName(TENANT).build()));
+                () -> admin.tenants()
+                        .deleteTenant(
+                                DeleteTenantRequest.newBuilder().setName(TENANT).build()));
         changes.put(
                 "DeleteRegion",
-                () -> admin.deleteRegion(
-                        DeleteRegionRequest.newBuilder().setName(REGION).build()));
+                () -> admin.regions()
+                        .deleteRegion(
+                                DeleteRegionRequest.newBuilder().setName(REGION).build()));
     }
 
     /** Uses a worker, because it has no drives that would be drained. */
     private void tellANode() {
-        Node worker = admin.getClusterView(GetViewRequest.getDefaultInstance()).getNodesList().stream()
+        Node worker = admin.nodes().getClusterView(GetViewRequest.getDefaultInstance()).getNodesList().stream()
                 .filter(node -> node.getRole() == Role.ROLE_GC_WORKER)
                 .findFirst()
                 .orElseThrow();
         for (NodeState state : List.of(NodeState.NODE_STATE_DRAINING, NodeState.NODE_STATE_UP)) {
-            var _ = admin.setNodeState(SetNodeStateRequest.newBuilder()
-                    .setNodeId(worker.getNodeId())
-                    .setState(state)
-                    .build());
+            var _ = admin.nodes()
+                    .setNodeState(SetNodeStateRequest.newBuilder()
+                            .setNodeId(worker.getNodeId())
+                            .setState(state)
+                            .build());
         }
     }
 
@@ -376,13 +394,13 @@ public final class OperatorChanges implements AutoCloseable {
     }
 
     private List<AuditEntry> entries(int limit) {
-        return admin.listAudit(ListAuditRequest.newBuilder().setLimit(limit).build())
+        return admin.audit()
+                .listAudit(ListAuditRequest.newBuilder().setLimit(limit).build())
                 .getEntriesList();
     }
 
     @Override
-    public void close() throws InterruptedException {
-        channel.shutdownNow();
-        channel.awaitTermination(5, TimeUnit.SECONDS);
+    public void close() {
+        gateway.close();
     }
 }

@@ -333,6 +333,7 @@ class ConsoleIT {
     void peopleOfTheDirectorySignInWithTheirPassword() {
         try (GatewayConnection api = store.api()) {
             var _ = api.administration()
+                    .tenants()
                     .createTenant(CreateTenantRequest.newBuilder()
                             .setName("staff")
                             .setAccountId(DIRECTORY_ACCOUNT)
@@ -1535,6 +1536,7 @@ class ConsoleIT {
         assertThat(page.locator(".person")).containsText("admin");
         try (GatewayConnection server = store.api()) {
             var _ = server.administration()
+                    .buckets()
                     .setBucketPublicAccess(SetBucketPublicAccessRequest.newBuilder()
                             .setName("posters")
                             .setPublic(true)
@@ -1631,6 +1633,7 @@ class ConsoleIT {
                 insert into kept_blob select gen_random_uuid(), gen_random_uuid(), number from added""");
         try (GatewayConnection server = store.api()) {
             var _ = server.administration()
+                    .tasks()
                     .pauseRebalancing(
                             PauseRebalancingRequest.newBuilder().setPaused(true).build());
             signIn();
@@ -1641,6 +1644,7 @@ class ConsoleIT {
             click("Resume");
             assertThat(page.getByText("Rebalancing was resumed")).isVisible();
             assertThat(server.administration()
+                            .tasks()
                             .getRebalancing(GetRebalancingRequest.getDefaultInstance())
                             .getState())
                     .isNotEqualTo(RebalancingState.REBALANCING_STATE_PAUSED);
@@ -1666,6 +1670,7 @@ class ConsoleIT {
         assertMay("Denied", "s3:PutObject", "samples/cat.jpg");
         try (GatewayConnection api = store.api()) {
             var _ = api.administration()
+                    .users()
                     .grantPolicy(PolicyRequest.newBuilder()
                             .setTenant("research")
                             .setUser("analyst")
@@ -1842,10 +1847,12 @@ class ConsoleIT {
             if (Listings.tenants(api.administration()).stream()
                     .noneMatch(each -> each.getName().equals(tenant))) {
                 var _ = api.administration()
+                        .tenants()
                         .createTenant(
                                 CreateTenantRequest.newBuilder().setName(tenant).build());
             }
             return api.administration()
+                    .users()
                     .createUser(CreateUserRequest.newBuilder()
                             .setTenant(tenant)
                             .setName(name)

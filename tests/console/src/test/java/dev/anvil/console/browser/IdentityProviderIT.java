@@ -170,11 +170,13 @@ class IdentityProviderIT {
         UserWithSecret owner;
         try (GatewayConnection api = store.api()) {
             var _ = api.administration()
+                    .tenants()
                     .createTenant(CreateTenantRequest.newBuilder()
                             .setName("staff")
                             .setAccountId(ACCOUNT)
                             .build());
             var _ = api.administration()
+                    .iam()
                     .createIdentityProvider(CreateIdentityProviderRequest.newBuilder()
                             .setTenant("staff")
                             .setIssuer(issuer)
@@ -182,6 +184,7 @@ class IdentityProviderIT {
                             .build())
                     .getArn();
             owner = api.administration()
+                    .users()
                     .createUser(CreateUserRequest.newBuilder()
                             .setTenant("staff")
                             .setName("owner")

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.anvil.gateway.admin;
+
+import dev.anvil.model.AdminRole;
+import dev.anvil.runtime.failure.ServiceFailure;
+import io.grpc.Context;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
+
+/**
+ * Limits the calls that make the catalogue read all blobs. Each role runs one at a time, so viewers cannot keep an
+ * administrator from a drain.
+ */
+final class ScanLimiter {
+    /** The call that runs, and those that wait. A page of the console makes one for each drain. */
+    static final int MAX_CALLS = 8;
+
+    private final Semaphore viewers = new Semaphore(MAX_CALLS);
+    private final Semaphore administrators = new Semaphore(MAX_CALLS);
+
+    <T> T run(AdminRole role, Supplier<T> scan) {
+        Semaphore places = role == AdminRole.SUPER_ADMIN ? administrators : viewers;
+        if (!places.tryAcquire()) {
+            throw new ServiceFailure(
+                    ServiceFailure.Kind.UNAVAILABLE,
+                    "TOO_MANY_SCANS",
+                    "other calls are counting shards: try again later");
+        }
+        // The catalogue finishes a scan even if its caller has left, so a cancellation must not free the place.
+        Context uncancellable = Context.current().fork();
+        Context call = uncancellable.attach();
+        try {
+            synchronized (places) {
+                if (call.isCancelled()) {
+                    throw new ServiceFailure(ServiceFailure.Kind.UNAVAILABLE, "CANCELLED", "the caller has left");
+                }
+                return scan.get();
+            }
+        } finally {
+            uncancellable.detach(call);
+            places.release();
+        }
+    }
+}

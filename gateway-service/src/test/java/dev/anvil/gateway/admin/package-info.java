@@ -1,0 +1,4 @@
+@NullMarked
+package dev.anvil.gateway.admin;
+
+import org.jspecify.annotations.NullMarked;
