@@ -252,6 +252,8 @@ final class WriteCombiningFile implements DriveFile {
                 if (!released) {
                     released = true;
                     staging.release(currentBuffer);
+                    // The file stays open for reads, and would keep the direct memory after the pool has dropped it.
+                    currentBuffer = ByteBuffer.allocate(0);
                 }
             }
         }

@@ -2,18 +2,22 @@ package dev.anvil.storage.engine.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.anvil.testkit.Seed;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -172,7 +176,24 @@ class WriteCombiningFileTest {
         file.close();
     }
 
+    /** A sealed segment stays open for years, and an idle drive gives its buffers to the garbage collector. */
+    @Test
+    void completeFileKeepsNoDirectMemory() throws IOException {
+        file.write(0, ByteBuffer.allocate(3 * StagingBuffers.BYTES + 100));
+        file.truncate(3 * StagingBuffers.BYTES + 100);
+
+        staging.dropUnused();
+
+        await().pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
+            System.gc();
+            assertThat(staging.buffers).isNotEmpty().allMatch(buffer -> buffer.refersTo(null), "was collected");
+        });
+        file.read(0, ByteBuffer.allocate(100));
+        file.close();
+    }
+
     private static final class ScarceStaging extends StagingBuffers {
+        private final List<WeakReference<ByteBuffer>> buffers = new CopyOnWriteArrayList<>();
         private int taken;
         private int max = Integer.MAX_VALUE;
 
@@ -182,7 +203,9 @@ class WriteCombiningFileTest {
                 throw new OutOfMemoryError("no memory");
             }
             taken++;
-            return super.take(blockBytes);
+            ByteBuffer buffer = super.take(blockBytes);
+            buffers.add(new WeakReference<>(buffer));
+            return buffer;
         }
     }
 }
