@@ -11,10 +11,6 @@ create or replace function is_by(p_author text, p_by text) returns boolean langu
         false)
 $$;
 
--- Whether a put has other extras than its author.
-create or replace function has_rare_extras(p_put put) returns boolean language sql immutable parallel safe
-as $$ select coalesce(p_put.extras - 'author' <> '{}', false) $$;
-
 -- The row for a put. It gets its place among the versions of its key from place_version.
 create or replace function new_version(p_put put) returns object_version language plpgsql stable as $$
 declare
@@ -23,7 +19,7 @@ begin
     fresh.bucket_id := p_put.bucket_id;
     fresh.key := p_put.key;
     fresh.commit_id := p_put.commit_id;
-    fresh.author := p_put.extras ->> 'author';
+    fresh.author := p_put.author;
     fresh.blob_id := (p_put.blob).blob_id;
     fresh.size := p_put.size;
     fresh.etag := p_put.etag;
@@ -33,7 +29,7 @@ begin
     fresh.part_count := 0;
     fresh.delete_marker := false;
     fresh.copied := false;
-    if has_rare_extras(p_put) then
+    if p_put.extras is not null then
         fresh := jsonb_populate_record(fresh, p_put.extras);
     end if;
     return fresh;

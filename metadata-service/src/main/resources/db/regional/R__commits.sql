@@ -63,7 +63,7 @@ begin
     select * into present from object_version where bucket_id = b.bucket_id and key = p_put.key and latest;
     refusal := coalesce(
         check_preconditions(present, p_put.conditions),
-        case when has_rare_extras(p_put) then check_replica(b.bucket_id, p_put.key, p_put.extras) end,
+        case when p_put.extras is not null then check_replica(b.bucket_id, p_put.key, p_put.extras) end,
         check_id_ages(p_put, p_commit_age));
     if refusal is null and new_blob_id is not null then
         ordinary := ordinary_version(b, p_put, present);

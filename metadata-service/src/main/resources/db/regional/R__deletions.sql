@@ -1,5 +1,5 @@
--- Executes deletions that have arrived together, in the way of commit_objects. p_authors has the author of each.
-create or replace function delete_objects(p_deletions deletion[], p_authors text[], p_reclaim_delay interval)
+-- Executes deletions that have arrived together, in the way of commit_objects.
+create or replace function delete_objects(p_deletions deletion[], p_reclaim_delay interval)
 returns table (outcome text, version_id uuid, delete_marker boolean, existed boolean, versioned boolean)
 language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 declare
@@ -16,7 +16,7 @@ begin
     end loop;
     locked := lock_keys(buckets, keys);
     for b in select * from bucket k where k.bucket_id = any (buckets) and is_ordinary(k) loop
-        done := done || delete_ordinary_objects(b, p_deletions, p_authors, keys, locked);
+        done := done || delete_ordinary_objects(b, p_deletions, keys, locked);
     end loop;
     for i in 1 .. cardinality(p_deletions) loop
         if i = any (done) then
@@ -27,7 +27,7 @@ begin
             versioned := false;
         elsif locked[i] then
             select * into outcome, version_id, delete_marker, existed, versioned
-            from delete_object(p_deletions[i], p_authors[i], cardinality(p_deletions) > 1, p_reclaim_delay);
+            from delete_object(p_deletions[i], cardinality(p_deletions) > 1, p_reclaim_delay);
         else
             outcome := 'BUSY';
         end if;
@@ -38,7 +38,7 @@ end $$;
 -- DeleteObject: with a version id it deletes that version for good. Without one it adds a delete marker, or deletes the
 -- object where the bucket never had versioning. The caller holds the lock of the key.
 create or replace function delete_object(
-    p_deletion deletion, p_author text, p_in_batch boolean, p_reclaim_delay interval,
+    p_deletion deletion, p_in_batch boolean, p_reclaim_delay interval,
     out outcome text, out version_id uuid, out delete_marker boolean, out existed boolean, out versioned boolean
 ) language plpgsql as $$
 declare
@@ -66,12 +66,12 @@ begin
     end if;
     outcome := 'OK';
     if versioned and p_deletion.version_id is null then
-        marker := place_version(b.versioning, target, marker_for(p_deletion, p_author), '{}', '{}', p_reclaim_delay);
+        marker := place_version(b.versioning, target, marker_for(p_deletion), '{}', '{}', p_reclaim_delay);
         version_id := marker.version_id;
         delete_marker := true;
         existed := is_object(target);
     elsif target.key is not null then
-        target.removed_by := p_author;
+        target.removed_by := p_deletion.author;
         outcome := delete_version(b, p_deletion, target, p_reclaim_delay);
         version_id := target.version_id;
         delete_marker := target.delete_marker;
@@ -144,7 +144,7 @@ begin
     -- The replica of a delete marker has no settings to merge, so it need not be sent again.
     if not named and p_deletion.original_modified is not null and check_replica(
             p_bucket.bucket_id, p_deletion.key,
-            to_jsonb(marker_for(p_deletion, null))
+            to_jsonb(marker_for(p_deletion))
                 || jsonb_build_object('restores', p_deletion.restores)) is not null then
         return 'PRECONDITION_FAILED';
     end if;
@@ -152,9 +152,10 @@ begin
 end $$;
 
 -- The delete marker that a deletion adds. A replica has the id and the time of its original.
-create or replace function marker_for(p_deletion deletion, p_author text) returns object_version language plpgsql as $$
+create or replace function marker_for(p_deletion deletion) returns object_version language plpgsql as $$
 declare
-    marker object_version := delete_marker_of(p_deletion.bucket_id, p_deletion.key, p_deletion.marker_id, p_author);
+    marker object_version := delete_marker_of(
+        p_deletion.bucket_id, p_deletion.key, p_deletion.marker_id, p_deletion.author);
 begin
     if p_deletion.original_modified is not null then
         marker.commit_id := gen_random_uuid();

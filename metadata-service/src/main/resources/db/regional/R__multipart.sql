@@ -17,8 +17,8 @@ begin
         bucket_id, upload_id, key, initiated, initiated_by, attributes, tags, extras,
         checksum_algorithm, checksum_full_object, if_match, if_none_match, if_unmodified_since)
     values (
-        p_put.bucket_id, p_upload, p_put.key, initiated, p_put.written_by, p_put.attributes, p_put.tags, p_put.extras,
-        p_checksum_algorithm, p_checksum_full_object,
+        p_put.bucket_id, p_upload, p_put.key, initiated, p_put.initiated_by, p_put.attributes, p_put.tags,
+        p_put.extras, p_checksum_algorithm, p_checksum_full_object,
         -- No entity tag is that long, so the cut changes no comparison.
         left(conditions.if_match, 100), left(conditions.if_none_match, 100), conditions.if_unmodified_since);
     perform note_usage(p_put.bucket_id, p_metadata_bytes => metadata_size(p_put.key, p_put.attributes, p_put.tags));
@@ -105,7 +105,6 @@ create or replace function complete_upload(
     out outcome text, out version_id uuid, out modified timestamptz
 ) language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 declare
-    author text := p_put.extras ->> 'author';
     b bucket;
     present object_version;
     fresh object_version;
@@ -136,7 +135,6 @@ begin
         checksums
     from upload_part where bucket_id = b.bucket_id and upload_id = p_upload and part_number = any (p_parts);
     fresh := new_version(p_put);
-    fresh.author := author;
     fresh.part_count := cardinality(p_parts);
     fresh := place_version(b.versioning, present, fresh, '{}', unused, p_reclaim_delay);
     delete from upload_part where bucket_id = b.bucket_id and upload_id = p_upload;

@@ -10,7 +10,7 @@ create or replace function is_ordinary(p_bucket bucket) returns boolean language
 $$;
 
 create or replace function is_ordinary(p_put put) returns boolean language sql immutable parallel safe as $$
-    select (p_put.blob).blob_id is not null and p_put.conditions is null and not has_rare_extras(p_put)
+    select (p_put.blob).blob_id is not null and p_put.conditions is null and p_put.extras is null
 $$;
 
 create or replace function is_ordinary(p_deletion deletion) returns boolean language sql immutable parallel safe as $$
@@ -86,7 +86,7 @@ end $$;
 
 -- Executes the ordinary deletions of a bucket, and returns their places in the batch.
 create or replace function delete_ordinary_objects(
-    p_bucket bucket, p_deletions deletion[], p_authors text[], p_keys text[], p_locked boolean[]
+    p_bucket bucket, p_deletions deletion[], p_keys text[], p_locked boolean[]
 ) returns integer[] language plpgsql as $$
 declare
     one deletion;
@@ -110,7 +110,7 @@ begin
     if deleted is not null then
         for i in 1 .. cardinality(deleted) loop
             removed := deleted[i];
-            removed.removed_by := p_authors[places[i]];
+            removed.removed_by := p_deletions[places[i]].author;
             deleted[i] := removed;
         end loop;
         perform store_ordinary_writes(p_bucket, null, deleted);

@@ -295,8 +295,9 @@ create type put as (
     commit_id uuid,
     -- The time in commit_id.
     created timestamptz,
+    author text,
     -- Only of an upload: the user that creates it.
-    written_by uuid,
+    initiated_by uuid,
     conditions preconditions,
     -- Null if the put brings no bytes.
     blob new_blob,
@@ -336,7 +337,8 @@ create type deletion as (
     marker_id uuid,
     -- Of the replica of a delete marker: the time of the original, and whether it returns if it was deleted for good.
     original_modified timestamptz,
-    restores boolean
+    restores boolean,
+    author text
 );
 
 ------------------------------------------------------------------------------------------------------------------------

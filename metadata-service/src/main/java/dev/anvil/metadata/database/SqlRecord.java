@@ -16,11 +16,11 @@ public final class SqlRecord {
     public enum Type {
         PRECONDITIONS("if_match if_none_match if_modified_since if_unmodified_since"),
         NEW_BLOB("blob_id length data parity unit_bytes placement sha256 strays needs_repair oldest newest"),
-        PUT("bucket_id key commit_id created written_by conditions blob size etag checksums attributes "
+        PUT("bucket_id key commit_id created author initiated_by conditions blob size etag checksums attributes "
                 + "tags extras"),
         COPY_SOURCE("bucket_id at key version_id conditions keeps_attributes keeps_tags"),
         DELETION("bucket_id key version_id bypass_governance if_match if_unmodified_since if_size marker_id "
-                + "original_modified restores");
+                + "original_modified restores author");
 
         @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.
         final List<String> attributes;

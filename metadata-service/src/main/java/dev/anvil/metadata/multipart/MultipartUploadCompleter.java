@@ -4,7 +4,6 @@ import static dev.anvil.runtime.failure.RequestArguments.read;
 
 import dev.anvil.catalogue.CommittedVersion;
 import dev.anvil.catalogue.WritePreconditions;
-import dev.anvil.catalogue.attribute.Protection;
 import dev.anvil.catalogue.attribute.StoredChecksum;
 import dev.anvil.catalogue.multipart.Part;
 import dev.anvil.catalogue.multipart.UploadCatalogue;
@@ -18,8 +17,8 @@ import dev.anvil.metadata.database.SqlRecord;
 import dev.anvil.metadata.database.VersionUuidConverter;
 import dev.anvil.metadata.object.CommitId;
 import dev.anvil.metadata.object.ObjectMetadataJsonCodec;
-import dev.anvil.metadata.object.ProtectionJsonCodec;
 import dev.anvil.metadata.object.PutRecords;
+import dev.anvil.model.Author;
 import dev.anvil.model.Checksum;
 import dev.anvil.model.ETag;
 import dev.anvil.runtime.failure.RefusalReason;
@@ -76,7 +75,7 @@ public final class MultipartUploadCompleter {
         UploadRef ref = completion.upload();
         WritePreconditions conditions = completion.preconditions().or(conditionsOf(jdbc, ref));
         SqlRecord put = PutRecords.ofVersion(ref.bucket(), ref.key(), id, conditions)
-                .with("extras", ProtectionJsonCodec.toJson(Protection.NONE, completion.author()))
+                .with("author", Author.idOf(completion.author()))
                 .with("size", size)
                 .with("etag", etag.value())
                 .with("checksums", ObjectMetadataJsonCodec.ofChecksums(checksums));

@@ -66,7 +66,7 @@ public final class MultipartUploadStore {
         SqlRecord upload = PutRecords.ofKey(newUpload.bucket(), newUpload.key())
                 .with("conditions", PutRecords.conditions(newUpload.preconditions()))
                 .with(
-                        "written_by",
+                        "initiated_by",
                         newUpload.initiatedBy() == null
                                 ? null
                                 : newUpload.initiatedBy().value())
@@ -74,7 +74,7 @@ public final class MultipartUploadStore {
                 .with(
                         "tags",
                         ObjectMetadataJsonCodec.ofTags(newUpload.attributes().tags()))
-                .with("extras", ProtectionJsonCodec.toJson(newUpload.attributes(), newUpload.original(), null));
+                .with("extras", ProtectionJsonCodec.toJson(newUpload.attributes(), newUpload.original()));
         return jdbc.sql("select * from create_upload(?::put, ?, ?, ?)")
                 .param(upload.literal())
                 .param(id.value())

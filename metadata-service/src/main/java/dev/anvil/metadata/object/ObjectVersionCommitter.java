@@ -16,6 +16,7 @@ import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.SqlRecord;
 import dev.anvil.metadata.database.SqlValues;
 import dev.anvil.metadata.database.VersionUuidConverter;
+import dev.anvil.model.Author;
 import dev.anvil.model.ETag;
 import dev.anvil.runtime.failure.RefusalReason;
 import java.sql.ResultSet;
@@ -48,7 +49,7 @@ public final class ObjectVersionCommitter {
                 COMMIT,
                 commit -> new ChangedKey(commit.bucket(), commit.key()),
                 ObjectVersionCommitter::put,
-                _ -> blobs.ageLimits(),
+                blobs.ageLimits(),
                 (row, commit) -> {
                     UncommittedContent content = commit.content();
                     return committed(row, content.etag(), content.size(), content.checksums());
@@ -73,7 +74,8 @@ public final class ObjectVersionCommitter {
         return PutRecords.withContent(put, commit.content())
                 .with("attributes", ObjectMetadataJsonCodec.of(commit.attributes()))
                 .with("tags", ObjectMetadataJsonCodec.ofTags(commit.attributes().tags()))
-                .with("extras", ProtectionJsonCodec.toJson(commit));
+                .with("extras", ProtectionJsonCodec.toJson(commit))
+                .with("author", Author.idOf(commit.author()));
     }
 
     /**
@@ -86,7 +88,8 @@ public final class ObjectVersionCommitter {
                 .with("tags", copy.tags() == null ? null : ObjectMetadataJsonCodec.ofTags(copy.tags()));
         ObjectAttributes attributes = Objects.requireNonNullElse(copy.attributes(), ObjectAttributes.NONE);
         put.with("attributes", ObjectMetadataJsonCodec.of(attributes))
-                .with("extras", ProtectionJsonCodec.toJson(attributes.protection(), copy.author()));
+                .with("extras", ProtectionJsonCodec.toJson(attributes.protection()))
+                .with("author", Author.idOf(copy.author()));
         return database.changeKey(
                 new ChangedKey(copy.bucket(), copy.key()),
                 () -> database.statement(jdbc -> jdbc.sql(COPY)

@@ -20,9 +20,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
@@ -32,7 +30,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 import org.springframework.dao.ConcurrencyFailureException;
 
 /**
@@ -41,8 +38,7 @@ import org.springframework.dao.ConcurrencyFailureException;
  */
 @RegionalComponent
 public final class ObjectVersionDeleter {
-    private static final String DELETE =
-            "select * from delete_objects(:writes::deletion[], :authors::text[], :reclaimDelay::interval)";
+    private static final String DELETE = "select * from delete_objects(:writes::deletion[], :reclaimDelay::interval)";
 
     /** The number of concurrent transactions of one request, so that a large one does not occupy all connections. */
     private static final int MAX_CONCURRENT = 4;
@@ -59,22 +55,12 @@ public final class ObjectVersionDeleter {
                 DELETE,
                 deletion -> new ChangedKey(deletion.bucket(), deletion.request().key()),
                 this::toRecord,
-                batch -> parameters(batch, blobs),
+                blobs.ageLimits(),
                 (row, _) -> succeeded(row));
     }
 
     public DeletionSucceeded delete(BucketId bucket, DeletionRequest deletion) {
         return deletions.execute(new Deletion(bucket, deletion));
-    }
-
-    private static Map<String, ?> parameters(List<Deletion> batch, BlobSqlParameters blobs) {
-        @Nullable String[] authors = new String[batch.size()];
-        for (int i = 0; i < authors.length; i++) {
-            authors[i] = Author.idOf(batch.get(i).request().author());
-        }
-        Map<String, Object> parameters = new HashMap<>(blobs.ageLimits());
-        parameters.put("authors", authors);
-        return parameters;
     }
 
     private SqlRecord toRecord(Deletion deletion) {
@@ -91,7 +77,8 @@ public final class ObjectVersionDeleter {
                 .with("if_size", request.preconditions().ifSize())
                 .with("marker_id", VersionUuidConverter.toUuid(marker))
                 .with("original_modified", original == null ? null : original.modified())
-                .with("restores", original == null ? null : original.restores());
+                .with("restores", original == null ? null : original.restores())
+                .with("author", Author.idOf(request.author()));
     }
 
     private static DeletionSucceeded succeeded(ResultSet row) throws SQLException {

@@ -101,7 +101,7 @@ public final class ObjectVersionUpdater {
             @Nullable Author author) {
         Map<String, @Nullable Object> parameters = parameters(bucket, key, version, content, author);
         parameters.put("tags", ObjectMetadataJsonCodec.ofTags(replica.tags()));
-        parameters.put("extras", ProtectionJsonCodec.toJson(replica, null, null));
+        parameters.put("extras", ProtectionJsonCodec.toJson(replica, null));
         parameters.put("bypass", bypassGovernance);
         return update(
                 bucket,

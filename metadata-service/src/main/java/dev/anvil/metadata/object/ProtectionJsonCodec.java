@@ -11,7 +11,6 @@ import dev.anvil.catalogue.attribute.Protection;
 import dev.anvil.catalogue.attribute.Retention;
 import dev.anvil.catalogue.attribute.RetentionMode;
 import dev.anvil.metadata.database.VersionUuidConverter;
-import dev.anvil.model.Author;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.TenantId;
 import java.time.Instant;
@@ -28,7 +27,6 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class ProtectionJsonCodec {
     private static final JsonMapper JSON = JsonMapper.builder().build();
-    private static final String AUTHOR = "author";
     private static final String BY_FORM = "by_form";
     private static final String LEGAL_HOLD = "legal_hold";
     private static final String RETENTION_MODE = "retention_mode";
@@ -51,18 +49,17 @@ public final class ProtectionJsonCodec {
 
     private ProtectionJsonCodec() {}
 
-    /** Returns null if there is no lock, no encryption and no author. */
-    public static @Nullable String toJson(Protection protection, @Nullable Author author) {
-        return toJson(JSON.createObjectNode(), protection, author);
+    /** Returns null if there is no lock and no encryption. */
+    public static @Nullable String toJson(Protection protection) {
+        return toJson(JSON.createObjectNode(), protection);
     }
 
     /**
      * Also contains the times of changes, and the id and time of the original, if the version is a replica. The latter
      * are not parsed.
      */
-    public static @Nullable String toJson(
-            ObjectAttributes attributes, @Nullable Original original, @Nullable Author author) {
-        return toJson(JSON.createObjectNode(), attributes, original, author);
+    public static @Nullable String toJson(ObjectAttributes attributes, @Nullable Original original) {
+        return toJson(JSON.createObjectNode(), attributes, original);
     }
 
     static @Nullable String toJson(ObjectCommit commit) {
@@ -70,11 +67,10 @@ public final class ProtectionJsonCodec {
         if (commit.byForm()) {
             node.put(BY_FORM, true);
         }
-        return toJson(node, commit.attributes(), commit.original(), commit.author());
+        return toJson(node, commit.attributes(), commit.original());
     }
 
-    private static @Nullable String toJson(
-            ObjectNode node, ObjectAttributes attributes, @Nullable Original original, @Nullable Author author) {
+    private static @Nullable String toJson(ObjectNode node, ObjectAttributes attributes, @Nullable Original original) {
         if (original != null) {
             node.put(VERSION_ID, VersionUuidConverter.toUuid(original.id()).toString());
             put(node, MODIFIED, original.modified());
@@ -90,7 +86,7 @@ public final class ProtectionJsonCodec {
         put(node, TAGS_CHANGED, times.tags());
         put(node, RETENTION_CHANGED, times.retention());
         put(node, LEGAL_HOLD_CHANGED, times.legalHold());
-        return toJson(node, attributes.protection(), author);
+        return toJson(node, attributes.protection());
     }
 
     private static void put(ObjectNode node, String name, @Nullable Instant time) {
@@ -99,10 +95,7 @@ public final class ProtectionJsonCodec {
         }
     }
 
-    private static @Nullable String toJson(ObjectNode node, Protection protection, @Nullable Author author) {
-        if (author != null) {
-            node.put(AUTHOR, author.id());
-        }
+    private static @Nullable String toJson(ObjectNode node, Protection protection) {
         Retention retention = protection.retention();
         if (retention != null) {
             node.put(RETENTION_MODE, number(retention.mode()));

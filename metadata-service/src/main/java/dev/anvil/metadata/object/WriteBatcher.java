@@ -42,21 +42,21 @@ final class WriteBatcher<Q, R> {
     private final String sql;
     private final Function<Q, ChangedKey> key;
     private final Function<Q, SqlRecord> toRecord;
-    private final Function<List<Q>, Map<String, ?>> parameters;
+    private final Map<String, ?> parameters;
     private final RowReader<Q, R> reader;
     private final RequestBatcher<Q, Outcome<R>> batcher =
             new RequestBatcher<>(MAX_BATCH_SIZE, this::executeUnlessQueued);
 
     /**
      * @param sql executes the records in {@code :writes}, and returns a row with the outcome of each write, in order
-     * @param parameters returns its other parameters for a batch
+     * @param parameters its other parameters
      */
     WriteBatcher(
             RegionalDatabase database,
             String sql,
             Function<Q, ChangedKey> key,
             Function<Q, SqlRecord> toRecord,
-            Function<List<Q>, Map<String, ?>> parameters,
+            Map<String, ?> parameters,
             RowReader<Q, R> reader) {
         this.database = database;
         this.sql = sql;
@@ -112,7 +112,7 @@ final class WriteBatcher<Q, R> {
         String[] records = writes.stream().map(toRecord).map(SqlRecord::literal).toArray(String[]::new);
         return database.statement(jdbc -> jdbc.sql(sql)
                 .param("writes", records)
-                .params(parameters.apply(writes))
+                .params(parameters)
                 .query((row, index) -> outcome(row, writes.get(index)))
                 .list());
     }

@@ -623,7 +623,7 @@ class HistoryIT {
         CATALOGUE.database.call("""
                 select count(*) from delete_objects(array(
                     select jsonb_populate_record(null::deletion, jsonb_build_object('bucket_id', bucket_id, 'key', key))
-                    from object_version where bucket_id = ?), null, '30s')""", bucket.value());
+                    from object_version where bucket_id = ?), '30s')""", bucket.value());
         OffsetDateTime first = CATALOGUE.database.value(
                 OffsetDateTime.class, "select min(until) from object_history where bucket_id = ?", bucket.value());
 

@@ -278,8 +278,8 @@ class HistoryModelIT {
                 && bucket.versionsOf(key).size() > 1
                 && !bucket.versionsOf(key).getLast().locked()) {
             catalogue.database.call("""
-                    select delete_objects(
-                        array[jsonb_populate_record(null::deletion, to_jsonb(o))], array[?::text], '30s')
+                    select delete_objects(array[jsonb_populate_record(
+                        null::deletion, to_jsonb(o) || jsonb_build_object('author', ?::text))], '30s')
                     from (select * from object_version where bucket_id = ? and key = ? order by ordinal limit 1) as o""", Author.idOf(author), bucket.id.value(), key);
             bucket.versionsOf(key).removeLast();
         }

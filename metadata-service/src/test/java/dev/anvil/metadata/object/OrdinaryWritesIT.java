@@ -38,21 +38,19 @@ class OrdinaryWritesIT {
         requireClassified(
                 "put",
                 // Both paths copy them to the row with new_version.
-                "bucket_id key commit_id size etag checksums attributes tags",
+                "bucket_id key commit_id author size etag checksums attributes tags",
                 // Both paths call check_id_ages.
                 "created",
-                // has_rare_extras excludes all but the author, including new ones.
-                "extras",
                 // Only uploads have it.
-                "written_by");
+                "initiated_by");
     }
 
     @Test
     void everyFieldOfADeletionIsClassified() {
         requireClassified(
                 "deletion",
-                // They identify the object.
-                "bucket_id key",
+                // The shortcut uses them as the general path does.
+                "bucket_id key author",
                 // They matter only for locked rows, delete markers and replicas, none of which is ordinary.
                 "bypass_governance marker_id restores");
     }

@@ -444,7 +444,7 @@ final class VersionReplicationQueueIT {
                     .with("key", key)
                     .with("version_id", version == null ? null : VersionUuidConverter.toUuid(version))
                     .with("marker_id", VersionUuidConverter.toUuid(RegionalCatalogue.versionId()));
-            return jdbc.sql("select outcome from delete_objects(array[?::deletion], null, '1 hour')")
+            return jdbc.sql("select outcome from delete_objects(array[?::deletion], '1 hour')")
                     .param(deletion.literal())
                     .query(String.class)
                     .single();
