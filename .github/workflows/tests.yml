@@ -37,7 +37,7 @@ jobs:
         run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates git
       - uses: actions/checkout@v4
         with:
-          # The test of upgrades builds an earlier version.
+          # The test of upgrades builds the last release.
           fetch-depth: 0
       - uses: mamba-org/setup-micromamba@v2
         with:

@@ -5,6 +5,7 @@ import dev.anvil.cli.output.Table;
 import dev.anvil.cli.output.Terminal;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.DataFolder;
+import dev.anvil.datafolder.DataFolderFormat;
 import dev.anvil.datafolder.DataFolderOwner;
 import dev.anvil.datafolder.EnvFile;
 import dev.anvil.datafolder.InstanceLock;
@@ -134,6 +135,7 @@ final class ConfigCommands {
 
         int change(Collection<String> names, UnaryOperator<SettingsFile> change) throws IOException {
             DataFolderOwner.require(folder());
+            DataFolderFormat.require(folder());
             SettingsFile changed = change.apply(SettingsFile.read(folder()));
             SettingSources next = nextStart(changed);
             // A new value must also be valid when no variable hides it.

@@ -4,6 +4,7 @@ import dev.anvil.cli.argument.DurationConverter;
 import dev.anvil.cli.output.CommandOutputMixin;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.DataFolder;
+import dev.anvil.datafolder.DataFolderFormat;
 import dev.anvil.datafolder.DataFolderOwner;
 import dev.anvil.datafolder.EnvFile;
 import dev.anvil.datafolder.InstanceVariables;
@@ -75,6 +76,7 @@ final class InviteCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         DataFolder folder = new DataFolder(data);
         DataFolderOwner.require(folder);
+        DataFolderFormat.require(folder);
         folder.requireNotEphemeral();
         if (!Files.exists(folder.env())) {
             throw new ClientFailure("no running instance in " + folder + ": start it with `"

@@ -7,6 +7,7 @@ import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.Listings;
 import dev.anvil.client.StoreHealth;
 import dev.anvil.datafolder.DataFolder;
+import dev.anvil.datafolder.DataFolderFormat;
 import dev.anvil.datafolder.DataFolderOwner;
 import dev.anvil.datafolder.EnvFile;
 import dev.anvil.datafolder.InstanceVariables;
@@ -73,6 +74,7 @@ final class JoinCommand implements Callable<Integer> {
                 token.equals("-") ? new String(System.in.readAllBytes(), StandardCharsets.US_ASCII).strip() : token);
         DataFolder folder = options.folder();
         DataFolderOwner.require(folder);
+        DataFolderFormat.require(folder);
         NewNodeDataFolder unused = NewNodeDataFolder.require(folder);
         UpSettings settings = readSettings(invitation).withFreePorts(System.out::println);
         DriveFolders drives = new DriveFolders(folder, settings.drives().folders());

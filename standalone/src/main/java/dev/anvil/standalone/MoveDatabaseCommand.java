@@ -3,6 +3,7 @@ package dev.anvil.standalone;
 import dev.anvil.cli.output.Terminal;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.DataFolder;
+import dev.anvil.datafolder.DataFolderFormat;
 import dev.anvil.datafolder.DataFolderOwner;
 import dev.anvil.datafolder.EnvFile;
 import dev.anvil.datafolder.InstanceLock;
@@ -76,6 +77,7 @@ final class MoveDatabaseCommand implements Callable<Integer> {
         }
         DataFolder folder = new DataFolder(data);
         DataFolderOwner.require(folder);
+        DataFolderFormat.require(folder);
         folder.requireNotEphemeral();
         DatabaseUrls sources = includedDatabases(folder);
         PostgresServerUrl server = PostgresServerUrl.parse(url.equals("-") ? firstLineOfInput() : url);

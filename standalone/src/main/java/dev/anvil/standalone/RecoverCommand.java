@@ -2,6 +2,7 @@ package dev.anvil.standalone;
 
 import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.DataFolder;
+import dev.anvil.datafolder.DataFolderFormat;
 import dev.anvil.datafolder.DataFolderOwner;
 import dev.anvil.datafolder.EnvFile;
 import dev.anvil.datafolder.InstanceLock;
@@ -84,6 +85,7 @@ final class RecoverCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         DataFolder folder = new DataFolder(data);
         DataFolderOwner.require(folder);
+        DataFolderFormat.require(folder);
         if (discardCopies && (dryRun || replace || !drives.isEmpty())) {
             throw new InvalidSettingException("--discard-copies", "given with other arguments", "give only --data");
         }
@@ -97,6 +99,8 @@ final class RecoverCommand implements Callable<Integer> {
             throw new ClientFailure(
                     "the catalogue is on another server, which has no copies on the drives: see " + folder.databases());
         }
+        List<Path> named = drives.isEmpty() ? List.of() : DriveSelection.parse("DRIVE", String.join(",", drives));
+        DriveSelection.requireNoOtherFormat(folder, named);
         Files.createDirectories(folder.root());
         try (InstanceLock _ = InstanceLock.acquire(folder)
                 .orElseThrow(() -> new ClientFailure(
@@ -104,7 +108,7 @@ final class RecoverCommand implements Callable<Integer> {
             if (soleMember) {
                 return continueAlone(folder);
             }
-            return discardCopies ? discardCopies(folder) : recover(folder);
+            return discardCopies ? discardCopies(folder) : recover(folder, named);
         }
     }
 
@@ -148,7 +152,7 @@ final class RecoverCommand implements Callable<Integer> {
         return 0;
     }
 
-    private int recover(DataFolder folder) throws IOException, InterruptedException {
+    private int recover(DataFolder folder, List<Path> named) throws IOException, InterruptedException {
         if (!dryRun && new LocalCatalogue(folder).isShared()) {
             throw new ClientFailure(
                     """
@@ -161,7 +165,6 @@ final class RecoverCommand implements Callable<Integer> {
             throw new ClientFailure(
                     folder.postgres() + " has a catalogue: if it is damaged or outdated, add --replace");
         }
-        List<Path> named = drives.isEmpty() ? List.of() : DriveSelection.parse("DRIVE", String.join(",", drives));
         CatalogueRecovery.Result result;
         try (CatalogueRecovery recovery = new CatalogueRecovery(
                 folder, named, DatabaseWiring.DRIVES, System.getenv(), new StartupProgress(System.out)::print)) {

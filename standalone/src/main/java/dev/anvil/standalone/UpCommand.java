@@ -4,6 +4,7 @@ import dev.anvil.cli.output.ErrorMessageFormatter;
 import dev.anvil.cli.output.Terminal;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.DataFolder;
+import dev.anvil.datafolder.DataFolderFormat;
 import dev.anvil.datafolder.DataFolderOwner;
 import dev.anvil.datafolder.InstanceLock;
 import dev.anvil.datafolder.InvokedCommandName;
@@ -130,6 +131,7 @@ final class UpCommand implements Callable<Integer> {
     static UpSettings readSettings(UpOptions options, Map<String, String> environment) throws IOException {
         DataFolder folder = options.folder();
         DataFolderOwner.require(folder);
+        DataFolderFormat.require(folder);
         folder.requireNotEphemeral();
         OptionalLong running = InstanceLock.holder(folder);
         if (running.isPresent()) {

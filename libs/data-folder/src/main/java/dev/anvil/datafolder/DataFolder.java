@@ -48,6 +48,11 @@ public record DataFolder(Path root) {
         return root.resolve("anvil.lock");
     }
 
+    /** The number of the folder's format; see {@link DataFolderFormat}. */
+    public Path format() {
+        return root.resolve("anvil.format");
+    }
+
     /** Exists only in the temporary folder of {@code anvil up --ephemeral}. */
     public Path ephemeralMark() {
         return root.resolve("anvil.ephemeral");

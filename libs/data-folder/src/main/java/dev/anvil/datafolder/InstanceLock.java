@@ -30,8 +30,9 @@ public final class InstanceLock implements AutoCloseable {
         this.channel = channel;
     }
 
-    /** Returns empty if another process holds the lock. */
+    /** Returns empty if another process holds the lock. Refuses a folder with another format. */
     public static Optional<InstanceLock> acquire(DataFolder folder) throws IOException {
+        DataFolderFormat.record(folder);
         FileChannel channel = FileChannel.open(
                 folder.lock(),
                 StandardOpenOption.CREATE,

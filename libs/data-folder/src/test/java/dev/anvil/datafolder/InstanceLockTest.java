@@ -28,6 +28,7 @@ class InstanceLockTest {
     @Test
     void lockFileOfADeadProcessIsIgnored() throws IOException {
         DataFolder data = new DataFolder(folder);
+        InstanceLock.acquire(data).orElseThrow().close();
         Files.writeString(data.lock(), "1\n");
         assertThat(InstanceLock.holder(data)).isEmpty();
         try (InstanceLock held = InstanceLock.acquire(data).orElseThrow()) {

@@ -53,7 +53,7 @@ public enum Schema implements SchemaMigrations {
         }
     }
 
-    /** Returns whether this is the checksum of this build's first migration. All releases have the same one. */
+    @Override
     public boolean isOwnBaseline(int checksum) {
         return currentHistory().baseline().equals(Optional.of(checksum));
     }

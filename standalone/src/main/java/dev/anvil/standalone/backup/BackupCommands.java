@@ -4,6 +4,7 @@ import dev.anvil.cli.output.CommandOutputMixin;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.DataFolder;
+import dev.anvil.datafolder.DataFolderFormat;
 import dev.anvil.datafolder.DataFolderOwner;
 import dev.anvil.datafolder.InstanceLock;
 import dev.anvil.datafolder.InstanceVariables;
@@ -83,6 +84,7 @@ public final class BackupCommands {
         public Integer call() throws IOException, InterruptedException {
             DataFolder folder = new DataFolder(data);
             DataFolderOwner.require(folder);
+            DataFolderFormat.require(folder);
             // Flyway would report each of its steps.
             ((ch.qos.logback.classic.Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME))
                     .setLevel(ch.qos.logback.classic.Level.OFF);
@@ -251,15 +253,13 @@ public final class BackupCommands {
                           - For a mistake in one bucket, try `anvil restore` first.
                           - To restore the backup, repeat the command with --yes""");
             }
+            List<Path> named = drives == null ? List.of() : DriveSelection.parse("--drives", drives);
+            DriveSelection.requireNoOtherFormat(folder, named);
             Files.createDirectories(folder.root());
             try (InstanceLock _ = InstanceLock.acquire(folder)
                     .orElseThrow(() -> new ClientFailure("anvil is running in " + folder + ": stop it with `"
                             + InvokedCommandName.withFolder("down", folder) + "`, and all other nodes too"))) {
-                backups.restore(
-                        address,
-                        name,
-                        drives == null ? List.of() : DriveSelection.parse("--drives", drives),
-                        output::line);
+                backups.restore(address, name, named, output::line);
             }
             if (RememberedOptions.read(folder).values().containsKey(RememberedOptions.CATALOGUE)) {
                 warn("Start this node before all others, which serve the former catalogue until they hear of it.");

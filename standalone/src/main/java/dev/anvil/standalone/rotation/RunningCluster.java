@@ -6,6 +6,7 @@ import dev.anvil.admin.v1.Node;
 import dev.anvil.admin.v1.Role;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.DataFolder;
+import dev.anvil.datafolder.DataFolderFormat;
 import dev.anvil.datafolder.DataFolderOwner;
 import dev.anvil.datafolder.EnvFile;
 import dev.anvil.datafolder.InstanceLock;
@@ -62,6 +63,7 @@ final class RunningCluster implements AutoCloseable {
 
     RunningCluster(DataFolder folder, Map<String, String> process) throws IOException {
         DataFolderOwner.require(folder);
+        DataFolderFormat.require(folder);
         if (!Files.exists(folder.env()) || InstanceLock.holder(folder).isEmpty()) {
             throw new ClientFailure("no running instance in " + folder + ": give the data folder of a node with --data"
                     + " DIR. For separate services and Kubernetes, see docs/operations/rotation.md");

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.Stack;
 import java.util.StringJoiner;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 
 /**
@@ -105,6 +106,12 @@ public final class DriveSelection {
             throw new InvalidSettingException(setting, "'" + value + "'", String.valueOf(e.getMessage()));
         }
         return List.copyOf(paths);
+    }
+
+    /** Refuses to recover or restore a store whose known or named drives need another version of Anvil. */
+    public static void requireNoOtherFormat(DataFolder folder, List<Path> named) {
+        Stream.concat(folder.existingDrives().stream(), named.stream())
+                .forEach(drive -> new DriveCandidate(drive).requireNoOtherFormat());
     }
 
     /** Remembers where the drives of a data folder are that is being rebuilt. */

@@ -4,6 +4,7 @@ package dev.anvil.storage.drive;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.storage.engine.StorageFailure;
 import dev.anvil.storage.engine.StorageFailure.DriveRefused;
+import dev.anvil.storage.engine.StorageFailure.FormatRefused;
 import dev.anvil.storage.engine.Superblock;
 import dev.anvil.storage.engine.SuperblockStore;
 import java.io.IOException;
@@ -63,6 +64,17 @@ public record DriveCandidate(Path folder) {
             return drive;
         } catch (IOException e) {
             throw refusal("cannot be read: " + FailureMessage.of(e));
+        }
+    }
+
+    /** Refuses a drive that needs another version of Anvil. Only its superblock is read. */
+    public void requireNoOtherFormat() {
+        try {
+            var _ = SuperblockStore.in(folder).read();
+        } catch (FormatRefused e) {
+            throw refusal("cannot be used, because " + e.message());
+        } catch (IOException | DriveRefused _) {
+            // A recovery expects dead and damaged drives, and reports them when it reads them.
         }
     }
 

@@ -92,9 +92,16 @@ public abstract sealed class StorageFailure extends RuntimeException {
         }
     }
 
-    /** The content of the drive cannot be served: it belongs to another node, has a newer format, or is damaged. */
-    public static final class DriveRefused extends StorageFailure {
+    /** The content of the drive cannot be served: it belongs to another node, has another format, or is damaged. */
+    public static sealed class DriveRefused extends StorageFailure {
         public DriveRefused(String message) {
+            super(message);
+        }
+    }
+
+    /** The drive is intact, but it needs another version of Anvil. */
+    public static final class FormatRefused extends DriveRefused {
+        FormatRefused(String message) {
             super(message);
         }
     }

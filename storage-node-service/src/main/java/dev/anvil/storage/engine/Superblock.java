@@ -1,8 +1,10 @@
 package dev.anvil.storage.engine;
 
+import dev.anvil.model.DataFormat;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
 import dev.anvil.storage.engine.StorageFailure.DriveRefused;
+import dev.anvil.storage.engine.StorageFailure.FormatRefused;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -13,15 +15,13 @@ import java.util.UUID;
 import java.util.zip.CRC32C;
 
 /**
- * The identity of a drive, stored as text so that operators can read it.
+ * The identity of a drive, stored as text so that operators can read it. The {@link DataFormat} that it names
+ * applies to everything on the drive.
  *
  * @param catalogue the regional catalogue that refers to this drive's shards; empty until the first request of one
  * @param epoch the highest epoch of that catalogue that this drive has seen
  */
 public record Superblock(DriveId drive, NodeId node, Optional<UUID> catalogue, long epoch) {
-    /** The format version of everything on the drive: superblock, segments and records. */
-    static final int FORMAT = 1;
-
     public Superblock {
         if (epoch < 0) {
             throw new IllegalArgumentException("an epoch must not be negative: " + epoch);
@@ -38,7 +38,7 @@ public record Superblock(DriveId drive, NodeId node, Optional<UUID> catalogue, l
     }
 
     ByteBuffer encode() {
-        String text = "format=" + FORMAT + "\ndrive=" + drive + "\nnode=" + node + "\ncatalogue="
+        String text = "format=" + DataFormat.CURRENT + "\ndrive=" + drive + "\nnode=" + node + "\ncatalogue="
                 + catalogue.map(UUID::toString).orElse("") + "\nepoch=" + epoch + "\n";
         return StandardCharsets.UTF_8.encode(text + "crc32c=" + crcOf(text) + "\n");
     }
@@ -53,11 +53,9 @@ public record Superblock(DriveId drive, NodeId node, Optional<UUID> catalogue, l
         Map<String, String> values = new HashMap<>();
         text.lines().map(line -> line.split("=", 2)).forEach(pair -> values.put(pair[0], pair[1]));
         int format = Integer.parseInt(value(values, "format"));
-        if (format > FORMAT) {
-            throw new DriveRefused(
-                    "the drive has format " + format + ", but this version of Anvil supports only formats up to "
-                            + FORMAT + ": start the version that wrote it, or a newer one");
-        }
+        DataFormat.refusal("the drive", format).ifPresent(refusal -> {
+            throw new FormatRefused(refusal);
+        });
         String catalogue = value(values, "catalogue");
         return Optional.of(new Superblock(
                 DriveId.parse(value(values, "drive")),

@@ -3,6 +3,7 @@ package dev.anvil.storage.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anvil.model.DataFormat;
 import dev.anvil.model.NodeId;
 import dev.anvil.storage.engine.StorageFailure.DriveRefused;
 import dev.anvil.storage.engine.disk.DriveFile;
@@ -15,6 +16,8 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SuperblockTest {
     private final FakeDisk disk = new FakeDisk(new SplittableRandom(1));
@@ -63,22 +66,21 @@ class SuperblockTest {
         assertThat(new SuperblockStore(disk).read()).contains(superblock);
     }
 
-    @Test
-    void refusesANewerFormat() throws IOException {
+    @ParameterizedTest
+    @CsvSource({"1, newer one", "-1, rclone"})
+    void refusesAnotherFormat(int difference, String advice) throws IOException {
         String text = StandardCharsets.UTF_8.decode(superblock.encode()).toString();
-        String newer = text.substring(0, text.indexOf("crc32c")).replace("format=1", "format=2");
+        String other = text.substring(0, text.indexOf("crc32c"))
+                .replace("format=" + DataFormat.CURRENT, "format=" + (DataFormat.CURRENT + difference));
         CRC32C crc = new CRC32C();
-        crc.update(newer.getBytes(StandardCharsets.UTF_8));
+        crc.update(other.getBytes(StandardCharsets.UTF_8));
         try (DriveFile file = disk.create("superblock-00000001")) {
             file.write(
                     0,
-                    ByteBuffer.wrap((newer + "crc32c=" + String.format("%08x", crc.getValue()) + "\n")
+                    ByteBuffer.wrap((other + "crc32c=" + String.format("%08x", crc.getValue()) + "\n")
                             .getBytes(StandardCharsets.UTF_8)));
         }
-        assertThatThrownBy(store::read)
-                .isInstanceOf(DriveRefused.class)
-                .hasMessageContaining("format 2")
-                .hasMessageContaining("newer one");
+        assertThatThrownBy(store::read).isInstanceOf(DriveRefused.class).hasMessageContaining(advice);
     }
 
     @Test

@@ -5,14 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.anvil.admin.v1.GetSweepStateRequest;
-import dev.anvil.testkit.Checkout;
 import dev.anvil.testkit.Latency;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Seed;
 import dev.anvil.testkit.SeededTest;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -157,26 +155,19 @@ class FailoverCampaignIT {
         }
     }
 
-    /** {@code -Danvil.previous=FOLDER} names a checkout with a build of an earlier version. */
     @Test
     @RunsIn(Level.UPGRADES)
-    void nodesThatAnEarlierVersionHasJoinedSurviveTheLossOfTheFirstAfterTheirUpgrade() {
+    void joinedNodesSurviveTheLossOfTheFirstAfterTheirUpgrade() throws IOException {
+        Upgrade upgrade = Upgrade.prepare(folder);
         Random random = Seed.random();
         try (JoinedCluster cluster = new JoinedCluster(folder, "")) {
-            Path previous =
-                    Path.of(System.getProperty("anvil.previous", Checkout.root().toString()));
-            boolean hasFailover = Files.exists(previous.resolve("libs/failover"));
-            cluster.installFrom(previous);
+            cluster.installFrom(upgrade.from());
             startFirstMachine(cluster);
             cluster.addTwo();
             try (RecordedLoad load = new RecordedLoad(cluster::nextNode, random, CLIENT_PAUSE.multipliedBy(8))) {
                 for (Machine machine : cluster.machines()) {
                     load.awaitChanges(8);
-                    if (hasFailover) {
-                        upgradeWithoutErrors(cluster, machine);
-                    } else {
-                        upgrade(cluster, machine);
-                    }
+                    upgradeWithoutErrors(cluster, machine, upgrade.to());
                 }
                 cluster.awaitHealthy();
 
@@ -188,22 +179,18 @@ class FailoverCampaignIT {
         assertThat(wrongAnswers).isEmpty();
     }
 
-    private static void upgradeWithoutErrors(JoinedCluster cluster, Machine machine) {
+    private static void upgradeWithoutErrors(JoinedCluster cluster, Machine machine, Path version) {
         cluster.awaitHealthy();
         try (PauseMeter others = new PauseMeter(cluster.except(machine))) {
             var _ = others.awaitRounds(ROUNDS_WITHOUT_FAULT);
-            upgrade(cluster, machine);
+            cluster.avoid(machine);
+            machine.node().of(version).close();
+            machine.start();
             Duration pause = others.awaitRounds(ROUNDS_WITHOUT_FAULT);
             System.out.printf("The upgrade of %s ends after a pause of %s%n", machine.name(), seconds(pause));
             assertThat(others.errors()).isEmpty();
             Latency.assertAtMost("The pause of an upgrade", pause, MAX_PLANNED_PAUSE);
         }
-    }
-
-    private static void upgrade(JoinedCluster cluster, Machine machine) {
-        cluster.avoid(machine);
-        machine.node().of(Checkout.root()).close();
-        machine.start();
     }
 
     /** A busy machine can cause a failover during these reads. A lost change would stay lost. */

@@ -2,6 +2,7 @@ package dev.anvil.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.testkit.Checkout;
 import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
@@ -10,11 +11,13 @@ import dev.anvil.testkit.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -26,13 +29,14 @@ import software.amazon.awssdk.services.s3.model.ObjectVersion;
 import software.amazon.awssdk.services.s3.model.ServerSideEncryption;
 
 /**
- * Opens the data folders that released versions have written. The script {@code create} beside them adds that of a new
- * release.
+ * Opens the data folders that releases have written, and refuses that of an unreleased build. The script {@code create}
+ * adds the folder of a new release.
  */
 @RunsIn(Level.CI)
 class PreviousVersionsIT {
     private static final Path FOLDERS = Path.of("src/test/resources/data-folders");
     private static final String BUCKET = "kept";
+    private static final Tool TOOL = new Tool(Path.of("").toAbsolutePath(), Map.of());
 
     @TempDir
     Path data;
@@ -45,15 +49,67 @@ class PreviousVersionsIT {
         }
     }
 
-    @ParameterizedTest
+    @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("archives")
-    void dataOfAnEarlierVersionCanBeUsed(Path archive) {
-        new Tool(Path.of("").toAbsolutePath(), Map.of())
-                .run("tar", "-xJf", archive.toString(), "-C", data.toString())
-                .succeeded();
+    void dataOfAReleaseCanBeUsed(Path archive) {
+        unpack(archive);
+        try (Suite suite = Instance.up(data, Map.of())) {
+            requireContent(suite);
+        }
+    }
 
-        try (Suite suite = Instance.up(data, Map.of());
-                S3Client s3 = suite.client()) {
+    @Test
+    @RunsIn(Level.UPGRADES)
+    void dataCanBeUsedAfterAnUpgrade(@TempDir Path work) throws IOException {
+        Upgrade upgrade = Upgrade.prepare(work);
+        Path archive = work.resolve("data.tar.xz");
+        TOOL.run(FOLDERS + "/create", upgrade.from() + "/anvil", archive.toString())
+                .succeeded();
+        unpack(archive);
+
+        try (Suite suite = Instance.up(upgrade.to() + "/anvil", data, Map.of())) {
+            requireContent(suite);
+            upgrade.requireApplied(suite);
+        }
+    }
+
+    @Test
+    void dataOfAnUnreleasedBuildIsRefusedUntouched(@TempDir Path fresh) throws IOException {
+        unpack(FOLDERS.resolveSibling("unreleased-build.tar.xz"));
+        Map<Path, Long> before = modificationTimes();
+
+        requireRefusal(data, "up", "--detach");
+        requireRefusal(data, "recover", "--replace");
+        requireRefusal(data, "backup", "create", "--to", fresh.toString());
+        requireRefusal(data, "config", "set", "ANVIL_LOG_LEVEL=debug");
+        requireRefusal(fresh, "recover", data + "/drives/drive-{1...6}");
+
+        assertThat(modificationTimes()).isEqualTo(before);
+        assertThat(fresh).isEmptyDirectory();
+    }
+
+    private static void requireRefusal(Path folder, String... arguments) {
+        List<String> command = new ArrayList<>(List.of(arguments));
+        command.addFirst(Checkout.anvil());
+        command.addAll(List.of("--data", folder.toString()));
+        Tool.Outcome outcome = TOOL.run(command);
+        assertThat(outcome.status()).as(outcome.output()).isEqualTo(1);
+        assertThat(outcome.output()).contains("unreleased build", "rclone sync").doesNotContain("Exception");
+    }
+
+    private Map<Path, Long> modificationTimes() throws IOException {
+        try (Stream<Path> files = Files.walk(data)) {
+            return files.collect(
+                    Collectors.toMap(file -> file, file -> file.toFile().lastModified()));
+        }
+    }
+
+    private void unpack(Path archive) {
+        TOOL.run("tar", "-xJf", archive.toString(), "-C", data.toString()).succeeded();
+    }
+
+    private static void requireContent(Suite suite) {
+        try (S3Client s3 = suite.client()) {
             assertThat(content(s3, "small.txt")).isEqualTo("second\n");
             assertThat(content(s3, "encrypted.txt")).isEqualTo("second\n");
             assertThat(content(s3, "large.txt"))

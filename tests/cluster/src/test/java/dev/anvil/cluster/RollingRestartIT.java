@@ -3,7 +3,6 @@ package dev.anvil.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.anvil.testkit.Checkout;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Tool;
@@ -30,10 +29,8 @@ import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /**
- * Six nodes in three zones, two of them behind a proxy. Under continuous load every process is restarted one by one, as
- * during an upgrade, and then a whole zone is lost. Needs an idle machine for six JVMs.
- * {@code -Danvil.previous=FOLDER} names a checkout with a build of an earlier version: the nodes start with it and are
- * upgraded one by one.
+ * Six nodes in three zones, two of them behind a proxy. Under continuous load every process is restarted one by one for
+ * an {@link Upgrade}, and then a whole zone is lost. Needs an idle machine for six JVMs.
  */
 @RunsIn(Level.UPGRADES)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -49,9 +46,7 @@ class RollingRestartIT {
     @TempDir
     static Path folder;
 
-    private static final Path PREVIOUS =
-            Path.of(System.getProperty("anvil.previous", Checkout.root().toString()));
-
+    private static Upgrade upgrade;
     private static EmbeddedPostgres postgres;
     private static final List<ClusterNode> nodes = new ArrayList<>();
     private static BehindProxy proxy;
@@ -60,6 +55,7 @@ class RollingRestartIT {
     static void start() throws IOException, SQLException {
         assumeTrue(ProxyKind.HAPROXY.isInstalled(), "HAProxy is not installed");
         assumeTrue(Tool.isInstalled("openssl"), "openssl is not installed, which makes the proxy's certificate");
+        upgrade = Upgrade.prepare(folder);
         postgres = ClusterDatabases.start();
         Map<String, String> environment =
                 new HashMap<>(ClusterDatabases.settings("127.0.0.1", postgres.getPort(), "rolling-1", "c3".repeat(32)));
@@ -67,7 +63,7 @@ class RollingRestartIT {
         for (int i = 0; i < NODES; i++) {
             ClusterNode node = new ClusterNode(folder.resolve("node-" + (i + 1)), environment, "--drives", "1");
             node.set("ANVIL_ZONE", ZONES.get(i % ZONES.size()));
-            nodes.add(node.of(PREVIOUS));
+            nodes.add(node.of(upgrade.from()));
         }
         String all = nodes.stream().map(ClusterNode::clusterAddress).collect(Collectors.joining(","));
         nodes.forEach(node -> node.set("BOOTSTRAP_ADDRS", all));
@@ -113,7 +109,7 @@ class RollingRestartIT {
                 for (ClusterNode node : nodes) {
                     node.close();
                     load.awaitRounds(10);
-                    node.of(Checkout.root()).launch().awaitReady();
+                    node.of(upgrade.to()).launch().awaitReady();
                     awaitAllUp();
                     assertThat(load.failures())
                             .as("restart of %s: %s", node, proxy.output())
@@ -123,6 +119,7 @@ class RollingRestartIT {
                 assertThat(load.failures()).isEmpty();
             }
         }
+        upgrade.requireApplied(nodes.getFirst());
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.anvil.postgres.backup;
 
 import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.InstanceVariables;
+import dev.anvil.model.DataFormat;
 import dev.anvil.model.crypto.AesGcm;
 import dev.anvil.model.crypto.Hashes;
 import dev.anvil.runtime.setting.InvalidSettingException;
@@ -30,7 +31,7 @@ import java.util.stream.Stream;
  * file cannot be cut off, or pass for another backup.
  *
  * <pre>
- *   "anvil-backup-1\n", id of the key, salt, (length, encrypted piece)…
+ *   "anvil-backup-", {@link DataFormat}, "\n", id of the key, salt, (length, encrypted piece)…
  * </pre>
  */
 final class BackupEncryption {
@@ -38,7 +39,8 @@ final class BackupEncryption {
     static final String FORMER_KEYS = InstanceVariables.SECRET_DECRYPTION_KEYS;
     static final int PIECE_BYTES = 1 << 16;
 
-    private static final byte[] FORMAT = "anvil-backup-1\n".getBytes(StandardCharsets.US_ASCII);
+    private static final String MAGIC = "anvil-backup-";
+    private static final int MAX_FIRST_LINE = MAGIC.length() + 9;
     private static final int SALT_BYTES = 32;
 
     private final SequencedMap<String, byte[]> keysById = new LinkedHashMap<>();
@@ -77,7 +79,7 @@ final class BackupEncryption {
         byte[] salt = new byte[SALT_BYTES];
         random.nextBytes(salt);
         DataOutputStream out = new DataOutputStream(file);
-        out.write(FORMAT);
+        out.writeBytes(MAGIC + DataFormat.CURRENT + "\n");
         out.writeLong(HexFormat.fromHexDigitsToLong(keysById.firstEntry().getKey()));
         out.write(salt);
         byte[] key = keyOfFile(keysById.firstEntry().getValue(), salt);
@@ -95,9 +97,9 @@ final class BackupEncryption {
     }
 
     InputStream decrypt(BackupName name, InputStream file) throws IOException {
-        if (!Arrays.equals(read(name, file, FORMAT.length), FORMAT)) {
-            throw new ClientFailure("the backup " + name + " is damaged, or needs a newer version of Anvil");
-        }
+        DataFormat.refusal("the backup " + name, readFormat(name, file)).ifPresent(refusal -> {
+            throw new ClientFailure(refusal);
+        });
         String keyId = HexFormat.of().formatHex(read(name, file, Long.BYTES));
         byte[] installationKey = keysById.get(keyId);
         if (installationKey == null) {
@@ -110,6 +112,17 @@ final class BackupEncryption {
             return AesGcm.decrypt(key, context(name, index), read(name, file, Math.clamp(length, 0, 2 * PIECE_BYTES)))
                     .orElseThrow(() -> damaged(name));
         });
+    }
+
+    private static int readFormat(BackupName name, InputStream file) throws IOException {
+        StringBuilder line = new StringBuilder();
+        for (int next = file.read(); next != '\n' && next >= 0 && line.length() < MAX_FIRST_LINE; next = file.read()) {
+            line.append((char) next);
+        }
+        if (!line.toString().matches(MAGIC + "[0-9]+")) {
+            throw damaged(name);
+        }
+        return Integer.parseInt(line.substring(MAGIC.length()));
     }
 
     private static byte[] read(BackupName name, InputStream file, int length) throws IOException {

@@ -4,7 +4,9 @@ import dev.anvil.client.ClientFailure;
 import dev.anvil.model.HumanReadableBytes;
 import dev.anvil.model.HumanReadableText;
 import dev.anvil.postgres.DatabaseUrls;
+import dev.anvil.postgres.database.DatabaseDump;
 import dev.anvil.postgres.database.PostgresSession;
+import dev.anvil.runtime.database.SchemaMigrations;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -95,10 +97,12 @@ final class BackupRows implements AutoCloseable {
         return session.isTrue("pg_try_advisory_lock(hashtext('anvil_backup'))");
     }
 
-    void lock() throws SQLException {
+    /** For commands, which may be given a database that no instance of this version has checked. */
+    void lock(SchemaMigrations schema) throws SQLException {
         if (!tryLock()) {
             throw new ClientFailure("another backup of this catalogue is running: try again when it has ended");
         }
+        DatabaseDump.requireOwnBaseline(schema, session);
     }
 
     UUID catalogue() throws SQLException {

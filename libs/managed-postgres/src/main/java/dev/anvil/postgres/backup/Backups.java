@@ -59,7 +59,7 @@ public final class Backups {
             throws IOException, SQLException, InterruptedException {
         BackupRows.Row row = withDatabases(databases -> {
             try (BackupRows rows = BackupRows.open(databases)) {
-                rows.lock();
+                rows.lock(environment.schemas().regional());
                 return BackupCreator.create(environment, databases, rows, address, keep, progress);
             }
         });
@@ -143,7 +143,7 @@ public final class Backups {
         BackupName backup = BackupName.parse(name);
         BackupRows.Row _ = withDatabases(databases -> {
             try (BackupRows rows = BackupRows.open(databases)) {
-                rows.lock();
+                rows.lock(environment.schemas().regional());
                 BackupRows.Row row = rows.newestFirst().stream()
                         .filter(known -> known.name().equals(backup))
                         .findAny()

@@ -1,6 +1,7 @@
 package dev.anvil.postgres.database;
 
 import dev.anvil.client.ClientFailure;
+import dev.anvil.model.DataFormat;
 import dev.anvil.runtime.database.SchemaMigrations;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -15,7 +16,8 @@ import org.postgresql.copy.CopyOut;
  * the version of the schema instead of containing it.
  *
  * <pre>
- *   version, number of tables, (name, columns, (length, row)…, 0)…, number of sequences, statement…
+ *   checksum of the baseline, version,
+ *   number of tables, (name, columns, (length, row)…, 0)…, number of sequences, statement…
  * </pre>
  */
 public final class DatabaseDump {
@@ -34,6 +36,7 @@ public final class DatabaseDump {
     /** Writes the snapshot, and ends its transaction. */
     public static void write(PostgresSession source, DataOutputStream out)
             throws SQLException, IOException, InterruptedException {
+        out.writeInt(baselineOf(source));
         out.writeUTF(source.text(
                 "select version from flyway_schema_history where version is not null order by installed_rank desc"));
         List<CopiedTable> tables = CopiedTable.allOf(source);
@@ -61,6 +64,7 @@ public final class DatabaseDump {
     /** Loads a dump into an empty database, and migrates it to this release. The input must be authenticated. */
     public static void load(DataInputStream in, SchemaMigrations schema, String url)
             throws SQLException, IOException, InterruptedException {
+        requireOwnBaseline("the backup", schema, in.readInt());
         String version = in.readUTF();
         if (!schema.createTables(PostgresSession.dataSource(url), version)) {
             throw new ClientFailure("the backup has version " + version + " of the tables, which this version of Anvil"
@@ -87,6 +91,21 @@ public final class DatabaseDump {
             target.execute("commit");
         }
         schema.migrate(PostgresSession.dataSource(url));
+    }
+
+    /** Refuses a database whose dump this version could not load. */
+    public static void requireOwnBaseline(SchemaMigrations schema, PostgresSession source) throws SQLException {
+        requireOwnBaseline("the database", schema, baselineOf(source));
+    }
+
+    private static void requireOwnBaseline(String subject, SchemaMigrations schema, int checksum) {
+        if (!schema.isOwnBaseline(checksum)) {
+            throw new ClientFailure(subject + " " + DataFormat.UNRELEASED + ": " + DataFormat.HOW_TO_COPY);
+        }
+    }
+
+    private static int baselineOf(PostgresSession source) throws SQLException {
+        return Integer.parseInt(source.text("select checksum from flyway_schema_history where version = '1'"));
     }
 
     private static void loadRows(DataInputStream in, CopiedTable table, PostgresSession target)

@@ -64,6 +64,14 @@ class BackupEncryptionTest {
         assertThat(decrypt(rotated, NAME, file)).isEqualTo(content(20));
     }
 
+    @Test
+    void backupWithAnotherFormatIsRefusedWithAdvice() {
+        assertThatThrownBy(() -> decrypt(encryption, NAME, "anvil-backup-1\n".getBytes(StandardCharsets.US_ASCII)))
+                .hasMessageContainingAll("unreleased build", "rclone");
+        assertThatThrownBy(() -> decrypt(encryption, NAME, "anvil-backup-999\n".getBytes(StandardCharsets.US_ASCII)))
+                .hasMessageContainingAll("format 999", "or a newer one");
+    }
+
     private void assertRefused(BackupName name, byte[] file) {
         assertThatThrownBy(() -> decrypt(encryption, name, file)).isInstanceOf(ClientFailure.class);
     }

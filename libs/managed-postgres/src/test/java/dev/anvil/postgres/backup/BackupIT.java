@@ -204,20 +204,25 @@ class BackupIT {
     }
 
     @Test
-    void dumpOfAnEarlierReleaseIsMigratedAndThatOfALaterOneRefused() throws Exception {
+    void dumpIsMigratedUnlessItIsOfALaterReleaseOrAnotherBaseline() throws Exception {
         String earlier = newDatabase("earlier");
         assertThat(Schema.REGIONAL.createTables(PostgresSession.dataSource(earlier), "1"))
                 .isTrue();
         String blob = text(earlier, ADD_BLOB);
         String upgraded = newDatabase("upgraded");
         DataInputStream known = dump(earlier);
-        execute(earlier, "update flyway_schema_history set version = '9999' where version = '1'");
+        execute(earlier, """
+                insert into flyway_schema_history
+                values (2, '9999', 'later', 'SQL', 'V9999__later.sql', 1, 'anvil', now(), 1, true)""");
 
         assertThatThrownBy(() -> DatabaseDump.load(dump(earlier), Schema.REGIONAL, upgraded))
                 .hasMessageContaining("version 9999");
+        execute(earlier, "update flyway_schema_history set checksum = 1");
+        assertThatThrownBy(() -> DatabaseDump.load(dump(earlier), Schema.REGIONAL, upgraded))
+                .hasMessageContainingAll("unreleased build", "rclone");
         DatabaseDump.load(known, Schema.REGIONAL, upgraded);
 
-        assertThat(text(upgraded, "select blob_id from blob where retired_from is null"))
+        assertThat(text(upgraded, "select blob_id from blob where state = blob_live()"))
                 .isEqualTo(blob);
     }
 

@@ -14,6 +14,9 @@ public interface SchemaMigrations {
     /** Migrates the database to this release. */
     void migrate(DataSource dataSource);
 
+    /** Returns whether this is the checksum of this build's first migration. All releases have the same one. */
+    boolean isOwnBaseline(int checksum);
+
     /** Creates only the tables, as they were in this version. Returns false if this release does not know it. */
     boolean createTables(DataSource dataSource, String version);
 }
