@@ -66,7 +66,7 @@ final class FirstAdminCreator {
 
     private boolean isCurrent(ClientId id, ClientSecret secret) {
         try {
-            return users.credential(id).secret().equals(secret);
+            return users.credential(id).getClientSecret().equals(secret.value());
         } catch (ServiceFailure failure) {
             if (failure.is(RefusalReason.NOT_FOUND)) {
                 return false;

@@ -2,8 +2,10 @@ package dev.anvil.metadata.identity;
 
 import dev.anvil.metadata.database.Global;
 import dev.anvil.metadata.database.GlobalComponent;
+import dev.anvil.metadata.database.MessageColumns;
 import dev.anvil.metadata.secret.EncryptedSecret;
 import dev.anvil.metadata.secret.SecretEncryptor;
+import dev.anvil.metadata.v1.RetiringSecret;
 import dev.anvil.runtime.failure.RefusalReason;
 import java.sql.Timestamp;
 import java.time.Duration;
@@ -100,9 +102,13 @@ public final class AccessKeyStore {
                         select secret, secret_key_id, retires from retiring_secret
                         where access_key_id = ? and retires > now() order by secret_number desc""")
                 .param(id.value())
-                .query((row, _) -> new RetiringSecret(
-                        decrypt(id, new EncryptedSecret(row.getString("secret_key_id"), row.getBytes("secret"))),
-                        row.getTimestamp("retires").toInstant()))
+                .query((row, _) -> {
+                    var secret = new EncryptedSecret(row.getString("secret_key_id"), row.getBytes("secret"));
+                    return RetiringSecret.newBuilder()
+                            .setClientSecret(decrypt(id, secret).value())
+                            .setRetiresMillis(MessageColumns.millis(row, "retires"))
+                            .build();
+                })
                 .list();
     }
 

@@ -2,10 +2,10 @@ package dev.anvil.metadata.identity;
 
 import dev.anvil.metadata.database.Global;
 import dev.anvil.metadata.database.GlobalComponent;
+import dev.anvil.metadata.v1.IdentityPolicies;
+import dev.anvil.metadata.v1.PrincipalTag;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -19,6 +19,9 @@ public final class AuthorizationLookup {
         this.jdbc = jdbc;
     }
 
+    /** The policies, permissions boundary and tags that determine the permissions of a user or role. */
+    public record Details(IdentityPolicies policies, List<PrincipalTag> tags) {}
+
     private enum RowKind {
         POLICY,
         BOUNDARY,
@@ -28,7 +31,7 @@ public final class AuthorizationLookup {
     private record Row(RowKind kind, String name, @Nullable String value) {}
 
     /** Reads all details with one query, since gateways look them up for requests that are waiting. */
-    public AuthorizationDetails find(UUID user) {
+    public Details find(UUID user) {
         List<Row> rows = jdbc.sql("""
                         with source (identity_id) as (
                             select :id::uuid union all select group_id from group_member where user_id = :id::uuid)
@@ -43,17 +46,20 @@ public final class AuthorizationLookup {
                         union all
                         select 'TAG', key, value from identity_tag where identity_id = :id::uuid
                         order by kind, name""").param("id", user).query(Row.class).list();
-        List<NamedPolicy> policies = new ArrayList<>();
-        Map<String, String> tags = new TreeMap<>();
-        String boundary = null;
+        IdentityPolicies.Builder policies = IdentityPolicies.newBuilder();
+        List<PrincipalTag> tags = new ArrayList<>();
         for (Row row : rows) {
             switch (row.kind()) {
-                case POLICY -> policies.add(new NamedPolicy(row.name(), document(row)));
-                case BOUNDARY -> boundary = document(row);
-                case TAG -> tags.put(row.name(), String.valueOf(row.value()));
+                case POLICY -> policies.addPoliciesBuilder().setName(row.name()).setDocument(document(row));
+                case BOUNDARY -> policies.setBoundary(document(row));
+                case TAG ->
+                    tags.add(PrincipalTag.newBuilder()
+                            .setKey(row.name())
+                            .setValue(String.valueOf(row.value()))
+                            .build());
             }
         }
-        return new AuthorizationDetails(policies, boundary, tags);
+        return new Details(policies.build(), List.copyOf(tags));
     }
 
     /** Predefined policies are not in the database. A missing document must not remove a denial or a boundary. */

@@ -10,7 +10,6 @@ import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.iam.IamActionExecutor;
 import dev.anvil.metadata.iam.IamActionResponse;
 import dev.anvil.metadata.iam.OidcProviderRows;
-import dev.anvil.metadata.identity.AuthorizationDetails;
 import dev.anvil.metadata.identity.AuthorizationLookup;
 import dev.anvil.metadata.identity.Identity;
 import dev.anvil.metadata.identity.IdentityKind;
@@ -127,17 +126,17 @@ final class IdentityCatalogueService extends IdentityCatalogueImplBase {
 
     private Role toProto(Identity identity) {
         TenantDetails tenant = tenants.getById(new TenantId(identity.tenantId()));
-        AuthorizationDetails authorization = authorizationLookup.find(identity.identityId());
+        AuthorizationLookup.Details authorization = authorizationLookup.find(identity.identityId());
         Identity.Role role = Optional.ofNullable(identity.role()).orElseThrow();
         return Role.newBuilder()
                 .setRoleId(identity.uniqueId())
                 .setArn(identity.arn(tenant.accountId()))
                 .setName(identity.name())
-                .setTenant(TenantCatalogueService.toProto(tenant))
+                .setTenant(tenant.message())
                 .setTrustPolicy(role.trustPolicy())
                 .setMaxSessionSeconds(role.maxSessionSeconds())
-                .setPolicies(IdentityProtoConverter.policies(authorization))
-                .addAllTags(IdentityProtoConverter.tags(authorization))
+                .setPolicies(authorization.policies())
+                .addAllTags(authorization.tags())
                 .build();
     }
 
@@ -156,11 +155,11 @@ final class IdentityCatalogueService extends IdentityCatalogueImplBase {
                     .find(tenant.id().value(), kind, PostgresTextValidator.of("the name", name))
                     .orElseThrow(
                             () -> RefusalReason.NOT_FOUND.failure("the " + kind.lowerCaseName() + " does not exist"));
-            AuthorizationDetails authorization = authorizationLookup.find(identity.identityId());
+            AuthorizationLookup.Details authorization = authorizationLookup.find(identity.identityId());
             return dev.anvil.metadata.v1.Identity.newBuilder()
                     .setArn(identity.arn(tenant.accountId()))
-                    .setPolicies(IdentityProtoConverter.policies(authorization))
-                    .addAllTags(IdentityProtoConverter.tags(authorization))
+                    .setPolicies(authorization.policies())
+                    .addAllTags(authorization.tags())
                     .setBoundaryArn(Objects.requireNonNullElse(identity.boundary(), ""))
                     .build();
         });

@@ -9,6 +9,7 @@ import dev.anvil.admin.v1.DeleteTenantResponse;
 import dev.anvil.admin.v1.GetTenantRequest;
 import dev.anvil.admin.v1.ListTenantsRequest;
 import dev.anvil.admin.v1.ListTenantsResponse;
+import dev.anvil.admin.v1.Tenant;
 import dev.anvil.admin.v1.UpdateTenantRequest;
 import dev.anvil.catalogue.peer.PostgresTextValidator;
 import dev.anvil.metadata.Page;
@@ -39,7 +40,7 @@ final class TenantCatalogueService extends TenantCatalogueImplBase {
     }
 
     @Override
-    public void createTenant(CreateTenantRequest request, StreamObserver<dev.anvil.admin.v1.Tenant> observer) {
+    public void createTenant(CreateTenantRequest request, StreamObserver<Tenant> observer) {
         respond(observer, () -> {
             TenantDetails tenant = audit.change(
                     "tenant.create",
@@ -55,7 +56,7 @@ final class TenantCatalogueService extends TenantCatalogueImplBase {
                                     read(request.getName(), TenantName::new),
                                     request.getDisplayName(),
                                     request.getEmail()));
-            return toProto(tenant);
+            return tenant.message();
         });
     }
 
@@ -67,7 +68,7 @@ final class TenantCatalogueService extends TenantCatalogueImplBase {
                     ClampedPageSize.of(request.getLimit(), TenantStore.MAX_PAGE));
             ListTenantsResponse.Builder response =
                     ListTenantsResponse.newBuilder().setMore(page.more());
-            page.items().forEach(tenant -> response.addTenants(toProto(tenant)));
+            page.items().forEach(tenant -> response.addTenants(tenant.message()));
             return response.build();
         });
     }
@@ -83,12 +84,14 @@ final class TenantCatalogueService extends TenantCatalogueImplBase {
     }
 
     @Override
-    public void getTenant(GetTenantRequest request, StreamObserver<dev.anvil.admin.v1.Tenant> observer) {
-        respond(observer, () -> toProto(tenants.get(read(request.getName(), TenantName::new))));
+    public void getTenant(GetTenantRequest request, StreamObserver<Tenant> observer) {
+        respond(
+                observer,
+                () -> tenants.get(read(request.getName(), TenantName::new)).message());
     }
 
     @Override
-    public void updateTenant(UpdateTenantRequest request, StreamObserver<dev.anvil.admin.v1.Tenant> observer) {
+    public void updateTenant(UpdateTenantRequest request, StreamObserver<Tenant> observer) {
         respond(observer, () -> {
             UnaryOperator<TenantDetails> change = stored -> stored.withContact(
                             request.hasDisplayName() ? request.getDisplayName() : stored.displayName(),
@@ -102,7 +105,7 @@ final class TenantCatalogueService extends TenantCatalogueImplBase {
                     changed -> "display name '" + changed.displayName() + "', email '" + changed.email() + "', quota: "
                             + changed.quota() + ", " + changed.retentionLimits(),
                     () -> tenants.update(read(request.getName(), TenantName::new), change));
-            return toProto(tenant);
+            return tenant.message();
         });
     }
 
@@ -124,22 +127,8 @@ final class TenantCatalogueService extends TenantCatalogueImplBase {
                             "give the canonical id, the account id or the e-mail address of the tenant");
             };
             ListTenantsResponse.Builder response = ListTenantsResponse.newBuilder();
-            found.forEach(tenant -> response.addTenants(toProto(tenant)));
+            found.forEach(tenant -> response.addTenants(tenant.message()));
             return response.build();
         });
-    }
-
-    static dev.anvil.admin.v1.Tenant toProto(TenantDetails tenant) {
-        return dev.anvil.admin.v1.Tenant.newBuilder()
-                .setTenantId(tenant.id().toString())
-                .setName(tenant.name().value())
-                .setDisplayName(tenant.displayName())
-                .setEmail(tenant.email())
-                .setCanonicalId(tenant.canonicalId().value())
-                .setAccountId(tenant.accountId().value())
-                .setCreatedMillis(tenant.created().toEpochMilli())
-                .setRetentionLimits(QuotaProtoConverter.message(tenant.retentionLimits()))
-                .setQuota(QuotaProtoConverter.message(tenant.quota()))
-                .build();
     }
 }

@@ -10,10 +10,12 @@ import dev.anvil.admin.v1.GetUserRequest;
 import dev.anvil.admin.v1.ListAdministratorsRequest;
 import dev.anvil.admin.v1.ListUsersRequest;
 import dev.anvil.admin.v1.ListUsersResponse;
+import dev.anvil.admin.v1.Policy;
 import dev.anvil.admin.v1.PolicyRequest;
 import dev.anvil.admin.v1.ResetSecretRequest;
 import dev.anvil.admin.v1.RotateSecretRequest;
 import dev.anvil.admin.v1.UpdateUserRequest;
+import dev.anvil.admin.v1.User;
 import dev.anvil.admin.v1.UserWithSecret;
 import dev.anvil.catalogue.peer.PostgresTextValidator;
 import dev.anvil.catalogue.peer.PostgresTimestampValidator;
@@ -24,15 +26,17 @@ import dev.anvil.metadata.identity.ClientId;
 import dev.anvil.metadata.identity.ClientSecret;
 import dev.anvil.metadata.tenant.TenantName;
 import dev.anvil.metadata.user.NewUser;
-import dev.anvil.metadata.user.User;
+import dev.anvil.metadata.user.ShortPolicyValidator;
 import dev.anvil.metadata.user.UserChange;
 import dev.anvil.metadata.user.UserName;
 import dev.anvil.metadata.user.UserStore;
 import dev.anvil.metadata.v1.Credential;
 import dev.anvil.metadata.v1.LookUpCredentialRequest;
 import dev.anvil.metadata.v1.UserCatalogueGrpc.UserCatalogueImplBase;
+import dev.anvil.model.AdminRole;
 import dev.anvil.model.ShortPolicy;
 import dev.anvil.runtime.failure.RefusalReason;
+import dev.anvil.runtime.failure.ServiceFailure;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.time.Instant;
@@ -56,15 +60,15 @@ final class UserCatalogueService extends UserCatalogueImplBase {
     public void createUser(CreateUserRequest request, StreamObserver<UserWithSecret> observer) {
         respond(observer, () -> {
             NewUser newUser = read(request, UserCatalogueService::newUser);
-            return UserProtoConverter.toProto(audit.change(
+            return audit.change(
                     "user.create",
                     subject(request.getTenant(), request.getName()),
-                    created -> "client id " + created.user().clientId() + ", role "
-                            + created.user().adminRole() + ", policies "
-                            + created.user().policies().stream()
-                                    .map(policy -> policy.action() + "|" + policy.resource())
+                    created -> "client id " + created.getUser().getClientId() + ", role "
+                            + newUser.adminRole() + ", policies "
+                            + created.getUser().getPoliciesList().stream()
+                                    .map(policy -> policy.getAction() + "|" + policy.getResource())
                                     .toList(),
-                    () -> users.create(newUser)));
+                    () -> users.create(newUser));
         });
     }
 
@@ -72,9 +76,9 @@ final class UserCatalogueService extends UserCatalogueImplBase {
         return new NewUser(
                 new TenantName(request.getTenant()),
                 new UserName(request.getName()),
-                UserProtoConverter.adminRole(request.getAdminRole()),
+                adminRole(request.getAdminRole()),
                 request.getPoliciesList().stream()
-                        .map(UserProtoConverter::policy)
+                        .map(UserCatalogueService::policy)
                         .toList(),
                 optional(request.getClientId(), ClientId::new),
                 optional(request.getClientSecret(), ClientSecret::new),
@@ -86,78 +90,69 @@ final class UserCatalogueService extends UserCatalogueImplBase {
     public void resetSecret(ResetSecretRequest request, StreamObserver<UserWithSecret> observer) {
         respond(
                 observer,
-                () -> UserProtoConverter.toProto(audit.change(
+                () -> audit.change(
                         "user.reset-secret",
                         subject(request.getTenant(), request.getName()),
                         "",
                         () -> users.resetSecret(
-                                read(request.getTenant(), TenantName::new), read(request.getName(), UserName::new)))));
+                                read(request.getTenant(), TenantName::new), read(request.getName(), UserName::new))));
     }
 
     @Override
     public void rotateSecret(RotateSecretRequest request, StreamObserver<UserWithSecret> observer) {
         respond(observer, () -> {
             Duration overlap = Duration.ofSeconds(Integer.toUnsignedLong(request.getOverlapSeconds()));
-            return UserProtoConverter.toProto(audit.change(
+            return audit.change(
                     "user.rotate",
                     subject(request.getTenant(), request.getName()),
                     "older secrets stay valid for " + overlap.toSeconds() + " s",
                     () -> users.rotateSecret(
                             read(request.getTenant(), TenantName::new),
                             read(request.getName(), UserName::new),
-                            overlap)));
+                            overlap));
         });
     }
 
     @Override
-    public void getUser(GetUserRequest request, StreamObserver<dev.anvil.admin.v1.User> observer) {
+    public void getUser(GetUserRequest request, StreamObserver<User> observer) {
         respond(
                 observer,
-                () -> UserProtoConverter.toProto(
-                        users.get(read(request.getTenant(), TenantName::new), read(request.getName(), UserName::new))));
+                () -> users.get(read(request.getTenant(), TenantName::new), read(request.getName(), UserName::new)));
     }
 
     @Override
-    public void updateUser(UpdateUserRequest request, StreamObserver<dev.anvil.admin.v1.User> observer) {
+    public void updateUser(UpdateUserRequest request, StreamObserver<User> observer) {
         respond(observer, () -> {
             UserChange change = new UserChange(
                     request.hasEnabled() ? request.getEnabled() : null,
-                    request.hasAdminRole() ? UserProtoConverter.adminRole(request.getAdminRole()) : null,
+                    request.hasAdminRole() ? adminRole(request.getAdminRole()) : null,
                     request.hasExpiresMillis() ? Optional.ofNullable(instant(request.getExpiresMillis())) : null);
-            User user = audit.change(
+            return audit.change(
                     "user.update",
                     subject(request.getTenant(), request.getName()),
-                    changed -> (changed.enabled() ? "enabled" : "disabled") + ", role " + changed.adminRole()
-                            + ", expires " + (changed.expires() == null ? "never" : changed.expires()),
+                    UserCatalogueService::describe,
                     () -> users.update(
                             read(request.getTenant(), TenantName::new),
                             read(request.getName(), UserName::new),
                             change));
-            return UserProtoConverter.toProto(user);
         });
     }
 
     @Override
     public void listAdministrators(ListAdministratorsRequest request, StreamObserver<ListUsersResponse> observer) {
-        respond(observer, () -> {
-            Page<User> page = users.administrators(ClampedPageSize.of(request.getLimit(), UserStore.MAX_PAGE));
-            ListUsersResponse.Builder response = ListUsersResponse.newBuilder().setMore(page.more());
-            page.items().forEach(user -> response.addUsers(UserProtoConverter.toProto(user)));
-            return response.build();
-        });
+        respond(
+                observer,
+                () -> response(users.administrators(ClampedPageSize.of(request.getLimit(), UserStore.MAX_PAGE))));
     }
 
     @Override
     public void listUsers(ListUsersRequest request, StreamObserver<ListUsersResponse> observer) {
-        respond(observer, () -> {
-            Page<User> page = users.list(
-                    read(request.getTenant(), TenantName::new),
-                    PostgresTextValidator.of("the marker", request.getAfter()),
-                    ClampedPageSize.of(request.getLimit(), UserStore.MAX_PAGE));
-            ListUsersResponse.Builder response = ListUsersResponse.newBuilder().setMore(page.more());
-            page.items().forEach(user -> response.addUsers(UserProtoConverter.toProto(user)));
-            return response.build();
-        });
+        respond(
+                observer,
+                () -> response(users.list(
+                        read(request.getTenant(), TenantName::new),
+                        PostgresTextValidator.of("the marker", request.getAfter()),
+                        ClampedPageSize.of(request.getLimit(), UserStore.MAX_PAGE))));
     }
 
     @Override
@@ -171,38 +166,38 @@ final class UserCatalogueService extends UserCatalogueImplBase {
     }
 
     @Override
-    public void grantPolicy(PolicyRequest request, StreamObserver<dev.anvil.admin.v1.User> observer) {
+    public void grantPolicy(PolicyRequest request, StreamObserver<User> observer) {
         respond(observer, () -> {
-            ShortPolicy policy = read(request.getPolicy(), UserProtoConverter::policy);
-            return UserProtoConverter.toProto(audit.change(
+            ShortPolicy policy = read(request.getPolicy(), UserCatalogueService::policy);
+            return audit.change(
                     "policy.grant",
                     subject(request.getTenant(), request.getUser()),
                     policy.action() + "|" + policy.resource(),
                     () -> users.grant(
                             read(request.getTenant(), TenantName::new),
                             read(request.getUser(), UserName::new),
-                            policy)));
+                            policy));
         });
     }
 
     @Override
-    public void revokePolicy(PolicyRequest request, StreamObserver<dev.anvil.admin.v1.User> observer) {
+    public void revokePolicy(PolicyRequest request, StreamObserver<User> observer) {
         respond(observer, () -> {
-            ShortPolicy policy = read(request.getPolicy(), UserProtoConverter::policy);
-            return UserProtoConverter.toProto(audit.change(
+            ShortPolicy policy = read(request.getPolicy(), UserCatalogueService::policy);
+            return audit.change(
                     "policy.revoke",
                     subject(request.getTenant(), request.getUser()),
                     policy.action() + "|" + policy.resource(),
                     () -> users.revoke(
                             read(request.getTenant(), TenantName::new),
                             read(request.getUser(), UserName::new),
-                            policy)));
+                            policy));
         });
     }
 
     @Override
     public void lookUpCredential(LookUpCredentialRequest request, StreamObserver<Credential> observer) {
-        respond(observer, () -> UserProtoConverter.toProto(users.credential(clientId(request.getClientId()))));
+        respond(observer, () -> users.credential(clientId(request.getClientId())));
     }
 
     /** Unauthenticated clients can send any text as an access key id. A malformed id is reported as not found. */
@@ -212,6 +207,32 @@ final class UserCatalogueService extends UserCatalogueImplBase {
         } catch (IllegalArgumentException e) {
             throw RefusalReason.NOT_FOUND.failure("unknown client id", e);
         }
+    }
+
+    private static ShortPolicy policy(Policy policy) {
+        return ShortPolicyValidator.requireValid(new ShortPolicy(policy.getAction(), policy.getResource()));
+    }
+
+    private static AdminRole adminRole(dev.anvil.admin.v1.AdminRole role) {
+        return switch (role) {
+            case ADMIN_ROLE_UNSPECIFIED, ADMIN_ROLE_NONE -> AdminRole.NONE;
+            case ADMIN_ROLE_READ_ONLY_VIEWER -> AdminRole.READ_ONLY_VIEWER;
+            case ADMIN_ROLE_SUPER_ADMIN -> AdminRole.SUPER_ADMIN;
+            case UNRECOGNIZED ->
+                throw ServiceFailure.invalid("an admin role that this version of Anvil does not support");
+        };
+    }
+
+    private static ListUsersResponse response(Page<User> page) {
+        return ListUsersResponse.newBuilder()
+                .addAllUsers(page.items())
+                .setMore(page.more())
+                .build();
+    }
+
+    private static String describe(User user) {
+        return (user.getEnabled() ? "enabled" : "disabled") + ", role " + adminRole(user.getAdminRole()) + ", expires "
+                + (user.getExpiresMillis() == 0 ? "never" : Instant.ofEpochMilli(user.getExpiresMillis()));
     }
 
     private static String subject(String tenant, String user) {

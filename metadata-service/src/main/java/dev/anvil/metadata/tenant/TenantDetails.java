@@ -1,8 +1,10 @@
 package dev.anvil.metadata.tenant;
 
+import dev.anvil.admin.v1.Tenant;
 import dev.anvil.model.Quota;
 import dev.anvil.model.RetentionLimits;
 import dev.anvil.model.TenantId;
+import dev.anvil.status.QuotaProtoConverter;
 import java.time.Instant;
 
 /** A tenant, the owner of buckets and users. In IAM it is an account. */
@@ -37,6 +39,20 @@ public record TenantDetails(
 
     public TenantDetails withLimits(Quota newQuota, RetentionLimits newLimits) {
         return new TenantDetails(id, name, displayName, email, canonicalId, accountId, created, newQuota, newLimits);
+    }
+
+    public Tenant message() {
+        return Tenant.newBuilder()
+                .setTenantId(id.toString())
+                .setName(name.value())
+                .setDisplayName(displayName)
+                .setEmail(email)
+                .setCanonicalId(canonicalId.value())
+                .setAccountId(accountId.value())
+                .setCreatedMillis(created.toEpochMilli())
+                .setRetentionLimits(QuotaProtoConverter.message(retentionLimits))
+                .setQuota(QuotaProtoConverter.message(quota))
+                .build();
     }
 
     private static boolean hasControls(String text) {

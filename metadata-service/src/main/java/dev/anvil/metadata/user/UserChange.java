@@ -13,19 +13,4 @@ import org.jspecify.annotations.Nullable;
 public record UserChange(
         @Nullable Boolean enabled,
         @Nullable AdminRole adminRole,
-        @Nullable Optional<Instant> expires) {
-    User applyTo(User user) {
-        return new User(
-                user.id(),
-                user.tenant(),
-                user.tenantName(),
-                user.name(),
-                user.clientId(),
-                user.policies(),
-                adminRole == null ? user.adminRole() : adminRole,
-                user.created(),
-                enabled == null ? user.enabled() : enabled,
-                expires == null ? user.expires() : expires.orElse(null),
-                user.retiringSecrets());
-    }
-}
+        @Nullable Optional<Instant> expires) {}

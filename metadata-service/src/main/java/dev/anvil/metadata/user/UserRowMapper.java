@@ -1,16 +1,17 @@
 package dev.anvil.metadata.user;
 
-import dev.anvil.metadata.identity.ClientId;
+import dev.anvil.admin.v1.AdminRole;
+import dev.anvil.admin.v1.Policy;
+import dev.anvil.admin.v1.User;
+import dev.anvil.metadata.database.MessageColumns;
+import dev.anvil.metadata.identity.IdentityKind;
 import dev.anvil.metadata.secret.EncryptedSecret;
-import dev.anvil.metadata.tenant.TenantName;
-import dev.anvil.model.AdminRole;
-import dev.anvil.model.ShortPolicy;
-import dev.anvil.model.TenantId;
-import dev.anvil.model.UserId;
+import dev.anvil.metadata.tenant.TenantDetails;
+import dev.anvil.metadata.tenant.TenantStore;
+import dev.anvil.metadata.v1.Credential;
 import java.sql.Array;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Timestamp;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -21,7 +22,7 @@ final class UserRowMapper {
     static final String SELECT_KEYS = """
             select u.identity_id, u.unique_id, u.name, u.path, u.root, u.admin_role, u.created, u.expires,
                 access_key.access_key_id, access_key.secret, access_key.secret_key_id, access_key.enabled,
-                access_key.policy, access_key.valid_until,
+                access_key.policy, least(u.expires, access_key.valid_until) as key_expires,
                 access_key.last_used is distinct from date_trunc('hour', now()) as unused_this_hour,
                 (select count(*) from retiring_secret r
                     where r.access_key_id = access_key.access_key_id and r.retires > now()) as retiring,
@@ -44,31 +45,54 @@ final class UserRowMapper {
     private UserRowMapper() {}
 
     static User user(ResultSet row, int index) throws SQLException {
-        Timestamp expires = row.getTimestamp("expires");
-        return new User(
-                new UserId(row.getObject("identity_id", UUID.class)),
-                new TenantId(row.getObject("tenant_id", UUID.class)),
-                new TenantName(row.getString("tenant_name")),
-                new UserName(row.getString("name")),
-                new ClientId(row.getString("access_key_id")),
-                policies(row),
-                AdminRole.valueOf(row.getString("admin_role")),
-                row.getTimestamp("created").toInstant(),
-                row.getBoolean("enabled"),
-                expires == null ? null : expires.toInstant(),
-                row.getInt("retiring"));
+        return User.newBuilder()
+                .setUserId(row.getObject("identity_id", UUID.class).toString())
+                .setTenantName(row.getString("tenant_name"))
+                .setName(row.getString("name"))
+                .setClientId(row.getString("access_key_id"))
+                .addAllPolicies(policies(row))
+                .setAdminRole(AdminRole.valueOf("ADMIN_ROLE_" + row.getString("admin_role")))
+                .setCreatedMillis(MessageColumns.millis(row, "created"))
+                .setEnabled(row.getBoolean("enabled"))
+                .setExpiresMillis(MessageColumns.millis(row, "expires"))
+                .setRetiringSecrets(row.getInt("retiring"))
+                .build();
+    }
+
+    /** Returns the parts of a credential that need neither a further query nor a decryption. */
+    static Credential.Builder credential(ResultSet row, int index) throws SQLException {
+        TenantDetails tenant = TenantStore.tenant(row);
+        boolean root = row.getBoolean("root");
+        String arn = root
+                ? tenant.accountId().rootArn()
+                : IdentityKind.USER.arn(tenant.accountId(), row.getString("path"), row.getString("name"));
+        User.Builder user = user(row, index).toBuilder().setExpiresMillis(MessageColumns.millis(row, "key_expires"));
+        if (row.getString("policy") != null) {
+            // A key with a policy of its own must not administer the installation, which no policy can limit.
+            user.setAdminRole(AdminRole.ADMIN_ROLE_NONE);
+        }
+        return Credential.newBuilder()
+                .setUser(user)
+                .setTenant(tenant.message())
+                .setUserId(row.getString("unique_id"))
+                .setArn(arn)
+                .setRoot(root)
+                .setKeyPolicy(MessageColumns.text(row, "policy"));
     }
 
     static EncryptedSecret secret(ResultSet row) throws SQLException {
         return new EncryptedSecret(row.getString("secret_key_id"), row.getBytes("secret"));
     }
 
-    private static List<ShortPolicy> policies(ResultSet row) throws SQLException {
+    private static List<Policy> policies(ResultSet row) throws SQLException {
         String[] actions = strings(row.getArray("actions"));
         String[] resources = strings(row.getArray("resources"));
-        List<ShortPolicy> policies = new ArrayList<>(actions.length);
+        List<Policy> policies = new ArrayList<>(actions.length);
         for (int i = 0; i < actions.length; i++) {
-            policies.add(new ShortPolicy(actions[i], resources[i]));
+            policies.add(Policy.newBuilder()
+                    .setAction(actions[i])
+                    .setResource(resources[i])
+                    .build());
         }
         return policies;
     }

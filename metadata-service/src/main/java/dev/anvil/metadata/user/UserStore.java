@@ -1,5 +1,8 @@
 package dev.anvil.metadata.user;
 
+import dev.anvil.admin.v1.AdminRole;
+import dev.anvil.admin.v1.User;
+import dev.anvil.admin.v1.UserWithSecret;
 import dev.anvil.metadata.Page;
 import dev.anvil.metadata.database.Global;
 import dev.anvil.metadata.database.GlobalComponent;
@@ -10,14 +13,13 @@ import dev.anvil.metadata.identity.ClientId;
 import dev.anvil.metadata.identity.ClientSecret;
 import dev.anvil.metadata.identity.Identity;
 import dev.anvil.metadata.identity.IdentityChangeNotifier;
-import dev.anvil.metadata.identity.IdentityKind;
 import dev.anvil.metadata.invalidation.InvalidationNotifier;
 import dev.anvil.metadata.secret.EncryptedSecret;
 import dev.anvil.metadata.tenant.LastAdministratorGuard;
 import dev.anvil.metadata.tenant.TenantDetails;
 import dev.anvil.metadata.tenant.TenantName;
 import dev.anvil.metadata.tenant.TenantStore;
-import dev.anvil.model.AdminRole;
+import dev.anvil.metadata.v1.Credential;
 import dev.anvil.model.ShortPolicy;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
@@ -25,20 +27,18 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.data.jdbc.core.JdbcAggregateOperations;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** The users of tenants, each with its access key. */
+/** The users of tenants, each with its oldest access key. */
 @GlobalComponent
 public final class UserStore {
     public static final int MAX_PAGE = 1_000;
@@ -78,7 +78,7 @@ public final class UserStore {
         this.clock = clock;
     }
 
-    public CreatedUser create(NewUser newUser) {
+    public UserWithSecret create(NewUser newUser) {
         ClientId clientId = newUser.clientId().orElseGet(ClientId::create);
         ClientSecret secret = newUser.secret().orElseGet(ClientSecret::create);
         Identity user = user(tenants.get(newUser.tenant()), newUser);
@@ -102,7 +102,7 @@ public final class UserStore {
         } catch (DataIntegrityViolationException e) {
             throw RefusalReason.NOT_FOUND.failure("tenant '" + newUser.tenant() + "' was deleted in the meantime", e);
         }
-        return new CreatedUser(get(newUser.tenant(), newUser.name()), secret);
+        return withSecret(get(newUser.tenant(), newUser.name()), secret);
     }
 
     private Identity user(TenantDetails tenant, NewUser newUser) {
@@ -115,26 +115,26 @@ public final class UserStore {
     }
 
     /** Replaces all secrets. The old ones stop working at once. */
-    public CreatedUser resetSecret(TenantName tenant, UserName name) {
-        return changeSecret(tenant, name, user -> keys.removeRetiring(user.clientId()));
+    public UserWithSecret resetSecret(TenantName tenant, UserName name) {
+        return changeSecret(tenant, name, keys::removeRetiring);
     }
 
     /** Adds a new secret. The old ones keep working until the grace period ends. */
-    public CreatedUser rotateSecret(TenantName tenant, UserName name, Duration overlap) {
+    public UserWithSecret rotateSecret(TenantName tenant, UserName name, Duration overlap) {
         if (overlap.compareTo(MAX_OVERLAP) > 0) {
             throw ServiceFailure.invalid("the overlap of old secrets can be at most " + MAX_OVERLAP.toDays() + " days");
         }
-        return changeSecret(tenant, name, user -> keys.retire(user.clientId(), overlap));
+        return changeSecret(tenant, name, key -> keys.retire(key, overlap));
     }
 
-    private CreatedUser changeSecret(TenantName tenant, UserName name, Consumer<User> retireOldSecrets) {
+    private UserWithSecret changeSecret(TenantName tenant, UserName name, Consumer<ClientId> retireOldSecrets) {
         ClientSecret secret = ClientSecret.create();
         return transactions.execute(_ -> {
-            User user = getForUpdate(tenant, name);
-            retireOldSecrets.accept(user);
-            keys.replace(user.clientId(), secret);
-            notifier.credentialsChanged(List.of(user.clientId().value()));
-            return new CreatedUser(get(tenant, name), secret);
+            ClientId key = new ClientId(getForUpdate(tenant, name).getClientId());
+            retireOldSecrets.accept(key);
+            keys.replace(key, secret);
+            notifier.credentialsChanged(List.of(key.value()));
+            return withSecret(get(tenant, name), secret);
         });
     }
 
@@ -142,23 +142,26 @@ public final class UserStore {
     public User update(TenantName tenant, UserName name, UserChange change) {
         return transactions.execute(_ -> {
             administratorGuard.lock();
-            User before = getForUpdate(tenant, name);
-            User user = change.applyTo(before);
-            jdbc.sql("""
-                            update identity set admin_role = :role, expires = :expires::timestamptz
-                            where identity_id = :user""")
-                    .param("role", user.adminRole().name())
-                    .param("expires", timestamp(user.expires()))
-                    .param("user", user.id().value())
-                    .update();
-            if (change.enabled() != null) {
-                keys.setUserEnabled(user.id().value(), user.clientId().value(), change.enabled());
+            User user = getForUpdate(tenant, name);
+            if (change.adminRole() != null) {
+                jdbc.sql("update identity set admin_role = ? where identity_id = ?")
+                        .params(change.adminRole().name(), id(user))
+                        .update();
             }
-            if (before.adminRole() == AdminRole.SUPER_ADMIN) {
+            if (change.expires() != null) {
+                jdbc.sql("update identity set expires = ?::timestamptz where identity_id = ?")
+                        .param(change.expires().map(Timestamp::from).orElse(null))
+                        .param(id(user))
+                        .update();
+            }
+            if (change.enabled() != null) {
+                keys.setUserEnabled(id(user), user.getClientId(), change.enabled());
+            }
+            if (user.getAdminRole() == AdminRole.ADMIN_ROLE_SUPER_ADMIN) {
                 administratorGuard.requireRemainingAdministrator();
             }
-            changes.identityChanged(user.id().value());
-            return user;
+            changes.identityChanged(id(user));
+            return get(tenant, name);
         });
     }
 
@@ -202,11 +205,11 @@ public final class UserStore {
         transactions.executeWithoutResult(_ -> {
             administratorGuard.lock();
             User user = getForUpdate(tenant, name);
-            changes.identityChanged(user.id().value());
+            changes.identityChanged(id(user));
             jdbc.sql("delete from identity where identity_id = ?")
-                    .param(user.id().value())
+                    .param(id(user))
                     .update();
-            if (user.adminRole() == AdminRole.SUPER_ADMIN) {
+            if (user.getAdminRole() == AdminRole.ADMIN_ROLE_SUPER_ADMIN) {
                 administratorGuard.requireRemainingAdministrator();
             }
         });
@@ -216,14 +219,17 @@ public final class UserStore {
     public User grant(TenantName tenant, UserName name, ShortPolicy policy) {
         return transactions.execute(_ -> {
             User user = getForUpdate(tenant, name);
-            if (!user.policies().contains(policy)) {
-                if (!NewUser.isWithinLimits(Stream.concat(user.policies().stream(), Stream.of(policy))
-                        .toList())) {
+            List<ShortPolicy> policies = user.getPoliciesList().stream()
+                    .map(held -> new ShortPolicy(held.getAction(), held.getResource()))
+                    .toList();
+            if (!policies.contains(policy)) {
+                if (!NewUser.isWithinLimits(
+                        Stream.concat(policies.stream(), Stream.of(policy)).toList())) {
                     throw RefusalReason.LIMIT_EXCEEDED.failure(NewUser.POLICY_LIMITS + "; use wildcards");
                 }
-                insertPolicy(user.id().value(), policy);
+                insertPolicy(id(user), policy);
             }
-            changes.identityChanged(user.id().value());
+            changes.identityChanged(id(user));
             return get(tenant, name);
         });
     }
@@ -233,14 +239,15 @@ public final class UserStore {
         return transactions.execute(_ -> {
             User user = getForUpdate(tenant, name);
             jdbc.sql("delete from inline_policy where identity_id = ? and short_action = ? and short_resource = ?")
-                    .params(user.id().value(), policy.action(), policy.resource())
+                    .params(id(user), policy.action(), policy.resource())
                     .update();
-            changes.identityChanged(user.id().value());
+            changes.identityChanged(id(user));
             return get(tenant, name);
         });
     }
 
-    public ResolvedCredential credential(ClientId clientId) {
+    /** Returns the data with which a gateway verifies the signatures of an access key and authorizes its requests. */
+    public Credential credential(ClientId clientId) {
         KeyRow key = jdbc.sql(UserRowMapper.SELECT_KEYS + " where access_key_id = ?")
                 .param(clientId.value())
                 .query(UserStore::keyRow)
@@ -249,69 +256,30 @@ public final class UserStore {
         if (key.unusedThisHour()) {
             keys.markUsed(clientId);
         }
-        return new ResolvedCredential(
-                key.limitedUser(),
-                keys.decrypt(clientId, key.secret()),
-                key.tenant(),
-                key.user().retiringSecrets() == 0 ? List.of() : keys.retiring(clientId),
-                key.uniqueId(),
-                key.arn(),
-                key.root(),
-                authorizationLookup.find(key.user().id().value()),
-                key.policy());
+        Credential.Builder credential = key.credential();
+        if (credential.getUser().getRetiringSecrets() > 0) {
+            credential.addAllRetiring(keys.retiring(clientId));
+        }
+        AuthorizationLookup.Details authorization = authorizationLookup.find(id(credential.getUser()));
+        return credential
+                .setClientSecret(keys.decrypt(clientId, key.secret()).value())
+                .setPolicies(authorization.policies())
+                .addAllTags(authorization.tags())
+                .build();
     }
 
     /** What is read before further queries, so that a lookup never needs two connections at once. */
-    private record KeyRow(
-            User user,
-            TenantDetails tenant,
-            EncryptedSecret secret,
-            String uniqueId,
-            String arn,
-            boolean root,
-            boolean unusedThisHour,
-            @Nullable String policy,
-            @Nullable Instant validUntil) {
-        /** A key with a policy of its own must not administer the installation, which no policy can limit. */
-        User limitedUser() {
-            Instant expires = user.expires();
-            return new User(
-                    user.id(),
-                    user.tenant(),
-                    user.tenantName(),
-                    user.name(),
-                    user.clientId(),
-                    user.policies(),
-                    policy == null ? user.adminRole() : AdminRole.NONE,
-                    user.created(),
-                    user.enabled(),
-                    expires == null || validUntil != null && validUntil.isBefore(expires) ? validUntil : expires,
-                    user.retiringSecrets());
-        }
-    }
+    private record KeyRow(Credential.Builder credential, EncryptedSecret secret, boolean unusedThisHour) {}
 
     private static KeyRow keyRow(ResultSet row, int index) throws SQLException {
-        TenantDetails tenant = TenantStore.tenant(row);
-        boolean root = row.getBoolean("root");
-        Timestamp validUntil = row.getTimestamp("valid_until");
         return new KeyRow(
-                UserRowMapper.user(row, index),
-                tenant,
-                UserRowMapper.secret(row),
-                row.getString("unique_id"),
-                root
-                        ? tenant.accountId().rootArn()
-                        : IdentityKind.USER.arn(tenant.accountId(), row.getString("path"), row.getString("name")),
-                root,
-                row.getBoolean("unused_this_hour"),
-                row.getString("policy"),
-                validUntil == null ? null : validUntil.toInstant());
+                UserRowMapper.credential(row, index), UserRowMapper.secret(row), row.getBoolean("unused_this_hour"));
     }
 
     /** Locks the user and then reads it again, so that the number of its policies is current. */
     private User getForUpdate(TenantName tenant, UserName name) {
         jdbc.sql("select 1 from identity where identity_id = ? for update")
-                .param(get(tenant, name).id().value())
+                .param(id(get(tenant, name)))
                 .query(Integer.class)
                 .list();
         return get(tenant, name);
@@ -330,8 +298,15 @@ public final class UserStore {
         }
     }
 
-    private static @Nullable Timestamp timestamp(@Nullable Instant instant) {
-        return instant == null ? null : Timestamp.from(instant);
+    private static UUID id(User user) {
+        return UUID.fromString(user.getUserId());
+    }
+
+    private static UserWithSecret withSecret(User user, ClientSecret secret) {
+        return UserWithSecret.newBuilder()
+                .setUser(user)
+                .setClientSecret(secret.value())
+                .build();
     }
 
     private static ServiceFailure unknown(TenantName tenant, UserName name) {
