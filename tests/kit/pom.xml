@@ -43,5 +43,11 @@
       <artifactId>url-connection-client</artifactId>
       <optional>true</optional>
     </dependency>
+    <!-- For FakeChannel. -->
+    <dependency>
+      <groupId>io.grpc</groupId>
+      <artifactId>grpc-api</artifactId>
+      <optional>true</optional>
+    </dependency>
   </dependencies>
 </project>

@@ -81,8 +81,8 @@ public final class Worker implements AutoCloseable {
         this.meters = meters;
         this.renewer = new LeaseRenewer(queue, settings.lease());
         this.reporter = new TaskOutcomeReporter(queue, clock);
-        this.consumer =
-                new LeasedQueueConsumer<>("task", settings.concurrency(), COLLECT_DELAY, this::lease, this::perform);
+        this.consumer = new LeasedQueueConsumer<>(
+                "task", settings.concurrency(), COLLECT_DELAY, this::lease, this::perform, List::toString);
         this.poller = new BackgroundTask("task-poller", consumer);
         int quarter = settings.concurrency() / 4;
         this.drains = new Semaphore(Math.max(1, quarter));

@@ -1,17 +1,14 @@
 package dev.anvil.metadata.feed;
 
-import dev.anvil.catalogue.feed.FeedCatalogue;
+import dev.anvil.api.v1.Event;
+import dev.anvil.api.v1.EventPage;
 import dev.anvil.catalogue.feed.FeedCursor;
-import dev.anvil.catalogue.feed.FeedEvent;
-import dev.anvil.catalogue.feed.FeedPage;
-import dev.anvil.catalogue.feed.FeedStart;
+import dev.anvil.catalogue.feed.Feeds;
+import dev.anvil.metadata.database.MessageColumns;
 import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.SqlValues;
-import dev.anvil.metadata.database.VersionUuidConverter;
-import dev.anvil.model.Author;
 import dev.anvil.model.BucketId;
-import dev.anvil.model.ObjectKey;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -19,7 +16,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -32,9 +28,9 @@ import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.jdbc.core.ResultSetExtractor;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** Reads the change feeds of the region. {@code R__feeds.sql} has the rules. */
+/** Reads the change feeds. {@code R__feeds.sql} has the rules, and the contract describes the calls. */
 @RegionalComponent
-public final class FeedStore implements FeedCatalogue {
+public final class FeedStore {
     static final int EVENTS_PER_STEP = 5_000;
     static final int MAX_STEPS = 200;
 
@@ -58,17 +54,15 @@ public final class FeedStore implements FeedCatalogue {
         this.poller = new FeedPoller(database);
     }
 
-    @Override
-    public FeedStart open(BucketId bucket, @Nullable Instant since) {
+    public EventPage open(BucketId bucket, @Nullable Instant since) {
         return start(bucket, since, true).orElseThrow();
     }
 
-    @Override
-    public Optional<FeedStart> find(BucketId bucket, @Nullable Instant since) {
+    public Optional<EventPage> find(BucketId bucket, @Nullable Instant since) {
         return start(bucket, since, false);
     }
 
-    private Optional<FeedStart> start(BucketId bucket, @Nullable Instant since, boolean switchOn) {
+    private Optional<EventPage> start(BucketId bucket, @Nullable Instant since, boolean switchOn) {
         if (!noteReader(bucket, switchOn)) {
             return Optional.empty();
         }
@@ -80,12 +74,11 @@ public final class FeedStore implements FeedCatalogue {
                         from feed f, position_at(f, ?::timestamptz) as feed_position where bucket_id = ?""")
                         .param(SqlValues.timestamp(since))
                         .param(bucket.value())
-                        .query((row, _) -> new FeedStart(cursor(row), SqlValues.instant(row, "complete_since")))
+                        .query((row, _) -> emptyPage(row).build())
                         .optional());
     }
 
-    @Override
-    public FeedPage read(BucketId bucket, FeedCursor cursor, String prefix, int limit, Duration wait) {
+    public EventPage read(BucketId bucket, FeedCursor cursor, String prefix, int limit, Duration wait) {
         return read(bucket, cursor, prefix, limit, wait, () -> true);
     }
 
@@ -93,21 +86,20 @@ public final class FeedStore implements FeedCatalogue {
      * A reader that may wait leaves new events until the next poll, so that those of a busy bucket are numbered in few
      * large transactions.
      */
-    public FeedPage read(
+    public EventPage read(
             BucketId bucket, FeedCursor cursor, String prefix, int limit, Duration wait, BooleanSupplier isWanted) {
         boolean _ = noteReader(bucket, false);
-        FeedPage page = page(bucket, cursor.position(), cursor.stamp(), prefix, limit, false);
-        if (wait.isPositive() && page.cursor().equals(cursor)) {
+        EventPage page = page(bucket, cursor.position(), cursor.stamp(), prefix, limit, false);
+        if (wait.isPositive() && page.getCursor().equals(cursor.toString())) {
             poller.await(bucket, cursor.position(), wait, isWanted);
-        } else if (wait.isPositive() || !page.more() || page.events().size() == limit) {
+        } else if (wait.isPositive() || !page.getMore() || page.getEventsCount() == limit) {
             return page;
         }
         int _ = numberEvents(bucket);
         return page(bucket, cursor.position(), cursor.stamp(), prefix, limit, false);
     }
 
-    @Override
-    public FeedPage readBackwards(BucketId bucket, FeedCursor cursor, String prefix, int limit) {
+    public EventPage readBackwards(BucketId bucket, FeedCursor cursor, String prefix, int limit) {
         boolean _ = noteReader(bucket, false);
         return page(bucket, cursor.position(), cursor.stamp(), prefix, limit, true);
     }
@@ -116,7 +108,7 @@ public final class FeedStore implements FeedCatalogue {
      * Reads from a position that is stored in the same database, and so needs no stamp. Continues with the oldest event
      * if the next one has expired. The bucket may be deleted.
      */
-    public FeedPage readAfter(BucketId bucket, long position, int limit) {
+    public EventPage readAfter(BucketId bucket, long position, int limit) {
         int _ = numberEvents(bucket);
         return page(bucket, position, null, "", limit, false);
     }
@@ -149,7 +141,7 @@ public final class FeedStore implements FeedCatalogue {
                         .single());
     }
 
-    private FeedPage page(
+    private EventPage page(
             BucketId bucket, long position, @Nullable Long stamp, String prefix, int limit, boolean backwards) {
         return statement(
                 bucket,
@@ -158,8 +150,8 @@ public final class FeedStore implements FeedCatalogue {
                         from read_feed(?, ?, ?::bigint, ?, ?, ?)""")
                         .params(bucket.value(), position)
                         .param(stamp)
-                        .params(prefix, Math.clamp(limit, 1, MAX_EVENTS), backwards)
-                        .query((ResultSetExtractor<FeedPage>) FeedStore::pageOf));
+                        .params(prefix, Math.clamp(limit, 1, Feeds.MAX_EVENTS), backwards)
+                        .query((ResultSetExtractor<EventPage>) FeedStore::pageOf));
     }
 
     private <T> T statement(BucketId bucket, Function<JdbcClient, T> work) {
@@ -183,12 +175,21 @@ public final class FeedStore implements FeedCatalogue {
         }
     }
 
-    private static FeedPage pageOf(ResultSet rows) throws SQLException {
-        List<FeedEvent> events = new ArrayList<>();
+    private static EventPage pageOf(ResultSet rows) throws SQLException {
+        List<Event> events = new ArrayList<>();
         while (rows.next() && rows.getString("type") != null) {
             events.add(event(rows));
         }
-        return new FeedPage(events, cursor(rows), rows.getBoolean("more"), SqlValues.instant(rows, "complete_since"));
+        return emptyPage(rows)
+                .addAllEvents(events)
+                .setMore(rows.getBoolean("more"))
+                .build();
+    }
+
+    private static EventPage.Builder emptyPage(ResultSet row) throws SQLException {
+        return EventPage.newBuilder()
+                .setCursor(cursor(row).toString())
+                .setCompleteSince(MessageColumns.timestamp(row, "complete_since"));
     }
 
     /** Reads the columns {@code feed_position} and {@code stamp}. */
@@ -197,22 +198,26 @@ public final class FeedStore implements FeedCatalogue {
     }
 
     /** Reads the columns of a {@link #cursor} and the attributes of an {@code object_event}. */
-    public static FeedEvent event(ResultSet row) throws SQLException {
-        return new FeedEvent(
-                cursor(row),
-                FeedEvent.Type.valueOf(row.getString("type")),
-                FeedEvent.Cause.valueOf(row.getString("cause")),
-                new ObjectKey(row.getString("key")),
-                version(row, "version_id", "size", "etag"),
-                row.getString("current_etag") == null
-                        ? null
-                        : version(row, "current_version_id", "current_size", "current_etag"),
-                SqlValues.instant(row, "occurred"),
-                Author.parse(row.getString("author")));
+    public static Event event(ResultSet row) throws SQLException {
+        Event.Builder event = Event.newBuilder()
+                .setCursor(cursor(row).toString())
+                .setType(Event.Type.valueOf(row.getString("type")))
+                .setCause(Event.Cause.valueOf(row.getString("cause")))
+                .setKey(row.getString("key"))
+                .setVersion(version(row, "version_id", "size", "etag"))
+                .setTime(MessageColumns.timestamp(row, "occurred"));
+        if (row.getString("current_etag") != null) {
+            event.setCurrent(version(row, "current_version_id", "current_size", "current_etag"));
+        }
+        MessageColumns.author(row).ifPresent(event::setAuthor);
+        return event.build();
     }
 
-    private static FeedEvent.Version version(ResultSet row, String id, String size, String etag) throws SQLException {
-        return new FeedEvent.Version(
-                VersionUuidConverter.ofUuid(row.getObject(id, UUID.class)), row.getLong(size), row.getString(etag));
+    private static Event.Version version(ResultSet row, String id, String size, String etag) throws SQLException {
+        return Event.Version.newBuilder()
+                .setId(MessageColumns.versionId(row, id))
+                .setSize(row.getLong(size))
+                .setEtag(row.getString(etag))
+                .build();
     }
 }

@@ -1,13 +1,22 @@
 package dev.anvil.metadata.feed;
 
-import dev.anvil.catalogue.feed.FeedEvent;
-import dev.anvil.catalogue.queue.EventDelivery;
+import dev.anvil.admin.v1.EventTargetStatus;
+import dev.anvil.admin.v1.RefusedEvent;
+import dev.anvil.api.v1.Event;
+import dev.anvil.catalogue.feed.Feeds;
 import dev.anvil.metadata.database.LongPoll;
+import dev.anvil.metadata.database.MessageColumns;
 import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.SqlValues;
+import dev.anvil.metadata.v1.DeliveryLease;
+import dev.anvil.metadata.v1.EventDelivery;
+import dev.anvil.metadata.v1.ReportDeliveryRequest;
+import dev.anvil.metadata.v1.ReportDeliveryRequest.Settled;
 import dev.anvil.model.BucketId;
 import dev.anvil.runtime.failure.RefusalReason;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -28,19 +37,7 @@ public final class SubscriptionStore {
     private final RegionalDatabase database;
     private final FeedStore feeds;
 
-    /** The sums over the buckets of a target, as {@code notifications.proto} describes them. */
-    public record Status(
-            String target, long buckets, long waiting, long lagSeconds, long refused, long expired, String problem) {}
-
-    public record Refusal(String bucket, FeedEvent event, String reason) {}
-
-    private record Leased(
-            EventDelivery.Lease lease,
-            String bucket,
-            String notifications,
-            long sequencerBase,
-            int failures,
-            long position) {}
+    private record Leased(BucketId bucket, long position, EventDelivery withoutEvents) {}
 
     public SubscriptionStore(RegionalDatabase database, FeedStore feeds) {
         this.database = database;
@@ -56,56 +53,61 @@ public final class SubscriptionStore {
     private List<Leased> lease() {
         return database.list(
                 (row, _) -> new Leased(
-                        new EventDelivery.Lease(
-                                new BucketId(row.getObject("bucket_id", UUID.class)),
-                                row.getString("target"),
-                                row.getObject("lease", UUID.class)),
-                        row.getString("name"),
-                        row.getString("notifications"),
-                        row.getLong("sequencer_base"),
-                        row.getInt("failures"),
-                        row.getLong("position")),
+                        new BucketId(row.getObject("bucket_id", UUID.class)),
+                        row.getLong("position"),
+                        EventDelivery.newBuilder()
+                                .setLease(DeliveryLease.newBuilder()
+                                        .setBucketId(row.getString("bucket_id"))
+                                        .setTarget(row.getString("target"))
+                                        .setToken(row.getString("lease")))
+                                .setBucket(row.getString("name"))
+                                .setNotifications(row.getString("notifications"))
+                                .setSequencerBase(row.getLong("sequencer_base"))
+                                .setFailures(row.getInt("failures"))
+                                .build()),
                 """
                 select s.*, b.name, b.notifications from lease_subscription(?::interval) s, lateral (
                     select name, notifications from bucket
                     where bucket_id = s.bucket_id and notifications is not null limit 1) as b""",
-                SqlValues.interval(EventDelivery.LEASE));
+                SqlValues.interval(Feeds.DELIVERY_LEASE));
     }
 
     /** Events that are sent again come before new ones. The delivery is empty if its events have just expired. */
     private EventDelivery delivery(Leased leased) {
-        EventDelivery.Lease lease = leased.lease();
-        List<FeedEvent> events = database.list(
-                (row, _) -> FeedStore.event(row), """
+        EventDelivery delivery = leased.withoutEvents();
+        List<Event> events = database.list(
+                (row, _) -> FeedStore.event(row),
+                """
                 select position as feed_position, stamp_at(bucket_id, position) as stamp, (event).*
                 from refused_event join feed_event using (bucket_id, position)
-                where bucket_id = ? and target = ? and resend order by position limit ?""", lease.bucket().value(), lease.target(), EVENTS_PER_DELIVERY);
+                where bucket_id = ? and target = ? and resend order by position limit ?""",
+                leased.bucket().value(),
+                delivery.getLease().getTarget(),
+                EVENTS_PER_DELIVERY);
         if (events.isEmpty()) {
-            events = feeds.readAfter(lease.bucket(), leased.position(), EVENTS_PER_DELIVERY)
-                    .events();
+            events = feeds.readAfter(leased.bucket(), leased.position(), EVENTS_PER_DELIVERY)
+                    .getEventsList();
         }
         // The rules of the lease are older than the events, and would skip those that a new rule asks for.
         String rules = database.value(
                 String.class,
                 "select coalesce((select notifications from bucket where bucket_id = ?), ?)",
-                lease.bucket().value(),
-                leased.notifications());
-        return new EventDelivery(lease, leased.bucket(), rules, leased.sequencerBase(), leased.failures(), events);
+                leased.bucket().value(),
+                delivery.getNotifications());
+        return delivery.toBuilder().setNotifications(rules).addAllEvents(events).build();
     }
 
-    public void report(EventDelivery.Report report) {
+    public void report(ReportDeliveryRequest report) {
         database.call(
                 "select report_delivery(?, ?, ?, ?, ?, ?)",
-                report.lease().bucket().value(),
-                report.lease().target(),
-                report.lease().token(),
-                report.settled().stream()
-                        .mapToLong(EventDelivery.Settled::position)
-                        .toArray(),
-                report.settled().stream()
-                        .map(event -> storable(event.refusal()))
+                UUID.fromString(report.getLease().getBucketId()),
+                report.getLease().getTarget(),
+                UUID.fromString(report.getLease().getToken()),
+                report.getSettledList().stream().mapToLong(Settled::getPosition).toArray(),
+                report.getSettledList().stream()
+                        .map(event -> storable(event.getRefusal()))
                         .toArray(String[]::new),
-                storable(report.problem()));
+                storable(report.getProblem()));
     }
 
     /** The text may come from a target, and PostgreSQL cannot store this character. */
@@ -113,16 +115,17 @@ public final class SubscriptionStore {
         return text.replace('\0', ' ');
     }
 
-    public List<Status> targets() {
+    public List<EventTargetStatus> targets() {
         return database.list(
-                (row, _) -> new Status(
-                        row.getString("target"),
-                        row.getLong("buckets"),
-                        row.getLong("waiting"),
-                        row.getLong("lag"),
-                        row.getLong("refused"),
-                        row.getLong("expired"),
-                        row.getString("problem")),
+                (row, _) -> EventTargetStatus.newBuilder()
+                        .setTarget(row.getString("target"))
+                        .setBuckets(row.getLong("buckets"))
+                        .setWaiting(row.getLong("waiting"))
+                        .setLagSeconds(row.getLong("lag"))
+                        .setRefused(row.getLong("refused"))
+                        .setExpired(row.getLong("expired"))
+                        .setProblem(row.getString("problem"))
+                        .build(),
                 """
                 select target, count(*) as buckets, max(problem) as problem, sum(refused) as refused,
                     sum(greatest(feed_end(bucket_id) - reached, 0) + resent) as waiting,
@@ -139,21 +142,29 @@ public final class SubscriptionStore {
     }
 
     /** Returns the newest refusals of the first buckets. An empty name of a bucket means all of them. */
-    public List<Refusal> refusals(String target, String bucket, int limit) {
-        List<Refusal> refusals = new ArrayList<>();
+    public List<RefusedEvent> refusals(String target, String bucket, int limit) {
+        List<RefusedEvent> refusals = new ArrayList<>();
         for (Iterator<UUID> buckets = bucketsWithRefusals(target, bucket).iterator();
                 buckets.hasNext() && refusals.size() < limit; ) {
             refusals.addAll(database.list(
-                    (row, _) -> new Refusal(row.getString("name"), FeedStore.event(row), row.getString("reason")),
-                    """
+                    SubscriptionStore::refusedEvent, """
                     select name, reason, position as feed_position, stamp_at(bucket_id, position) as stamp, (event).*
                     from refused_event join feed_event using (bucket_id, position) join bucket using (bucket_id)
-                    where bucket_id = ? and target = ? and not resend order by position desc limit ?""",
-                    buckets.next(),
-                    target,
-                    limit - refusals.size()));
+                    where bucket_id = ? and target = ? and not resend order by position desc limit ?""", buckets.next(), target, limit - refusals.size()));
         }
         return refusals;
+    }
+
+    private static RefusedEvent refusedEvent(ResultSet row, int index) throws SQLException {
+        Event event = FeedStore.event(row);
+        return RefusedEvent.newBuilder()
+                .setBucket(row.getString("name"))
+                .setKey(event.getKey())
+                .setVersionId(event.getVersion().getId())
+                .setType(Feeds.s3Name(event))
+                .setOccurredMillis(MessageColumns.millis(row, "occurred"))
+                .setReason(row.getString("reason"))
+                .build();
     }
 
     /** Lets up to {@link #MAX_RESENT} of the oldest refused events be sent again, and returns their number. */

@@ -1,5 +1,6 @@
 package dev.anvil.metadata.metrics;
 
+import dev.anvil.admin.v1.EventTargetStatus;
 import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.feed.SubscriptionStore;
 import dev.anvil.runtime.background.BackgroundTask;
@@ -18,26 +19,27 @@ final class EventTargetMeters {
     private static final Duration PAUSE = Duration.ofSeconds(15);
 
     private final SubscriptionStore subscriptions;
-    private final Map<MultiGauge, ToLongFunction<SubscriptionStore.Status>> gauges;
+    private final Map<MultiGauge, ToLongFunction<EventTargetStatus>> gauges;
 
     EventTargetMeters(SubscriptionStore subscriptions, MeterRegistry registry) {
         this.subscriptions = subscriptions;
         this.gauges = Map.of(
                 MultiGauge.builder("anvil.events.lag").baseUnit("seconds").register(registry),
-                SubscriptionStore.Status::lagSeconds,
+                EventTargetStatus::getLagSeconds,
                 MultiGauge.builder("anvil.events.waiting").register(registry),
-                SubscriptionStore.Status::waiting,
+                EventTargetStatus::getWaiting,
                 MultiGauge.builder("anvil.events.refused").register(registry),
-                SubscriptionStore.Status::refused,
+                EventTargetStatus::getRefused,
                 MultiGauge.builder("anvil.events.expired").register(registry),
-                SubscriptionStore.Status::expired);
+                EventTargetStatus::getExpired);
     }
 
     private void update() {
-        List<SubscriptionStore.Status> targets = subscriptions.targets();
+        List<EventTargetStatus> targets = subscriptions.targets();
         gauges.forEach((gauge, value) -> gauge.register(
                 targets.stream()
-                        .map(status -> MultiGauge.Row.of(Tags.of("target", status.target()), value.applyAsLong(status)))
+                        .map(status ->
+                                MultiGauge.Row.of(Tags.of("target", status.getTarget()), value.applyAsLong(status)))
                         .toList(),
                 true));
     }

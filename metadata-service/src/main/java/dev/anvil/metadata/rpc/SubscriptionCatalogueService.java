@@ -9,14 +9,12 @@ import dev.anvil.admin.v1.ListRefusedEventsResponse;
 import dev.anvil.admin.v1.RefusedEvent;
 import dev.anvil.admin.v1.ResendEventsRequest;
 import dev.anvil.admin.v1.ResendEventsResponse;
-import dev.anvil.catalogue.feed.FeedEvent;
-import dev.anvil.catalogue.peer.DeliveryProtoConverter;
 import dev.anvil.metadata.audit.AuditLog;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.database.LongPoll;
 import dev.anvil.metadata.feed.SubscriptionStore;
+import dev.anvil.metadata.v1.EventDelivery;
 import dev.anvil.metadata.v1.LeaseDeliveryRequest;
-import dev.anvil.metadata.v1.LeaseDeliveryResponse;
 import dev.anvil.metadata.v1.ReportDeliveryRequest;
 import dev.anvil.metadata.v1.ReportDeliveryResponse;
 import dev.anvil.metadata.v1.SubscriptionCatalogueGrpc.SubscriptionCatalogueImplBase;
@@ -45,41 +43,31 @@ final class SubscriptionCatalogueService extends SubscriptionCatalogueImplBase {
     }
 
     @Override
-    public void leaseDelivery(LeaseDeliveryRequest request, StreamObserver<LeaseDeliveryResponse> observer) {
+    public void leaseDelivery(LeaseDeliveryRequest request, StreamObserver<EventDelivery> observer) {
         respond(observer, () -> {
             Context call = Context.current();
             Duration wait = RequestedDuration.ofMillis(request.getWaitMillis(), MAX_WAIT);
             return subscriptions
                     .lease(new LongPoll(wait, () -> !call.isCancelled() && !shutdown.isShuttingDown()))
-                    .map(DeliveryProtoConverter::message)
-                    .orElseGet(LeaseDeliveryResponse::getDefaultInstance);
+                    .orElseGet(EventDelivery::getDefaultInstance);
         });
     }
 
     @Override
     public void reportDelivery(ReportDeliveryRequest request, StreamObserver<ReportDeliveryResponse> observer) {
         respond(observer, () -> {
-            subscriptions.report(DeliveryProtoConverter.report(request));
+            subscriptions.report(request);
             return ReportDeliveryResponse.getDefaultInstance();
         });
     }
 
     @Override
     public void listEventTargets(ListEventTargetsRequest request, StreamObserver<ListEventTargetsResponse> observer) {
-        respond(observer, () -> {
-            ListEventTargetsResponse.Builder response = ListEventTargetsResponse.newBuilder();
-            for (SubscriptionStore.Status status : subscriptions.targets()) {
-                response.addTargetsBuilder()
-                        .setTarget(status.target())
-                        .setBuckets(status.buckets())
-                        .setWaiting(status.waiting())
-                        .setLagSeconds(status.lagSeconds())
-                        .setRefused(status.refused())
-                        .setExpired(status.expired())
-                        .setProblem(status.problem());
-            }
-            return response.build();
-        });
+        respond(
+                observer,
+                () -> ListEventTargetsResponse.newBuilder()
+                        .addAllTargets(subscriptions.targets())
+                        .build());
     }
 
     @Override
@@ -87,13 +75,9 @@ final class SubscriptionCatalogueService extends SubscriptionCatalogueImplBase {
             ListRefusedEventsRequest request, StreamObserver<ListRefusedEventsResponse> observer) {
         respond(observer, () -> {
             int limit = ClampedPageSize.of(request.getLimit(), MAX_LISTED);
-            List<SubscriptionStore.Refusal> refusals =
-                    subscriptions.refusals(request.getTarget(), request.getBucket(), limit + 1);
+            List<RefusedEvent> refusals = subscriptions.refusals(request.getTarget(), request.getBucket(), limit + 1);
             return ListRefusedEventsResponse.newBuilder()
-                    .addAllEvents(refusals.stream()
-                            .limit(limit)
-                            .map(SubscriptionCatalogueService::message)
-                            .toList())
+                    .addAllEvents(refusals.stream().limit(limit).toList())
                     .setMore(refusals.size() > limit)
                     .build();
         });
@@ -109,17 +93,5 @@ final class SubscriptionCatalogueService extends SubscriptionCatalogueImplBase {
                     .setMore(events == SubscriptionStore.MAX_RESENT)
                     .build();
         });
-    }
-
-    private static RefusedEvent message(SubscriptionStore.Refusal refusal) {
-        FeedEvent event = refusal.event();
-        return RefusedEvent.newBuilder()
-                .setBucket(refusal.bucket())
-                .setKey(event.key().value())
-                .setVersionId(event.version().id().value())
-                .setType(event.s3Name())
-                .setOccurredMillis(event.time().toEpochMilli())
-                .setReason(refusal.reason())
-                .build();
     }
 }

@@ -2,7 +2,7 @@ package dev.anvil.metadata.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.catalogue.feed.FeedEvent;
+import dev.anvil.api.v1.Event;
 import dev.anvil.runtime.failure.RefusalReason;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -39,8 +39,8 @@ class OutcomesTest {
         outcomes.removeAll(NO_REFUSALS);
         outcomes.removeAll(PHASES);
         // It also finds the types and causes of events.
-        Stream.of(FeedEvent.Type.values()).map(FeedEvent.Type::name).forEach(outcomes::remove);
-        Stream.of(FeedEvent.Cause.values()).map(FeedEvent.Cause::name).forEach(outcomes::remove);
+        Stream.of(Event.Type.values()).map(Event.Type::name).forEach(outcomes::remove);
+        Stream.of(Event.Cause.values()).map(Event.Cause::name).forEach(outcomes::remove);
         assertThat(Stream.of(RefusalReason.values()).map(RefusalReason::name).collect(Collectors.toSet()))
                 .containsAll(outcomes);
     }

@@ -3,6 +3,7 @@ package dev.anvil.metadata.feed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anvil.admin.v1.EventTargetStatus;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.catalogue.queue.EventDelivery;
 import dev.anvil.metadata.RegionalCatalogue;
@@ -13,7 +14,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -46,11 +46,11 @@ final class SubscriptionStoreIT {
         report(shop, "down", "");
         report(orders, "", "");
         assertThat(store.targets())
-                .map(status -> status.target() + " " + status.waiting() + " " + status.problem())
+                .map(status -> status.getTarget() + " " + status.getWaiting() + " " + status.getProblem())
                 .containsExactly("kafka/orders 0 ", "webhook/shop 1 down");
         EventDelivery again = lease().orElseThrow();
         assertThat(keys(again)).containsExactly("b");
-        assertThat(again.failures()).isEqualTo(1);
+        assertThat(again.getFailures()).isEqualTo(1);
 
         subscribe(bucket, ORDERS);
         assertThat(store.targets()).hasSize(1);
@@ -63,7 +63,7 @@ final class SubscriptionStoreIT {
         EventDelivery lost = lease().orElseThrow();
         catalogue.database.update("update subscription set due = now()");
 
-        assertThat(lease().orElseThrow().events()).isEqualTo(lost.events());
+        assertThat(lease().orElseThrow().getEventsList()).isEqualTo(lost.getEventsList());
         put("b");
         report(lost, "", "");
         assertThat(lease()).as("the late report has not ended the new lease").isEmpty();
@@ -77,9 +77,9 @@ final class SubscriptionStoreIT {
             catalogue.put(other, "a", 1);
         }
         for (int number = 0; number < 4; number++) {
-            assertThat(lease().orElseThrow().lease().target()).isEqualTo("webhook/shop");
+            assertThat(lease().orElseThrow().getLease().getTarget()).isEqualTo("webhook/shop");
         }
-        assertThat(lease().orElseThrow().lease().target()).isEqualTo("kafka/orders");
+        assertThat(lease().orElseThrow().getLease().getTarget()).isEqualTo("kafka/orders");
     }
 
     @Test
@@ -90,7 +90,7 @@ final class SubscriptionStoreIT {
         assertThat(lease()).isEmpty();
         assertThat(forgetRefusals()).isZero();
         assertThat(store.refusals("webhook/shop", "", 10))
-                .map(refusal -> refusal.event().key() + " " + refusal.reason())
+                .map(refusal -> refusal.getKey() + " " + refusal.getReason())
                 .containsExactly("c invalid", "a too large");
         assertThatThrownBy(() -> store.resend("webhook/shop", "other")).hasMessageContaining("no bucket 'other'");
 
@@ -100,7 +100,7 @@ final class SubscriptionStoreIT {
         report(again, "", "", "still invalid");
 
         assertThat(lease()).isEmpty();
-        assertThat(store.targets()).containsExactly(new SubscriptionStore.Status("webhook/shop", 1, 0, 0, 1, 0, ""));
+        assertThat(store.targets()).containsExactly(status(1, 0));
         subscribe(bucket);
         assertThat(forgetRefusals()).isEqualTo(1);
     }
@@ -113,12 +113,12 @@ final class SubscriptionStoreIT {
         catalogue.database.update("update feed_event set event.occurred = now() - interval '1 hour'");
         catalogue.database.call("select drop_oldest_events(?, now(), 1, 100)", bucket.value());
 
-        assertThat(store.targets().getFirst().lagSeconds()).isGreaterThanOrEqualTo(3_600);
+        assertThat(store.targets().getFirst().getLagSeconds()).isGreaterThanOrEqualTo(3_600);
         assertThat(forgetRefusals()).isEqualTo(1);
         EventDelivery rest = lease().orElseThrow();
         assertThat(keys(rest)).containsExactly("c");
         report(rest, "", "");
-        assertThat(store.targets()).containsExactly(new SubscriptionStore.Status("webhook/shop", 1, 0, 0, 0, 1, ""));
+        assertThat(store.targets()).containsExactly(status(0, 1));
     }
 
     private int forgetRefusals() {
@@ -146,14 +146,26 @@ final class SubscriptionStoreIT {
     }
 
     private void report(EventDelivery delivery, String problem, String... refusals) {
-        List<EventDelivery.Settled> settled = IntStream.range(0, refusals.length)
-                .mapToObj(index -> new EventDelivery.Settled(
-                        delivery.events().get(index).cursor().position(), refusals[index]))
-                .toList();
-        store.report(new EventDelivery.Report(delivery.lease(), settled, problem));
+        var report =
+                ReportDeliveryRequest.newBuilder().setLease(delivery.getLease()).setProblem(problem);
+        for (int i = 0; i < refusals.length; i++) {
+            report.addSettledBuilder()
+                    .setPosition(FeedCursor.positionOf(delivery.getEvents(i).getCursor()))
+                    .setRefusal(refusals[i]);
+        }
+        store.report(report.build());
     }
 
     private static List<String> keys(EventDelivery delivery) {
-        return delivery.events().stream().map(event -> event.key().value()).toList();
+        return delivery.getEventsList().stream().map(event -> event.getKey()).toList();
+    }
+
+    private static EventTargetStatus status(long refused, long expired) {
+        return EventTargetStatus.newBuilder()
+                .setTarget("webhook/shop")
+                .setBuckets(1)
+                .setRefused(refused)
+                .setExpired(expired)
+                .build();
     }
 }

@@ -1,10 +1,11 @@
 package dev.anvil.metadata.history;
 
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.api.v1.BucketChange;
+import dev.anvil.api.v1.Event;
+import dev.anvil.api.v1.EventPage;
 import dev.anvil.api.v1.Snapshot;
 import dev.anvil.catalogue.DeletionRequest;
 import dev.anvil.catalogue.ObjectCommit;
@@ -14,9 +15,7 @@ import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.attribute.Tag;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.catalogue.feed.FeedCursor;
-import dev.anvil.catalogue.feed.FeedEvent;
-import dev.anvil.catalogue.feed.FeedPage;
-import dev.anvil.catalogue.peer.FeedProtoConverter;
+import dev.anvil.catalogue.feed.Feeds;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.metadata.blob.DeletionHalt;
 import dev.anvil.metadata.feed.FeedStore;
@@ -30,6 +29,7 @@ import dev.anvil.model.PointInTime;
 import dev.anvil.model.VersionId;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.runtime.message.ProtoTimestamps;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -113,7 +113,7 @@ class FeedStoreIT {
         HISTORY.run(ChangeRequest.restore(bucket, past, "", false));
 
         assertThat(follower.catchUp())
-                .map(FeedEvent::s3Name)
+                .map(Feeds::s3Name)
                 .containsExactly("ObjectCreated:Post", "ObjectCreated:Put", "ObjectCreated:Copy");
     }
 
@@ -125,7 +125,8 @@ class FeedStoreIT {
         HISTORY.tag(bucket, "a", "tag");
         CATALOGUE.delete(bucket, "a");
 
-        assertThat(keysAfter(FEEDS.open(bucket, Instant.EPOCH).cursor())).isEmpty();
+        assertThat(keysAfter(FeedCursor.parse(FEEDS.open(bucket, Instant.EPOCH).getCursor())))
+                .isEmpty();
     }
 
     @Test
@@ -152,13 +153,13 @@ class FeedStoreIT {
     @Test
     void eventThatCommitsLateIsNotSkipped() {
         FeedCursor start = end();
-        FeedPage early = CATALOGUE.overlap(() -> HISTORY.putMultipart(bucket, "slow", 1), () -> {
+        EventPage early = CATALOGUE.overlap(() -> HISTORY.putMultipart(bucket, "slow", 1), () -> {
             CATALOGUE.put(bucket, "fast", 2);
             return read(start);
         });
 
         assertThat(keys(early)).containsExactly("fast");
-        assertThat(keysAfter(early.cursor())).containsExactly("slow");
+        assertThat(keysAfter(FeedCursor.parse(early.getCursor()))).containsExactly("slow");
     }
 
     @Test
@@ -185,24 +186,24 @@ class FeedStoreIT {
                         .mapToObj(i -> CATALOGUE.put(bucket, "key" + (writer + i) % 10, (long) writer * puts + i))
                         .toList()))
                 .toArray(CompletableFuture<?>[]::new));
-        List<CompletableFuture<List<FeedEvent>>> reading = followers.stream()
+        List<CompletableFuture<List<Event>>> reading = followers.stream()
                 .map(follower -> inThread(() -> followUntil(writing, follower)))
                 .toList();
         writing.join();
 
-        List<FeedEvent> events = reading.getFirst().join();
+        List<Event> events = reading.getFirst().join();
         assertThat(events).hasSize(writers * puts).isEqualTo(reading.getLast().join());
-        assertThat(events.stream()
-                        .collect(Collectors.groupingBy(FeedEvent::key))
-                        .values())
-                .allSatisfy(ofKey -> assertThat(ofKey).map(FeedEvent::time).isSorted());
+        assertThat(events.stream().collect(Collectors.groupingBy(Event::getKey)).values())
+                .allSatisfy(ofKey -> assertThat(ofKey)
+                        .map(event -> ProtoTimestamps.instant(event.getTime()))
+                        .isSorted());
         assertThat(followers.getFirst().currentSizes()).isEqualTo(HISTORY.sizes(bucket));
     }
 
-    private static List<FeedEvent> followUntil(CompletableFuture<?> end, Follower follower) {
-        List<FeedEvent> events = new ArrayList<>();
+    private static List<Event> followUntil(CompletableFuture<?> end, Follower follower) {
+        List<Event> events = new ArrayList<>();
         while (!end.isDone()) {
-            events.addAll(follower.read(7).events());
+            events.addAll(follower.read(7).getEventsList());
         }
         events.addAll(follower.catchUp());
         return events;
@@ -264,31 +265,33 @@ class FeedStoreIT {
     void readersChooseATimeAPrefixAndADirection() {
         FeedCursor start = end();
         List.of("a1", "b", "a2", "a3", "c").forEach(key -> CATALOGUE.put(bucket, key, 1));
-        Instant third = read(start).events().get(2).time();
+        Instant third = ProtoTimestamps.instant(read(start).getEvents(2).getTime());
         CATALOGUE.put(bucket, "d", 1);
 
-        assertThat(keysAfter(FEEDS.open(bucket, third).cursor())).containsExactly("a2", "a3", "c", "d");
-        assertThat(FEEDS.open(bucket, Instant.EPOCH).cursor()).isEqualTo(start);
-        FeedPage forwards = FEEDS.read(bucket, start, "a", 10, Duration.ZERO);
+        assertThat(keysAfter(FeedCursor.parse(FEEDS.open(bucket, third).getCursor())))
+                .containsExactly("a2", "a3", "c", "d");
+        assertThat(FeedCursor.parse(FEEDS.open(bucket, Instant.EPOCH).getCursor()))
+                .isEqualTo(start);
+        EventPage forwards = FEEDS.read(bucket, start, "a", 10, Duration.ZERO);
         assertThat(keys(forwards)).containsExactly("a1", "a2", "a3");
-        assertThat(forwards).returns(end(), FeedPage::cursor).returns(false, FeedPage::more);
-        assertThat(FeedProtoConverter.page(FeedProtoConverter.message(forwards)))
-                .isEqualTo(forwards);
-        FeedPage newest = FEEDS.readBackwards(bucket, end(), "a", 2);
+        assertThat(forwards).returns(end().toString(), EventPage::getCursor).returns(false, EventPage::getMore);
+
+        EventPage newest = FEEDS.readBackwards(bucket, end(), "a", 2);
         assertThat(keys(newest)).containsExactly("a3", "a2");
-        assertThat(FEEDS.readBackwards(bucket, newest.cursor(), "a", 2))
+        assertThat(FEEDS.readBackwards(bucket, FeedCursor.parse(newest.getCursor()), "a", 2))
                 .returns(List.of("a1"), FeedStoreIT::keys)
-                .returns(false, FeedPage::more);
+                .returns(false, EventPage::getMore);
     }
 
     @Test
     void waitEndsWithAnEventOrWhenTheCallerLeaves() {
         FeedCursor start = end();
         Duration endless = Duration.ofDays(1);
-        assertThat(FEEDS.read(bucket, start, "", 10, endless, () -> false).cursor())
+        assertThat(FeedCursor.parse(
+                        FEEDS.read(bucket, start, "", 10, endless, () -> false).getCursor()))
                 .isEqualTo(start);
         CompletableFuture<Boolean> waits = new CompletableFuture<>();
-        CompletableFuture<FeedPage> page = inThread(() -> FEEDS.read(bucket, start, "", 10, endless, () -> {
+        CompletableFuture<EventPage> page = inThread(() -> FEEDS.read(bucket, start, "", 10, endless, () -> {
             waits.complete(true);
             return true;
         }));
@@ -339,7 +342,10 @@ class FeedStoreIT {
     @Test
     void cursorsOfOtherBucketsAndInventedOnesAreRefused() {
         long stamp = end().stamp();
-        assertExpired(FEEDS.open(HISTORY.bucket(Versioning.OFF), null).cursor(), "another bucket");
+        assertExpired(
+                FeedCursor.parse(
+                        FEEDS.open(HISTORY.bucket(Versioning.OFF), null).getCursor()),
+                "another bucket");
         assertExpired(new FeedCursor(Long.MAX_VALUE, stamp), "another bucket");
         assertExpired(new FeedCursor(Long.MIN_VALUE, stamp), "has expired");
     }
@@ -401,7 +407,7 @@ class FeedStoreIT {
         ageEvents("1 hour");
         FeedCursor cursor = end();
 
-        FeedPage page = CATALOGUE.database.transaction(jdbc -> {
+        EventPage page = CATALOGUE.database.transaction(jdbc -> {
             jdbc.sql("set local anvil.disk_full = 'on'").update();
             delete(author("deleter"));
             return read(cursor);
@@ -468,10 +474,10 @@ class FeedStoreIT {
     }
 
     private FeedCursor end() {
-        return FEEDS.open(bucket, null).cursor();
+        return FeedCursor.parse(FEEDS.open(bucket, null).getCursor());
     }
 
-    private FeedPage read(FeedCursor cursor) {
+    private EventPage read(FeedCursor cursor) {
         return FEEDS.read(bucket, cursor, "", 100, Duration.ZERO);
     }
 
@@ -486,13 +492,13 @@ class FeedStoreIT {
                         ServiceFailure.class, e -> assertThat(e.refusal()).isEqualTo(RefusalReason.CURSOR_EXPIRED));
     }
 
-    private static List<String> keys(FeedPage page) {
-        return page.events().stream().map(event -> event.key().value()).toList();
+    private static List<String> keys(EventPage page) {
+        return page.getEventsList().stream().map(event -> event.getKey()).toList();
     }
 
-    private static String describe(FeedEvent event) {
-        return event.s3Name() + " " + event.cause() + " "
-                + requireNonNull(event.author()).name();
+    private static String describe(Event event) {
+        return Feeds.s3Name(event) + " " + event.getCause() + " "
+                + event.getAuthor().getName();
     }
 
     private static Author author(String name) {

@@ -2,10 +2,11 @@ package dev.anvil.metadata.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.catalogue.feed.FeedCatalogue;
+import dev.anvil.api.v1.Event;
+import dev.anvil.api.v1.EventPage;
 import dev.anvil.catalogue.feed.FeedCursor;
-import dev.anvil.catalogue.feed.FeedEvent;
-import dev.anvil.catalogue.feed.FeedPage;
+import dev.anvil.catalogue.feed.Feeds;
+import dev.anvil.metadata.feed.FeedStore;
 import dev.anvil.model.BucketId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,7 +15,7 @@ import java.util.Map;
 
 /** Lists a bucket once, and then keeps the sizes of its objects up to date with the change feed. */
 final class Follower {
-    private final FeedCatalogue feeds;
+    private final FeedStore feeds;
     private final BucketId bucket;
     private final Map<String, Long> sizes;
     private FeedCursor cursor;
@@ -29,33 +30,35 @@ final class Follower {
 
     static Follower of(HistoryFixture history, BucketId bucket) {
         return new Follower(
-                history, bucket, history.catalogue.feeds.open(bucket, null).cursor());
+                history,
+                bucket,
+                FeedCursor.parse(history.catalogue.feeds.open(bucket, null).getCursor()));
     }
 
     /** Applies and returns the next page. */
-    FeedPage read(int limit) {
-        FeedPage page = feeds.read(bucket, cursor, "", limit, Duration.ZERO);
-        for (FeedEvent event : page.events()) {
-            assertThat(event.cursor().position()).isEqualTo(cursor.position() + 1);
-            cursor = event.cursor();
-            if (event.current() == null) {
-                sizes.remove(event.key().value());
+    EventPage read(int limit) {
+        EventPage page = feeds.read(bucket, cursor, "", limit, Duration.ZERO);
+        for (Event event : page.getEventsList()) {
+            assertThat(FeedCursor.parse(event.getCursor()).position()).isEqualTo(cursor.position() + 1);
+            cursor = FeedCursor.parse(event.getCursor());
+            if (!event.hasCurrent()) {
+                sizes.remove(event.getKey());
             } else {
-                sizes.put(event.key().value(), event.current().size());
+                sizes.put(event.getKey(), event.getCurrent().getSize());
             }
         }
-        assertThat(page.cursor()).isEqualTo(cursor);
+        assertThat(FeedCursor.parse(page.getCursor())).isEqualTo(cursor);
         return page;
     }
 
     /** Applies and returns all new events. */
-    List<FeedEvent> catchUp() {
-        List<FeedEvent> events = new ArrayList<>();
-        FeedPage page;
+    List<Event> catchUp() {
+        List<Event> events = new ArrayList<>();
+        EventPage page;
         do {
-            page = read(FeedCatalogue.MAX_EVENTS);
-            events.addAll(page.events());
-        } while (page.more());
+            page = read(Feeds.MAX_EVENTS);
+            events.addAll(page.getEventsList());
+        } while (page.getMore());
         return events;
     }
 

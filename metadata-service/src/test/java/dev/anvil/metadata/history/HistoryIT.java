@@ -20,6 +20,7 @@ import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.attribute.Retention;
 import dev.anvil.catalogue.attribute.RetentionMode;
 import dev.anvil.catalogue.bucket.Versioning;
+import dev.anvil.catalogue.feed.Feeds;
 import dev.anvil.catalogue.listing.ObjectSummary;
 import dev.anvil.catalogue.listing.VersionQuery;
 import dev.anvil.catalogue.peer.IdBytesConverter;
@@ -246,8 +247,8 @@ class HistoryIT {
         CATALOGUE.put(bucket, "conflict", 6);
         HISTORY.run(ChangeRequest.merge(bucket, branch, false));
 
-        assertThat(CATALOGUE.feeds.readAfter(bucket, 0, 100).events())
-                .map(event -> event.s3Name() + " " + event.key().value())
+        assertThat(CATALOGUE.feeds.readAfter(bucket, 0, 100).getEventsList())
+                .map(event -> Feeds.s3Name(event) + " " + event.getKey())
                 .containsExactlyInAnyOrder(
                         "ObjectCreated:Copy deleted",
                         removal + " new",

@@ -63,7 +63,6 @@ class LayersTest {
                 "dev.anvil.catalogue.attribute",
                 "dev.anvil.catalogue.blob",
                 "dev.anvil.catalogue.bucket",
-                "dev.anvil.catalogue.feed",
                 "dev.anvil.catalogue.lifecycle",
                 "dev.anvil.catalogue.listing",
                 "dev.anvil.catalogue.multipart",

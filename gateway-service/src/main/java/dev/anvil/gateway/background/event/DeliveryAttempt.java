@@ -1,9 +1,12 @@
 package dev.anvil.gateway.background.event;
 
-import dev.anvil.catalogue.feed.FeedEvent;
-import dev.anvil.catalogue.queue.EventDelivery;
+import dev.anvil.api.v1.Event;
+import dev.anvil.catalogue.feed.FeedCursor;
+import dev.anvil.catalogue.feed.Feeds;
+import dev.anvil.metadata.v1.EventDelivery;
+import dev.anvil.metadata.v1.ReportDeliveryRequest;
+import dev.anvil.metadata.v1.ReportDeliveryRequest.Settled;
 import dev.anvil.model.FailureMessage;
-import dev.anvil.model.ObjectKey;
 import dev.anvil.s3.error.S3ErrorException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -38,20 +41,20 @@ final class DeliveryAttempt {
     private static final Duration TURN = Duration.ofSeconds(10);
 
     /** Leaves time for the report, before another gateway may send the same keys. */
-    private static final Duration DEADLINE = EventDelivery.LEASE.minusSeconds(15);
+    private static final Duration DEADLINE = Feeds.DELIVERY_LEASE.minusSeconds(15);
 
     private final EventDelivery delivery;
-    private final Map<FeedEvent, NotificationRule> wanted = new LinkedHashMap<>();
+    private final Map<Event, NotificationRule> wanted = new LinkedHashMap<>();
     private final Sender sender;
     private final long begun = System.nanoTime();
-    private final Set<FeedEvent> accepted = ConcurrentHashMap.newKeySet();
-    private final Map<FeedEvent, String> refusals = new ConcurrentHashMap<>();
-    private final Set<FeedEvent> unprocessed = ConcurrentHashMap.newKeySet();
+    private final Set<Event> accepted = ConcurrentHashMap.newKeySet();
+    private final Map<Event, String> refusals = new ConcurrentHashMap<>();
+    private final Set<Event> unprocessed = ConcurrentHashMap.newKeySet();
     private final AtomicReference<@Nullable String> firstProblem = new AtomicReference<>();
     private volatile boolean stopped;
 
     interface Sender {
-        void send(FeedEvent event, NotificationRule rule) throws IOException, InterruptedException;
+        void send(Event event, NotificationRule rule) throws IOException, InterruptedException;
     }
 
     DeliveryAttempt(EventDelivery delivery, Sender sender) {
@@ -62,49 +65,54 @@ final class DeliveryAttempt {
     /** A target gets one message, even if several of its rules match. */
     private void matchRules() {
         List<NotificationRule> rules =
-                NotificationRules.parse(delivery.notifications().getBytes(StandardCharsets.UTF_8)).rules().stream()
-                        .filter(rule -> rule.target().equals(delivery.lease().target()))
+                NotificationRules.parse(delivery.getNotifications().getBytes(StandardCharsets.UTF_8)).rules().stream()
+                        .filter(rule -> rule.target().equals(delivery.getLease().getTarget()))
                         .toList();
-        for (FeedEvent event : delivery.events()) {
+        for (Event event : delivery.getEventsList()) {
             rules.stream()
-                    .filter(rule -> rule.matches(rule.nameOf(event), event.key().value()))
+                    .filter(rule -> rule.matches(rule.nameOf(event), event.getKey()))
                     .findFirst()
                     .ifPresent(rule -> wanted.put(event, rule));
         }
     }
 
-    EventDelivery.Report run() throws InterruptedException {
+    ReportDeliveryRequest run() throws InterruptedException {
+        ReportDeliveryRequest.Builder report =
+                ReportDeliveryRequest.newBuilder().setLease(delivery.getLease());
         try {
             matchRules();
         } catch (S3ErrorException _) {
             // Without a report, the bucket would keep one of the few leases that all buckets of the target share.
-            return new EventDelivery.Report(
-                    delivery.lease(),
-                    List.of(),
-                    "the notification rules of the bucket '" + delivery.bucket() + "' cannot be read: set them again");
+            return report.setProblem("the notification rules of the bucket '" + delivery.getBucket()
+                            + "' cannot be read: set them again")
+                    .build();
         }
-        List<FeedEvent> events = List.copyOf(wanted.keySet());
-        if (delivery.failures() == 0 || events.isEmpty()) {
+        List<Event> events = List.copyOf(wanted.keySet());
+        if (delivery.getFailures() == 0 || events.isEmpty()) {
             send(events);
         } else {
             probe(events);
         }
-        List<EventDelivery.Settled> settled = delivery.events().stream()
+        List<Settled> settled = delivery.getEventsList().stream()
                 .takeWhile(
                         event -> !wanted.containsKey(event) || accepted.contains(event) || refusals.containsKey(event))
-                .map(event -> new EventDelivery.Settled(event.cursor().position(), refusals.getOrDefault(event, "")))
+                .map(event -> Settled.newBuilder()
+                        .setPosition(FeedCursor.positionOf(event.getCursor()))
+                        .setRefusal(refusals.getOrDefault(event, ""))
+                        .build())
                 .toList();
-        return new EventDelivery.Report(
-                delivery.lease(), settled, settled.size() == delivery.events().size() ? "" : problem());
+        return report.addAllSettled(settled)
+                .setProblem(settled.size() == delivery.getEventsCount() ? "" : problem())
+                .build();
     }
 
     /** After a failure only the first event is sent, because later ones would be repeated if it failed again. */
-    private void probe(List<FeedEvent> events) throws InterruptedException {
-        FeedEvent first = events.getFirst();
+    private void probe(List<Event> events) throws InterruptedException {
+        Event first = events.getFirst();
         send(List.of(first));
         if (unprocessed.contains(first) && isLastChance()) {
             send(events.stream()
-                    .filter(event -> !event.key().equals(first.key()))
+                    .filter(event -> !event.getKey().equals(first.getKey()))
                     .toList());
             if (!accepted.isEmpty()) {
                 refusals.put(first, problem());
@@ -113,7 +121,7 @@ final class DeliveryAttempt {
     }
 
     private boolean isLastChance() {
-        return delivery.failures() + 1 >= FAILURES_BEFORE_REFUSAL;
+        return delivery.getFailures() + 1 >= FAILURES_BEFORE_REFUSAL;
     }
 
     private String problem() {
@@ -121,10 +129,10 @@ final class DeliveryAttempt {
     }
 
     /** Each lane keeps the order of the feed, so that few events lie behind a gap when the attempt stops. */
-    private void send(List<FeedEvent> events) throws InterruptedException {
+    private void send(List<Event> events) throws InterruptedException {
         List<Callable<Object>> lanes = events.stream()
-                .collect(
-                        Collectors.groupingBy(event -> Math.floorMod(event.key().hashCode(), CONCURRENCY)))
+                .collect(Collectors.groupingBy(
+                        event -> Math.floorMod(event.getKey().hashCode(), CONCURRENCY)))
                 .values()
                 .stream()
                 .map(lane -> Executors.callable(() -> sendInOrder(lane)))
@@ -145,14 +153,14 @@ final class DeliveryAttempt {
         }
     }
 
-    private void sendInOrder(List<FeedEvent> events) {
-        Set<ObjectKey> blocked = new HashSet<>();
-        for (FeedEvent event : events) {
+    private void sendInOrder(List<Event> events) {
+        Set<String> blocked = new HashSet<>();
+        for (Event event : events) {
             if (stopped) {
                 return;
             }
-            if (!blocked.contains(event.key()) && !settle(event)) {
-                blocked.add(event.key());
+            if (!blocked.contains(event.getKey()) && !settle(event)) {
+                blocked.add(event.getKey());
             }
             if (elapsed().compareTo(TURN) > 0) {
                 return;
@@ -160,7 +168,7 @@ final class DeliveryAttempt {
         }
     }
 
-    private boolean settle(FeedEvent event) {
+    private boolean settle(Event event) {
         try {
             sender.send(event, Objects.requireNonNull(wanted.get(event)));
             accepted.add(event);

@@ -5,6 +5,7 @@ import dev.anvil.gateway.backend.setting.StoredSettingCache;
 import dev.anvil.gateway.backend.setting.StoredSettingSchema;
 import dev.anvil.model.RegionName;
 import dev.anvil.runtime.background.BackgroundTask;
+import io.grpc.Channel;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
@@ -45,12 +46,8 @@ class EventConfiguration {
 
     @Bean
     EventSender eventSender(
-            Subscriptions subscriptions,
-            Publishers publishers,
-            EventTargets targets,
-            RegionName region,
-            MeterRegistry meters) {
-        return new EventSender(subscriptions, new EventRecordWriter(region), targets, publishers, meters);
+            Channel metadata, Publishers publishers, EventTargets targets, RegionName region, MeterRegistry meters) {
+        return new EventSender(metadata, new EventRecordWriter(region), targets, publishers, meters);
     }
 
     @Bean

@@ -1,8 +1,11 @@
 package dev.anvil.gateway.background.event;
 
-import dev.anvil.catalogue.feed.FeedEvent;
-import dev.anvil.model.Author;
+import dev.anvil.api.v1.Event;
+import dev.anvil.catalogue.feed.FeedCursor;
+import dev.anvil.catalogue.feed.Feeds;
 import dev.anvil.model.RegionName;
+import dev.anvil.model.VersionId;
+import dev.anvil.runtime.message.ProtoTimestamps;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import tools.jackson.databind.json.JsonMapper;
@@ -18,43 +21,43 @@ public final class EventRecordWriter {
         this.region = region;
     }
 
-    String write(String bucket, FeedEvent event, String configurationId, String name, long sequencerBase) {
+    String write(String bucket, Event event, String configurationId, String name, long sequencerBase) {
         ObjectNode root = JSON.createObjectNode();
         root.put("EventName", "s3:" + name);
-        root.put("Key", bucket + "/" + event.key().value());
+        root.put("Key", bucket + "/" + event.getKey());
         root.putArray("Records").add(record(bucket, event, configurationId, name, sequencerBase));
         return root.toString();
     }
 
     /** Returns an entry of {@code Records}. */
-    public ObjectNode record(String bucket, FeedEvent event, String configurationId) {
-        return record(bucket, event, configurationId, event.s3Name(), 0);
+    public ObjectNode record(String bucket, Event event, String configurationId) {
+        return record(bucket, event, configurationId, Feeds.s3Name(event), 0);
     }
 
-    private ObjectNode record(String bucket, FeedEvent event, String configurationId, String name, long sequencerBase) {
+    private ObjectNode record(String bucket, Event event, String configurationId, String name, long sequencerBase) {
         ObjectNode entry = JSON.createObjectNode();
         entry.put("eventVersion", "2.1")
                 .put("eventSource", "aws:s3")
                 .put("awsRegion", region.value())
-                .put("eventTime", event.time().toString())
+                .put("eventTime", ProtoTimestamps.instant(event.getTime()).toString())
                 .put("eventName", name);
-        Author author = event.author();
+
         entry.putObject("userIdentity")
-                .put("principalId", author == null ? "" : author.name())
-                .put("accountId", author == null ? "" : author.accountId());
+                .put("principalId", event.getAuthor().getName())
+                .put("accountId", event.getAuthor().getAccountId());
         ObjectNode s3 = entry.putObject("s3");
         s3.put("s3SchemaVersion", "1.0").put("configurationId", configurationId);
         s3.putObject("bucket").put("name", bucket).put("arn", "arn:aws:s3:::" + bucket);
         ObjectNode object = s3.putObject("object");
-        object.put("key", URLEncoder.encode(event.key().value(), StandardCharsets.UTF_8));
-        if (event.type() != FeedEvent.Type.DELETE && event.type() != FeedEvent.Type.DELETE_MARKER) {
-            object.put("size", event.version().size())
-                    .put("eTag", event.version().etag());
+        object.put("key", URLEncoder.encode(event.getKey(), StandardCharsets.UTF_8));
+        if (event.getType() != Event.Type.DELETE && event.getType() != Event.Type.DELETE_MARKER) {
+            object.put("size", event.getVersion().getSize())
+                    .put("eTag", event.getVersion().getEtag());
         }
-        if (!event.version().id().isNull()) {
-            object.put("versionId", event.version().id().value());
+        if (!event.getVersion().getId().equals(VersionId.NULL.value())) {
+            object.put("versionId", event.getVersion().getId());
         }
-        object.put("sequencer", "%016X".formatted(sequencerBase + event.cursor().position()));
+        object.put("sequencer", "%016X".formatted(sequencerBase + FeedCursor.positionOf(event.getCursor())));
         return entry;
     }
 }

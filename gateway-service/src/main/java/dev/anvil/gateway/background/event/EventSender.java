@@ -1,9 +1,17 @@
 package dev.anvil.gateway.background.event;
 
-import dev.anvil.catalogue.feed.FeedEvent;
-import dev.anvil.catalogue.queue.EventDelivery;
+import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callOnce;
+import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callWithRetries;
+
+import dev.anvil.api.v1.Event;
+import dev.anvil.metadata.v1.EventDelivery;
+import dev.anvil.metadata.v1.LeaseDeliveryRequest;
+import dev.anvil.metadata.v1.ReportDeliveryRequest;
+import dev.anvil.metadata.v1.SubscriptionCatalogueGrpc;
+import dev.anvil.metadata.v1.SubscriptionCatalogueGrpc.SubscriptionCatalogueBlockingStub;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.background.LeasedQueueConsumer;
+import io.grpc.Channel;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.time.Duration;
@@ -26,7 +34,7 @@ final class EventSender implements BackgroundTask.Work, AutoCloseable {
     private static final Duration PAUSE_WITHOUT_TARGETS = Duration.ofSeconds(5);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
 
-    private final Subscriptions subscriptions;
+    private final SubscriptionCatalogueBlockingStub subscriptions;
     private final EventRecordWriter records;
     private final EventTargets targets;
     private final Publishers publishers;
@@ -40,12 +48,12 @@ final class EventSender implements BackgroundTask.Work, AutoCloseable {
     private volatile boolean closed;
 
     EventSender(
-            Subscriptions subscriptions,
+            Channel metadata,
             EventRecordWriter records,
             EventTargets targets,
             Publishers publishers,
             MeterRegistry meters) {
-        this.subscriptions = subscriptions;
+        this.subscriptions = SubscriptionCatalogueGrpc.newBlockingStub(metadata);
         this.records = records;
         this.targets = targets;
         this.publishers = publishers;
@@ -53,9 +61,10 @@ final class EventSender implements BackgroundTask.Work, AutoCloseable {
         this.consumer = new LeasedQueueConsumer<>(
                 "events",
                 CONCURRENCY,
-                (_, mayWait) -> subscriptions.lease(mayWait ? WAIT : Duration.ZERO).stream()
-                        .toList(),
-                this::drain);
+                (_, mayWait) -> lease(mayWait ? WAIT : Duration.ZERO).stream().toList(),
+                this::drain,
+                delivery -> "the events of " + delivery.getBucket() + " for "
+                        + delivery.getLease().getTarget());
     }
 
     @Override
@@ -70,13 +79,23 @@ final class EventSender implements BackgroundTask.Work, AutoCloseable {
         return sent + " done";
     }
 
+    /** Waits for this long if there is nothing to send. */
+    private Optional<EventDelivery> lease(Duration wait) {
+        LeaseDeliveryRequest request = LeaseDeliveryRequest.newBuilder()
+                .setWaitMillis((int) wait.toMillis())
+                .build();
+        EventDelivery delivery = callOnce(subscriptions, wait, catalogue -> catalogue.leaseDelivery(request));
+        return delivery.hasLease() ? Optional.of(delivery) : Optional.empty();
+    }
+
     /** Continues at once, because the call that waits for work would notice the end of a lease only after a pause. */
     private void drain(EventDelivery first) {
         try {
             Optional<EventDelivery> next = Optional.of(first);
             while (next.isPresent()) {
-                subscriptions.report(deliver(next.get()));
-                next = closed ? Optional.empty() : subscriptions.lease(Duration.ZERO);
+                ReportDeliveryRequest report = deliver(next.get());
+                var _ = callWithRetries(() -> subscriptions.reportDelivery(report));
+                next = closed ? Optional.empty() : lease(Duration.ZERO);
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -84,29 +103,29 @@ final class EventSender implements BackgroundTask.Work, AutoCloseable {
     }
 
     /** Logs only the first failure of a target, and the end of its failures. */
-    private EventDelivery.Report deliver(EventDelivery delivery) throws InterruptedException {
-        String id = delivery.lease().target();
+    private ReportDeliveryRequest deliver(EventDelivery delivery) throws InterruptedException {
+        String id = delivery.getLease().getTarget();
         Optional<EventTarget> target = targets.find(id);
-        EventDelivery.Report report = new DeliveryAttempt(
+        ReportDeliveryRequest report = new DeliveryAttempt(
                         delivery,
                         (event, rule) -> publish(
                                 target.orElseThrow(() -> new IOException("the target is not defined")),
                                 message(delivery, event, rule)))
                 .run();
-        if (report.problem().isEmpty() && delivery.failures() > 0 && failing.remove(id)) {
+        if (report.getProblem().isEmpty() && delivery.getFailures() > 0 && failing.remove(id)) {
             LOG.info("A target accepts events again: {}", id);
-        } else if (!report.problem().isEmpty() && failing.add(id)) {
-            LOG.warn("A target does not accept events, which will be sent again: {}: {}", id, report.problem());
+        } else if (!report.getProblem().isEmpty() && failing.add(id)) {
+            LOG.warn("A target does not accept events, which will be sent again: {}: {}", id, report.getProblem());
         }
         return report;
     }
 
     /** The id includes the target, because several of them may lead to one stream, which would drop repetitions. */
-    private Publisher.Message message(EventDelivery delivery, FeedEvent event, NotificationRule rule) {
+    private Publisher.Message message(EventDelivery delivery, Event event, NotificationRule rule) {
         return new Publisher.Message(
-                delivery.lease().target() + "/" + event.cursor(),
-                delivery.bucket() + "/" + event.key().value(),
-                records.write(delivery.bucket(), event, rule.id(), rule.nameOf(event), delivery.sequencerBase()));
+                delivery.getLease().getTarget() + "/" + event.getCursor(),
+                delivery.getBucket() + "/" + event.getKey(),
+                records.write(delivery.getBucket(), event, rule.id(), rule.nameOf(event), delivery.getSequencerBase()));
     }
 
     private void publish(EventTarget target, Publisher.Message message) throws IOException, InterruptedException {

@@ -1,6 +1,7 @@
 package dev.anvil.gateway.background.event;
 
-import dev.anvil.catalogue.feed.FeedEvent;
+import dev.anvil.api.v1.Event;
+import dev.anvil.catalogue.feed.Feeds;
 import java.util.List;
 import java.util.Set;
 
@@ -38,9 +39,9 @@ public record NotificationRule(
     }
 
     /** An expiration counts as a removal unless the rule asks for it by name, so that no deletion goes unnoticed. */
-    String nameOf(FeedEvent event) {
-        String name = event.s3Name();
-        return matches(name, event.key().value()) ? name : name.replace("LifecycleExpiration:", "ObjectRemoved:");
+    String nameOf(Event event) {
+        String name = Feeds.s3Name(event);
+        return matches(name, event.getKey()) ? name : name.replace("LifecycleExpiration:", "ObjectRemoved:");
     }
 
     /** @param type the type without {@code s3:}, such as {@code ObjectCreated:Put} */

@@ -85,7 +85,8 @@ final class Replicator {
                     } finally {
                         places.release(version);
                     }
-                });
+                },
+                this::describe);
     }
 
     /** Copies the version, and then further ones of the same key. */

@@ -1,14 +1,16 @@
 package dev.anvil.gateway.protocol.feed;
 
+import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callWithRetries;
+
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Timestamps;
+import dev.anvil.api.v1.EventPage;
 import dev.anvil.api.v1.ListEventsRequest;
 import dev.anvil.api.v1.ReadEventsRequest;
 import dev.anvil.catalogue.bucket.Bucket;
-import dev.anvil.catalogue.feed.FeedCatalogue;
 import dev.anvil.catalogue.feed.FeedCursor;
-import dev.anvil.catalogue.feed.FeedPage;
-import dev.anvil.catalogue.feed.FeedStart;
+import dev.anvil.catalogue.feed.Feeds;
+import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.gateway.protocol.grpc.ApiCaller;
 import dev.anvil.gateway.protocol.grpc.AuthorizingBucketLookup;
 import dev.anvil.gateway.security.admission.Suspension;
@@ -16,14 +18,17 @@ import dev.anvil.gateway.security.admission.WatcherLimits;
 import dev.anvil.gateway.security.auth.Authorizer;
 import dev.anvil.gateway.security.auth.Resource;
 import dev.anvil.gateway.security.auth.ShortAction;
+import dev.anvil.metadata.v1.FeedCatalogueGrpc;
+import dev.anvil.metadata.v1.FeedCatalogueGrpc.FeedCatalogueBlockingStub;
+import dev.anvil.metadata.v1.OpenFeedRequest;
+import dev.anvil.metadata.v1.ReadFeedRequest;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.RequestArguments;
+import io.grpc.Channel;
 import io.grpc.Context;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.Optional;
 import java.util.function.Supplier;
 import org.springframework.stereotype.Component;
 
@@ -32,19 +37,19 @@ import org.springframework.stereotype.Component;
 final class FeedApi {
     private static final int MAX_WAIT_SECONDS = 60;
 
-    private final FeedCatalogue catalogue;
+    private final FeedCatalogueBlockingStub catalogue;
     private final SharedPolls polls;
     private final WatcherLimits limits;
     private final AuthorizingBucketLookup buckets;
     private final Authorizer authorizer;
 
     FeedApi(
-            FeedCatalogue catalogue,
+            Channel metadata,
             SharedPolls polls,
             WatcherLimits limits,
             AuthorizingBucketLookup buckets,
             Authorizer authorizer) {
-        this.catalogue = catalogue;
+        this.catalogue = FeedCatalogueGrpc.newBlockingStub(metadata);
         this.polls = polls;
         this.limits = limits;
         this.buckets = buckets;
@@ -52,28 +57,28 @@ final class FeedApi {
     }
 
     /** @param caller authenticates the request again each time, because its rights can end while it waits */
-    FeedPage read(Supplier<ApiCaller> caller, Suspension suspension, ReadEventsRequest request) {
+    EventPage read(Supplier<ApiCaller> caller, Suspension suspension, ReadEventsRequest request) {
         int limit = limit(request.getLimit());
         Duration wait = Duration.ofSeconds(inRange("the wait in seconds", request.getWaitSeconds(), MAX_WAIT_SECONDS));
         String prefix = request.getPrefix();
         ApiCaller first = caller.get();
         BucketId bucket = authorize(first, request.getBucket(), prefix);
-        FeedCursor cursor = switch (request.getStartCase()) {
+        String cursor = switch (request.getStartCase()) {
             case CURSOR -> cursor(request.getCursor());
-            case SINCE -> catalogue.open(bucket, instant(request.getSince())).cursor();
-            case START_NOT_SET -> catalogue.open(bucket, null).cursor();
+            case SINCE -> open(feedOf(bucket).setSinceMicros(micros(request.getSince())));
+            case START_NOT_SET -> open(feedOf(bucket));
         };
         if (wait.isZero()) {
-            return catalogue.read(bucket, cursor, prefix, limit, Duration.ZERO);
+            return polls.readUncached(bucket, cursor, prefix, limit, Duration.ZERO);
         }
         long deadline = System.nanoTime() + wait.toNanos();
-        FeedPage page = polls.read(bucket, cursor, prefix, limit);
-        while (page.events().isEmpty() && !page.more() && mayWaitUntil(deadline)) {
+        EventPage page = polls.read(bucket, cursor, prefix, limit);
+        while (page.getEventsList().isEmpty() && !page.getMore() && mayWaitUntil(deadline)) {
             suspension.suspend(limits);
             page = polls.await(first.user(), bucket, page, prefix, Duration.ofNanos(deadline - System.nanoTime()));
             suspension.resume();
             if (mayWaitUntil(deadline)) {
-                page = polls.read(bucket, page.cursor(), prefix, limit);
+                page = polls.read(bucket, page.getCursor(), prefix, limit);
             }
         }
         if (!authorize(caller.get(), request.getBucket(), prefix).equals(bucket)) {
@@ -87,14 +92,33 @@ final class FeedApi {
         return deadlineNanos - System.nanoTime() > 0 && !Context.current().isCancelled();
     }
 
-    /** Returns empty if the feed is off. */
-    Optional<FeedPage> list(ApiCaller caller, ListEventsRequest request) {
+    /** The page has no cursor if the feed is off. */
+    EventPage list(ApiCaller caller, ListEventsRequest request) {
         int limit = limit(request.getLimit());
         BucketId bucket = authorize(caller, request.getBucket(), request.getPrefix());
-        Optional<FeedCursor> start = request.getCursor().isEmpty()
-                ? catalogue.find(bucket, null).map(FeedStart::cursor)
-                : Optional.of(cursor(request.getCursor()));
-        return start.map(cursor -> catalogue.readBackwards(bucket, cursor, request.getPrefix(), limit));
+        String cursor = request.getCursor().isEmpty()
+                ? callWithRetries(() -> catalogue.findFeed(feedOf(bucket).build()))
+                        .getCursor()
+                : cursor(request.getCursor());
+        if (cursor.isEmpty()) {
+            return EventPage.getDefaultInstance();
+        }
+        ReadFeedRequest backwards = ReadFeedRequest.newBuilder()
+                .setBucketId(IdBytesConverter.of(bucket))
+                .setCursor(cursor)
+                .setPrefix(request.getPrefix())
+                .setLimit(limit)
+                .setBackwards(true)
+                .build();
+        return callWithRetries(() -> catalogue.readFeed(backwards));
+    }
+
+    private String open(OpenFeedRequest.Builder feed) {
+        return callWithRetries(() -> catalogue.openFeed(feed.build())).getCursor();
+    }
+
+    private static OpenFeedRequest.Builder feedOf(BucketId bucket) {
+        return OpenFeedRequest.newBuilder().setBucketId(IdBytesConverter.of(bucket));
     }
 
     /** Decides as for a listing of the prefix without a delimiter, which shows the same keys. */
@@ -107,19 +131,20 @@ final class FeedApi {
         return bucket.id();
     }
 
-    private static FeedCursor cursor(String text) {
-        return RequestArguments.read(text, FeedCursor::parse);
+    /** Returns the spelling of the catalogue, because cursors are compared as texts. */
+    private static String cursor(String text) {
+        return RequestArguments.read(text, FeedCursor::parse).toString();
     }
 
-    private static Instant instant(Timestamp since) {
+    private static long micros(Timestamp since) {
         if (!Timestamps.isValid(since)) {
             throw RefusalReason.INVALID_ARGUMENT.failure("'since' must be a time in the years 1 to 9999");
         }
-        return Instant.ofEpochSecond(since.getSeconds(), since.getNanos());
+        return Timestamps.toMicros(since);
     }
 
     private static int limit(int requested) {
-        return requested == 0 ? FeedCatalogue.MAX_EVENTS : inRange("the limit", requested, FeedCatalogue.MAX_EVENTS);
+        return requested == 0 ? Feeds.MAX_EVENTS : inRange("the limit", requested, Feeds.MAX_EVENTS);
     }
 
     private static int inRange(String name, int value, int max) {

@@ -29,17 +29,12 @@ final class FeedGrpcService extends FeedServiceImplBase {
                     || !request.getSince().getUnknownFields().asMap().isEmpty()) {
                 throw RefusalReason.INVALID_ARGUMENT.failure("the request has fields that this release does not know");
             }
-            return EventMessages.of(
-                    feeds.read(ApiCaller::authenticateAgain, GrpcAdmissionInterceptor.suspension(), request));
+            return feeds.read(ApiCaller::authenticateAgain, GrpcAdmissionInterceptor.suspension(), request);
         });
     }
 
     @Override
     public void listEvents(ListEventsRequest request, StreamObserver<EventPage> observer) {
-        respond(
-                observer,
-                () -> feeds.list(ApiCaller.current(), request)
-                        .map(EventMessages::of)
-                        .orElse(EventPage.getDefaultInstance()));
+        respond(observer, () -> feeds.list(ApiCaller.current(), request));
     }
 }

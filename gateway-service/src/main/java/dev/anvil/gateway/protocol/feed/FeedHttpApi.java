@@ -4,7 +4,6 @@ import static dev.anvil.s3.error.S3ErrorException.invalidArgument;
 
 import dev.anvil.api.v1.EventPage;
 import dev.anvil.api.v1.ReadEventsRequest;
-import dev.anvil.catalogue.feed.FeedPage;
 import dev.anvil.gateway.protocol.grpc.ApiCaller;
 import dev.anvil.gateway.protocol.grpc.GrpcCallConditionKeys;
 import dev.anvil.gateway.protocol.history.HistoryHttpApi;
@@ -53,7 +52,7 @@ final class FeedHttpApi implements S3OperationProvider {
 
     private S3Response serve(S3Request.OfBucket request) {
         requireSigV4Header(request.context());
-        EventPage page = EventMessages.of(read(request, parse(request.context())));
+        EventPage page = read(request, parse(request.context()));
         return HistoryHttpApi.json(page).header("Cache-Control", "no-store");
     }
 
@@ -67,7 +66,7 @@ final class FeedHttpApi implements S3OperationProvider {
     }
 
     /** Reads with the caller, the bucket and the prefix of an HTTP request. */
-    FeedPage read(S3Request.OfBucket request, ReadEventsRequest.Builder options) {
+    EventPage read(S3Request.OfBucket request, ReadEventsRequest.Builder options) {
         S3RequestContext context = request.context();
         options.setBucket(request.bucket().name().value())
                 .setPrefix(context.parameter("prefix").orElse(""));

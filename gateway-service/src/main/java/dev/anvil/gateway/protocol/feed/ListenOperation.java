@@ -1,9 +1,9 @@
 package dev.anvil.gateway.protocol.feed;
 
+import dev.anvil.api.v1.Event;
+import dev.anvil.api.v1.EventPage;
 import dev.anvil.api.v1.ReadEventsRequest;
-import dev.anvil.catalogue.feed.FeedCursor;
-import dev.anvil.catalogue.feed.FeedEvent;
-import dev.anvil.catalogue.feed.FeedPage;
+import dev.anvil.catalogue.feed.Feeds;
 import dev.anvil.gateway.background.event.EventRecordWriter;
 import dev.anvil.gateway.protocol.s3.S3Operation;
 import dev.anvil.gateway.protocol.s3.S3OperationHandler;
@@ -95,22 +95,22 @@ final class ListenOperation implements S3OperationProvider {
     }
 
     private void follow(S3Request.OfBucket request, OutputStream out) throws IOException {
-        FeedCursor cursor = begin(request, out);
+        String cursor = begin(request, out);
         while (true) {
-            FeedCursor from = cursor;
+            String from = cursor;
             cursor = duringOutage.executeSupplier(() -> next(request, from, out));
         }
     }
 
     /** Sends nothing before the request counts as a watcher, so that each refusal is an ordinary error response. */
-    private FeedCursor begin(S3Request.OfBucket request, OutputStream out) throws IOException {
-        FeedPage page = feeds.read(request, ReadEventsRequest.newBuilder().setLimit(1));
+    private String begin(S3Request.OfBucket request, OutputStream out) throws IOException {
+        EventPage page = feeds.read(request, ReadEventsRequest.newBuilder().setLimit(1));
         request.context().suspension().suspend(limits);
         return send(request, page, out);
     }
 
     /** The request has no place before and after this, and therefore none between two attempts. */
-    private FeedCursor next(S3Request.OfBucket request, FeedCursor cursor, OutputStream out) {
+    private String next(S3Request.OfBucket request, String cursor, OutputStream out) {
         Suspension suspension = request.context().suspension();
         try {
             // Clients without this parameter would take an empty list for an event.
@@ -118,8 +118,7 @@ final class ListenOperation implements S3OperationProvider {
             out.write(ping.getBytes(StandardCharsets.UTF_8));
             out.flush();
             suspension.resume();
-            var options =
-                    ReadEventsRequest.newBuilder().setCursor(cursor.toString()).setWaitSeconds(PING_SECONDS);
+            var options = ReadEventsRequest.newBuilder().setCursor(cursor).setWaitSeconds(PING_SECONDS);
             return send(request, feeds.read(request, options), out);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -128,12 +127,12 @@ final class ListenOperation implements S3OperationProvider {
         }
     }
 
-    private FeedCursor send(S3Request.OfBucket request, FeedPage page, OutputStream out) throws IOException {
+    private String send(S3Request.OfBucket request, EventPage page, OutputStream out) throws IOException {
         List<String> wanted = request.context().parameters().values("events");
         String suffix = request.context().parameter("suffix").orElse("");
-        for (FeedEvent stored : page.events()) {
-            FeedEvent event = ofCurrentObject(stored);
-            if (event == null || !event.key().value().endsWith(suffix)) {
+        for (Event stored : page.getEventsList()) {
+            Event event = ofCurrentObject(stored);
+            if (event == null || !event.getKey().endsWith(suffix)) {
                 continue;
             }
             String name = nameOf(event);
@@ -143,43 +142,38 @@ final class ListenOperation implements S3OperationProvider {
                 out.write(("{\"Records\":[" + entry + "]}\n").getBytes(StandardCharsets.UTF_8));
             }
         }
-        return page.cursor();
+        return page.getCursor();
     }
 
     /**
      * Returns what the event means for the current object, or null if it concerns only an older version. A mirror
      * ignores version ids, and would delete its copy when any version is deleted.
      */
-    private static @Nullable FeedEvent ofCurrentObject(FeedEvent event) {
-        FeedEvent.Version current = event.current();
-        if (event.type() != FeedEvent.Type.DELETE && event.type() != FeedEvent.Type.DELETE_MARKER) {
-            return current != null && current.id().equals(event.version().id()) ? event : null;
+    private static @Nullable Event ofCurrentObject(Event event) {
+        Event.Version current = event.getCurrent();
+        if (event.getType() != Event.Type.DELETE && event.getType() != Event.Type.DELETE_MARKER) {
+            return event.hasCurrent()
+                            && current.getId().equals(event.getVersion().getId())
+                    ? event
+                    : null;
         }
-        if (current == null) {
+        if (!event.hasCurrent()) {
             return event;
         }
         // The deletion may have uncovered this version, which an expiry never does.
-        return event.cause() == FeedEvent.Cause.LIFECYCLE
+        return event.getCause() == Event.Cause.LIFECYCLE
                 ? null
-                : new FeedEvent(
-                        event.cursor(),
-                        FeedEvent.Type.PUT,
-                        event.cause(),
-                        event.key(),
-                        current,
-                        current,
-                        event.time(),
-                        event.author());
+                : event.toBuilder().setType(Event.Type.PUT).setVersion(current).build();
     }
 
     /** MinIO's clients know neither S3's names for tags nor those for an expiry. */
-    private static String nameOf(FeedEvent event) {
-        return switch (event.type()) {
+    private static String nameOf(Event event) {
+        return switch (event.getType()) {
             case DELETE -> "s3:ObjectRemoved:Delete";
             case DELETE_MARKER -> "s3:ObjectRemoved:DeleteMarkerCreated";
             case PUT_TAGS -> "s3:ObjectCreated:PutTagging";
             case DELETE_TAGS -> "s3:ObjectCreated:DeleteTagging";
-            default -> "s3:" + event.s3Name();
+            default -> "s3:" + Feeds.s3Name(event);
         };
     }
 }

@@ -1,13 +1,19 @@
 package dev.anvil.gateway.protocol.feed;
 
+import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callOnce;
+
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.anvil.catalogue.feed.FeedCatalogue;
+import dev.anvil.api.v1.Event;
+import dev.anvil.api.v1.EventPage;
 import dev.anvil.catalogue.feed.FeedCursor;
-import dev.anvil.catalogue.feed.FeedEvent;
-import dev.anvil.catalogue.feed.FeedPage;
+import dev.anvil.catalogue.feed.Feeds;
+import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.gateway.security.admission.WatcherLimits;
 import dev.anvil.gateway.security.auth.Caller;
+import dev.anvil.metadata.v1.FeedCatalogueGrpc;
+import dev.anvil.metadata.v1.FeedCatalogueGrpc.FeedCatalogueBlockingStub;
+import dev.anvil.metadata.v1.ReadFeedRequest;
 import dev.anvil.model.BucketId;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
@@ -15,6 +21,7 @@ import dev.anvil.runtime.memory.MemoryArea;
 import dev.anvil.runtime.memory.MemoryBudget;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
+import io.grpc.Channel;
 import io.grpc.Context;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,58 +61,63 @@ final class SharedPolls implements ApplicationListener<ContextClosedEvent> {
     /** Lets the events of a busy bucket collect in pages. */
     private static final Duration PAUSE = Duration.ofMillis(100);
 
-    private record Start(BucketId bucket, FeedCursor cursor) {}
+    private record Start(BucketId bucket, String cursor) {}
 
-    private final FeedCatalogue catalogue;
+    private final FeedCatalogueBlockingStub catalogue;
     private final WatcherLimits limits;
-    private final Cache<Start, FeedPage> pages;
+    private final Cache<Start, EventPage> pages;
     private final Map<BucketId, Poll> polls = new ConcurrentHashMap<>();
 
     /** Empty pages, for the cursors at which a read has just caught up with its feed. */
-    private final Cache<Start, FeedPage> caughtUp = Caffeine.newBuilder()
+    private final Cache<Start, EventPage> caughtUp = Caffeine.newBuilder()
             .maximumSize(1_000)
             .expireAfterWrite(Duration.ofSeconds(1))
             .build();
 
     private volatile boolean stopping;
 
-    SharedPolls(FeedCatalogue catalogue, WatcherLimits limits, MemoryBudget memory) {
-        this.catalogue = catalogue;
+    SharedPolls(Channel metadata, WatcherLimits limits, MemoryBudget memory) {
+        this.catalogue = FeedCatalogueGrpc.newBlockingStub(metadata);
         this.limits = limits;
         this.pages = memory.openShare("feed-pages", MemoryArea.HEAP, 1)
                 .cache((_, page) -> bytesOf(page), options -> options.expireAfterWrite(PAGE_LIFETIME));
     }
 
-    private static int bytesOf(FeedPage page) {
-        return page.events().stream()
-                .mapToInt(event -> EVENT_BYTES + 2 * event.key().value().length())
+    private static int bytesOf(EventPage page) {
+        return page.getEventsList().stream()
+                .mapToInt(event -> EVENT_BYTES + 2 * event.getKey().length())
                 .sum();
     }
 
-    /** Like {@link FeedCatalogue#read} without a wait, but the result may lack the very latest events. */
-    FeedPage read(BucketId bucket, FeedCursor cursor, String prefix, int limit) {
+    /** Like {@link #readUncached} without a wait, but the result may lack the very latest events. */
+    EventPage read(BucketId bucket, String cursor, String prefix, int limit) {
         Poll poll = polls.get(bucket);
-        FeedPage end = poll == null ? null : poll.end;
-        if (end != null && end.cursor().equals(cursor)) {
+        EventPage end = poll == null ? null : poll.end;
+        if (end != null && end.getCursor().equals(cursor)) {
             return end;
         }
-        FeedPage page = pages.getIfPresent(new Start(bucket, cursor));
+        EventPage page = pages.getIfPresent(new Start(bucket, cursor));
         if (page == null) {
             return readFromCatalogue(bucket, cursor, prefix, limit);
         }
-        List<FeedEvent> events = new ArrayList<>();
+        List<Event> events = new ArrayList<>();
         while (true) {
-            for (FeedEvent event : page.events()) {
-                if (event.key().value().startsWith(prefix)) {
+            for (Event event : page.getEventsList()) {
+                if (event.getKey().startsWith(prefix)) {
                     if (events.size() == limit) {
-                        return new FeedPage(events, events.getLast().cursor(), true, page.completeSince());
+                        return page.toBuilder()
+                                .clearEvents()
+                                .addAllEvents(events)
+                                .setCursor(events.getLast().getCursor())
+                                .setMore(true)
+                                .build();
                     }
                     events.add(event);
                 }
             }
-            FeedPage next = pages.getIfPresent(new Start(bucket, page.cursor()));
+            EventPage next = pages.getIfPresent(new Start(bucket, page.getCursor()));
             if (next == null) {
-                return new FeedPage(events, page.cursor(), page.more(), page.completeSince());
+                return page.toBuilder().clearEvents().addAllEvents(events).build();
             }
             page = next;
         }
@@ -115,20 +127,32 @@ final class SharedPolls implements ApplicationListener<ContextClosedEvent> {
      * A busy bucket always has new events, so its readers would never wait, and each would query the catalogue without
      * a pause. A reader that has caught up therefore gets an empty page once, which makes it join the poll.
      */
-    private FeedPage readFromCatalogue(BucketId bucket, FeedCursor cursor, String prefix, int limit) {
-        FeedPage empty = caughtUp.asMap().remove(new Start(bucket, cursor));
+    private EventPage readFromCatalogue(BucketId bucket, String cursor, String prefix, int limit) {
+        EventPage empty = caughtUp.asMap().remove(new Start(bucket, cursor));
         if (empty != null) {
             return empty;
         }
-        FeedPage page = catalogue.read(bucket, cursor, prefix, limit, Duration.ZERO);
-        if (!page.more() && !page.events().isEmpty()) {
-            caughtUp.put(new Start(bucket, page.cursor()), emptyPageAfter(page));
+        EventPage page = readUncached(bucket, cursor, prefix, limit, Duration.ZERO);
+        if (!page.getMore() && !page.getEventsList().isEmpty()) {
+            caughtUp.put(new Start(bucket, page.getCursor()), emptyPageAfter(page));
         }
         return page;
     }
 
-    private static FeedPage emptyPageAfter(FeedPage page) {
-        return new FeedPage(List.of(), page.cursor(), false, page.completeSince());
+    /** Returns the events after the cursor whose keys have the prefix. Waits if the bucket has no later event. */
+    EventPage readUncached(BucketId bucket, String cursor, String prefix, int limit, Duration wait) {
+        ReadFeedRequest request = ReadFeedRequest.newBuilder()
+                .setBucketId(IdBytesConverter.of(bucket))
+                .setCursor(cursor)
+                .setPrefix(prefix)
+                .setLimit(limit)
+                .setWaitMillis(Math.toIntExact(wait.toMillis()))
+                .build();
+        return callOnce(catalogue, wait, feeds -> feeds.readFeed(request));
+    }
+
+    private static EventPage emptyPageAfter(EventPage page) {
+        return page.toBuilder().clearEvents().clearMore().build();
     }
 
     /**
@@ -137,7 +161,7 @@ final class SharedPolls implements ApplicationListener<ContextClosedEvent> {
      * @param empty a page without events that {@link #read} has just returned
      * @return a page without events, whose cursor has passed only events with other prefixes
      */
-    FeedPage await(Caller.User user, BucketId bucket, FeedPage empty, String prefix, Duration timeout) {
+    EventPage await(Caller.User user, BucketId bucket, EventPage empty, String prefix, Duration timeout) {
         Waiter waiter = new Waiter(prefix, empty);
         Poll poll = polls.compute(bucket, (_, running) -> {
             Poll joined = running == null ? new Poll(bucket, empty, limits.reservePoll(user)) : running;
@@ -182,19 +206,19 @@ final class SharedPolls implements ApplicationListener<ContextClosedEvent> {
     private static final class Waiter {
         private final String prefix;
         private final CountDownLatch woken = new CountDownLatch(1);
-        private FeedPage reached;
+        private EventPage reached;
         private @Nullable RuntimeException failure;
 
         /** The poll has passed its cursor, so it must read again. */
         private boolean late;
 
-        Waiter(String prefix, FeedPage reached) {
+        Waiter(String prefix, EventPage reached) {
             this.prefix = prefix;
             this.reached = reached;
         }
 
-        boolean isBefore(FeedPage page) {
-            return reached.cursor().position() < page.cursor().position();
+        boolean isBefore(EventPage page) {
+            return FeedCursor.positionOf(reached.getCursor()) < FeedCursor.positionOf(page.getCursor());
         }
     }
 
@@ -205,9 +229,9 @@ final class SharedPolls implements ApplicationListener<ContextClosedEvent> {
         private final AtomicBoolean started = new AtomicBoolean();
 
         /** An empty page with the cursor from which the poll reads. No waiter is before it. */
-        private volatile FeedPage end;
+        private volatile EventPage end;
 
-        Poll(BucketId bucket, FeedPage end, WatcherLimits.Reservation memory) {
+        Poll(BucketId bucket, EventPage end, WatcherLimits.Reservation memory) {
             this.bucket = bucket;
             this.end = end;
             this.memory = memory;
@@ -238,7 +262,7 @@ final class SharedPolls implements ApplicationListener<ContextClosedEvent> {
             RuntimeException failure = null;
             try {
                 while (polls.computeIfPresent(bucket, (_, poll) -> hasWaiters() ? poll : null) != null) {
-                    if (!advance(catalogue.read(bucket, end.cursor(), "", PAGE_EVENTS, FeedCatalogue.MAX_WAIT))) {
+                    if (!advance(readUncached(bucket, end.getCursor(), "", PAGE_EVENTS, Feeds.MAX_WAIT))) {
                         LockSupport.parkNanos(PAUSE.toNanos());
                     }
                 }
@@ -256,11 +280,11 @@ final class SharedPolls implements ApplicationListener<ContextClosedEvent> {
         }
 
         /** Returns whether further events exist already. */
-        private synchronized boolean advance(FeedPage page) {
+        private synchronized boolean advance(EventPage page) {
             NavigableSet<String> keys = new TreeSet<>();
-            page.events().forEach(event -> keys.add(event.key().value()));
+            page.getEventsList().forEach(event -> keys.add(event.getKey()));
             if (!keys.isEmpty()) {
-                pages.put(new Start(bucket, end.cursor()), page);
+                pages.put(new Start(bucket, end.getCursor()), page);
             }
             end = emptyPageAfter(page);
             for (Iterator<Waiter> all = waiters.iterator(); all.hasNext(); ) {
@@ -275,7 +299,7 @@ final class SharedPolls implements ApplicationListener<ContextClosedEvent> {
                     }
                 }
             }
-            return page.more();
+            return page.getMore();
         }
 
         synchronized void wakeAll(@Nullable RuntimeException failure) {

@@ -3,34 +3,31 @@ package dev.anvil.gateway.background.event;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.anvil.api.v1.Author;
+import dev.anvil.api.v1.Event;
+import dev.anvil.api.v1.Event.Cause;
 import dev.anvil.catalogue.feed.FeedCursor;
-import dev.anvil.catalogue.feed.FeedEvent;
-import dev.anvil.catalogue.feed.FeedEvent.Cause;
-import dev.anvil.catalogue.queue.EventDelivery;
-import dev.anvil.catalogue.queue.EventDelivery.Report;
-import dev.anvil.catalogue.queue.EventDelivery.Settled;
 import dev.anvil.gateway.backend.outbound.LocalAddressFilter;
 import dev.anvil.gateway.backend.setting.StoredSetting;
 import dev.anvil.gateway.backend.setting.StoredSettingCache;
-import dev.anvil.model.Author;
-import dev.anvil.model.BucketId;
-import dev.anvil.model.ObjectKey;
+import dev.anvil.metadata.v1.DeliveryLease;
+import dev.anvil.metadata.v1.EventDelivery;
+import dev.anvil.metadata.v1.ReportDeliveryRequest;
+import dev.anvil.metadata.v1.ReportDeliveryRequest.Settled;
+import dev.anvil.metadata.v1.ReportDeliveryResponse;
+import dev.anvil.metadata.v1.SubscriptionCatalogueGrpc;
 import dev.anvil.model.RegionName;
-import dev.anvil.model.VersionId;
+import dev.anvil.testkit.FakeChannel;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -76,12 +73,12 @@ class EventSenderIT {
 
     @Test
     void aWebhookGetsOneRequestWithItsTokenEvenIfSeveralRulesMatch() throws Exception {
-        List<FeedEvent> events = List.of(
-                event(1, "a", FeedEvent.Type.PUT, Cause.REQUEST), event(2, "a", FeedEvent.Type.DELETE, Cause.REQUEST));
+        List<Event> events =
+                List.of(event(1, "a", Event.Type.PUT, Cause.REQUEST), event(2, "a", Event.Type.DELETE, Cause.REQUEST));
 
         assertThat(send("first", 0, RULE + RULE + rule("second", "ObjectRemoved"), events)
-                        .settled())
-                .containsExactly(new Settled(1, ""), new Settled(2, ""));
+                        .getSettledList())
+                .containsExactly(settled(1, ""), settled(2, ""));
 
         assertThat(tokens).containsExactly("Bearer token");
         assertThat(received)
@@ -95,7 +92,7 @@ class EventSenderIT {
         String[] keys =
                 IntStream.range(0, 30).mapToObj(number -> "key" + number % 5).toArray(String[]::new);
 
-        assertThat(send("first", 0, RULE, puts(keys)).problem()).isEmpty();
+        assertThat(send("first", 0, RULE, puts(keys)).getProblem()).isEmpty();
 
         assertThat(received.stream()
                         .collect(Collectors.groupingBy(EventSenderIT::key))
@@ -111,9 +108,9 @@ class EventSenderIT {
     void noEventOvertakesOrIsSkippedWhileAWebhookFails(int status) throws Exception {
         statusByKey.putAll(Map.of("a", status, "b", status));
 
-        assertThat(send("first", 0, RULE, puts("a", "a")).problem()).contains("status " + status);
+        assertThat(send("first", 0, RULE, puts("a", "a")).getProblem()).contains("status " + status);
         assertThat(received).hasSize(1);
-        assertThat(send("first", 100, RULE, puts("a", "b")).settled()).isEmpty();
+        assertThat(send("first", 100, RULE, puts("a", "b")).getSettledList()).isEmpty();
     }
 
     @Test
@@ -129,8 +126,8 @@ class EventSenderIT {
     void aRefusedEventIsSetAside() throws Exception {
         statusByKey.put("a", 422);
 
-        assertThat(send("first", 0, RULE, puts("a", "b")).settled())
-                .containsExactly(new Settled(1, "the webhook answered with status 422"), new Settled(2, ""));
+        assertThat(send("first", 0, RULE, puts("a", "b")).getSettledList())
+                .containsExactly(settled(1, "the webhook answered with status 422"), settled(2, ""));
     }
 
     @ParameterizedTest
@@ -138,45 +135,45 @@ class EventSenderIT {
     void anEventThatAlwaysFailsIsSetAsideIfOthersAreAccepted(int status) throws Exception {
         statusByKey.put("a", status);
 
-        assertThat(send("first", 1, RULE, puts("a", "b")).settled()).isEmpty();
+        assertThat(send("first", 1, RULE, puts("a", "b")).getSettledList()).isEmpty();
         assertThat(send("first", DeliveryAttempt.FAILURES_BEFORE_REFUSAL - 1, RULE, puts("a", "b"))
-                        .settled())
-                .containsExactly(new Settled(1, "the webhook answered with status " + status), new Settled(2, ""));
+                        .getSettledList())
+                .containsExactly(settled(1, "the webhook answered with status " + status), settled(2, ""));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"ObjectRemoved", "LifecycleExpiration"})
     void anExpirationHasTheNameThatTheRuleAsksFor(String family) throws Exception {
-        send("first", 0, rule("first", family), List.of(event(1, "a", FeedEvent.Type.DELETE, Cause.LIFECYCLE)));
+        send("first", 0, rule("first", family), List.of(event(1, "a", Event.Type.DELETE, Cause.LIFECYCLE)));
 
         assertThat(received).map(event -> event.path("eventName").asString()).containsExactly(family + ":Delete");
     }
 
     @Test
     void eventsForAnUnknownTargetWait() throws Exception {
-        Report report = send("removed", 100, rule("removed", "ObjectCreated"), puts("a"));
+        ReportDeliveryRequest report = send("removed", 100, rule("removed", "ObjectCreated"), puts("a"));
 
-        assertThat(report.settled()).isEmpty();
-        assertThat(report.problem()).isEqualTo("the target is not defined");
+        assertThat(report.getSettledList()).isEmpty();
+        assertThat(report.getProblem()).isEqualTo("the target is not defined");
     }
 
     @Test
     void aStoredWebhookOnThisMachineGetsEventsOnlyIfItsHostIsAllowed() throws Exception {
-        assertThat(send("stored", 0, rule("stored", "ObjectCreated"), puts("a")).settled())
+        assertThat(send("stored", 0, rule("stored", "ObjectCreated"), puts("a")).getSettledList())
                 .isEmpty();
         assertThat(received).isEmpty();
 
         allowedHosts.add("127.0.0.1");
-        assertThat(send("stored", 1, rule("stored", "ObjectCreated"), puts("a")).settled())
+        assertThat(send("stored", 1, rule("stored", "ObjectCreated"), puts("a")).getSettledList())
                 .hasSize(1);
     }
 
     @Test
     void unreadableRulesEndTheirLease() throws Exception {
-        Report report = send("first", 0, RULE.repeat(2_000), puts("a"));
+        ReportDeliveryRequest report = send("first", 0, RULE.repeat(2_000), puts("a"));
 
-        assertThat(report.settled()).isEmpty();
-        assertThat(report.problem()).contains("'photos' cannot be read");
+        assertThat(report.getSettledList()).isEmpty();
+        assertThat(report.getProblem()).contains("'photos' cannot be read");
     }
 
     private static String key(JsonNode event) {
@@ -188,34 +185,42 @@ class EventSenderIT {
                 + ":*</Event></QueueConfiguration>";
     }
 
-    private static List<FeedEvent> puts(String... keys) {
+    private static List<Event> puts(String... keys) {
         return IntStream.range(0, keys.length)
-                .mapToObj(index -> event(index + 1, keys[index], FeedEvent.Type.PUT, Cause.REQUEST))
+                .mapToObj(index -> event(index + 1, keys[index], Event.Type.PUT, Cause.REQUEST))
                 .toList();
     }
 
-    private static FeedEvent event(int position, String key, FeedEvent.Type type, Cause cause) {
-        return new FeedEvent(
-                new FeedCursor(position, 0),
-                type,
-                cause,
-                new ObjectKey(key),
-                new FeedEvent.Version(VersionId.NULL, 3, "tag"),
-                null,
-                Instant.EPOCH,
-                new Author("1", "ada", "KEY"));
+    private static Event event(int position, String key, Event.Type type, Cause cause) {
+        return Event.newBuilder()
+                .setCursor(new FeedCursor(position, 0).toString())
+                .setType(type)
+                .setCause(cause)
+                .setKey(key)
+                .setVersion(Event.Version.newBuilder().setId("null").setSize(3).setEtag("tag"))
+                .setAuthor(Author.newBuilder().setAccountId("1").setName("ada"))
+                .build();
     }
 
-    private Report send(String webhook, int failures, String rules, List<FeedEvent> events) throws Exception {
-        OneDelivery catalogue = new OneDelivery(
-                new EventDelivery(
-                        new EventDelivery.Lease(BucketId.create(), "webhook/" + webhook, new UUID(0, 1)),
-                        "photos",
-                        "<NotificationConfiguration>" + rules + "</NotificationConfiguration>",
-                        0x100,
-                        failures,
-                        events),
-                new CompletableFuture<>());
+    private ReportDeliveryRequest send(String webhook, int failures, String rules, List<Event> events)
+            throws Exception {
+        EventDelivery delivery = EventDelivery.newBuilder()
+                .setLease(DeliveryLease.newBuilder().setTarget("webhook/" + webhook))
+                .setBucket("photos")
+                .setNotifications("<NotificationConfiguration>" + rules + "</NotificationConfiguration>")
+                .setSequencerBase(0x100)
+                .setFailures(failures)
+                .addAllEvents(events)
+                .build();
+        CompletableFuture<ReportDeliveryRequest> result = new CompletableFuture<>();
+        FakeChannel catalogue = new FakeChannel()
+                .on(
+                        SubscriptionCatalogueGrpc.getLeaseDeliveryMethod(),
+                        _ -> result.isDone() ? EventDelivery.getDefaultInstance() : delivery)
+                .on(SubscriptionCatalogueGrpc.getReportDeliveryMethod(), report -> {
+                    result.complete(report);
+                    return ReportDeliveryResponse.getDefaultInstance();
+                });
         String url = "http://127.0.0.1:" + server.getAddress().getPort();
         EventSettings settings = new EventSettings(List.of(new EventSettings.Webhook("first", url, "token")), "");
         StoredSetting stored =
@@ -231,19 +236,11 @@ class EventSenderIT {
                         publishers,
                         new SimpleMeterRegistry())) {
             sender.run();
-            return catalogue.result().get(1, TimeUnit.MINUTES);
+            return result.get(1, TimeUnit.MINUTES);
         }
     }
 
-    private record OneDelivery(EventDelivery delivery, CompletableFuture<Report> result) implements Subscriptions {
-        @Override
-        public Optional<EventDelivery> lease(Duration wait) {
-            return result.isDone() ? Optional.empty() : Optional.of(delivery);
-        }
-
-        @Override
-        public void report(Report report) {
-            result.complete(report);
-        }
+    private static Settled settled(long position, String refusal) {
+        return Settled.newBuilder().setPosition(position).setRefusal(refusal).build();
     }
 }

@@ -4,28 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.anvil.api.v1.Event;
-import dev.anvil.catalogue.feed.FeedCatalogue;
+import dev.anvil.api.v1.EventPage;
 import dev.anvil.catalogue.feed.FeedCursor;
-import dev.anvil.catalogue.feed.FeedEvent;
-import dev.anvil.catalogue.feed.FeedPage;
-import dev.anvil.catalogue.feed.FeedStart;
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.security.admission.WatcherLimits;
 import dev.anvil.gateway.security.auth.Caller;
+import dev.anvil.metadata.v1.FeedCatalogueGrpc;
 import dev.anvil.model.BucketId;
-import dev.anvil.model.ObjectKey;
-import dev.anvil.model.VersionId;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.memory.MemoryAccount;
 import dev.anvil.runtime.memory.MemoryArea;
 import dev.anvil.runtime.memory.MemoryBudget;
+import dev.anvil.testkit.FakeChannel;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
@@ -34,7 +28,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.support.StaticApplicationContext;
@@ -46,18 +39,21 @@ class SharedPollsTest {
     private final ScriptedFeed catalogue = new ScriptedFeed();
     private final MemoryBudget memory = new MemoryBudget(1 << 30, 1 << 30);
     private final MemoryAccount account = memory.openShare("watchers", MemoryArea.HEAP, 1);
-    private final SharedPolls polls = new SharedPolls(catalogue, new WatcherLimits(account, 1, 1), memory);
+    private final SharedPolls polls = new SharedPolls(
+            new FakeChannel().on(FeedCatalogueGrpc.getReadFeedMethod(), _ -> catalogue.read()),
+            new WatcherLimits(account, 1, 1),
+            memory);
     private final List<Thread> threads = new ArrayList<>();
 
     @Test
     void tenThousandWatchersCauseOneReadForEachPage() throws Exception {
-        List<Future<FeedPage>> watchers =
+        List<Future<EventPage>> watchers =
                 IntStream.range(0, 10_000).mapToObj(_ -> watch(0, "")).toList();
         answer(() -> page(0));
         answer(() -> page(0, "a"));
 
-        for (Future<FeedPage> watcher : watchers) {
-            assertThat(watcher.get().cursor()).isEqualTo(cursor(0));
+        for (Future<EventPage> watcher : watchers) {
+            assertThat(watcher.get().getCursor()).isEqualTo(cursor(0));
         }
         assertThat(polls.read(BUCKET, cursor(0), "", 10)).isEqualTo(page(0, "a"));
         await().until(() -> account.usedBytes() == 0);
@@ -66,18 +62,18 @@ class SharedPollsTest {
 
     @Test
     void watcherSleepsThroughTheEventsOfOtherPrefixes() throws Exception {
-        Future<FeedPage> watcher = watch(0, "b/");
+        Future<EventPage> watcher = watch(0, "b/");
         answer(() -> page(0, "a/1", "c/1"));
         await().until(() -> catalogue.reads.get() == 2);
         assertThat(polls.read(BUCKET, cursor(2), "", 10)).isEqualTo(page(2));
-        assertThat(watch(1, "c/").get().cursor())
+        assertThat(watch(1, "c/").get().getCursor())
                 .as("of a watcher behind the poll")
                 .isEqualTo(cursor(1));
         answer(() -> page(2, "b/1", "a/2", "b/2"));
 
-        assertThat(watcher.get().cursor()).isEqualTo(cursor(2));
+        assertThat(watcher.get().getCursor()).isEqualTo(cursor(2));
         assertThat(polls.read(BUCKET, cursor(0), "b/", 1))
-                .isEqualTo(new FeedPage(page(2, "b/1").events(), cursor(3), true, Instant.EPOCH));
+                .isEqualTo(page(2, "b/1").toBuilder().setMore(true).build());
     }
 
     @Test
@@ -85,18 +81,18 @@ class SharedPollsTest {
         answer(() -> page(0, "a"));
         answer(() -> page(1, "b"));
 
-        FeedPage first = polls.read(BUCKET, cursor(0), "", 10);
-        FeedPage second = polls.read(BUCKET, first.cursor(), "", 10);
+        EventPage first = polls.read(BUCKET, cursor(0), "", 10);
+        EventPage second = polls.read(BUCKET, first.getCursor(), "", 10);
 
         assertThat(List.of(first, second)).containsExactly(page(0, "a"), page(1));
-        assertThat(watch(1, "").get().cursor()).isEqualTo(cursor(1));
+        assertThat(watch(1, "").get().getCursor()).isEqualTo(cursor(1));
         assertThat(polls.read(BUCKET, cursor(1), "", 10)).isEqualTo(page(1, "b"));
         assertThat(catalogue.reads).hasValue(2);
     }
 
     @Test
     void watchersLearnOfAnOutage() {
-        Future<FeedPage> watcher = watch(0, "");
+        Future<EventPage> watcher = watch(0, "");
         answer(() -> {
             throw RefusalReason.CATALOGUE_AWAY.failure("no answer");
         });
@@ -105,72 +101,55 @@ class SharedPollsTest {
 
     @Test
     void watchersAskTheCatalogueAfterTheSharedCursorHasExpired() throws Exception {
-        Supplier<FeedPage> expired = () -> {
+        Supplier<EventPage> expired = () -> {
             throw RefusalReason.CURSOR_EXPIRED.failure("restored");
         };
-        Future<FeedPage> watcher = watch(0, "");
+        Future<EventPage> watcher = watch(0, "");
         answer(expired);
-        FeedCursor cursor = watcher.get().cursor();
+        String cursor = watcher.get().getCursor();
         answer(expired);
         assertThatThrownBy(() -> polls.read(BUCKET, cursor, "", 1)).hasMessageContaining("restored");
     }
 
     @Test
     void watchersDoNotDelayAStop() {
-        Future<FeedPage> watcher = watch(0, "");
+        Future<EventPage> watcher = watch(0, "");
         answer(() -> page(0));
         polls.onApplicationEvent(new ContextClosedEvent(new StaticApplicationContext()));
         // After a minute, the failure of the unanswered read would wake it too.
         assertThatThrownBy(() -> watcher.get(40, TimeUnit.SECONDS)).hasMessageContaining("stopping");
     }
 
-    @Test
-    void publicApiHasAllTypesAndCauses() {
-        assertThat(FeedEvent.Type.values())
-                .allMatch(type -> Event.Type.valueOf(type.name()).getNumber() > 0);
-        assertThat(FeedEvent.Cause.values())
-                .allMatch(cause -> Event.Cause.valueOf(cause.name()).getNumber() > 0);
-    }
-
-    private Future<FeedPage> watch(long position, String prefix) {
+    private Future<EventPage> watch(long position, String prefix) {
         var task = new FutureTask<>(() -> polls.await(USER, BUCKET, page(position), prefix, Duration.ofMinutes(2)));
         threads.add(Thread.startVirtualThread(task));
         return task;
     }
 
     /** Answers a read when all watchers wait. */
-    private void answer(Supplier<FeedPage> answer) {
+    private void answer(Supplier<EventPage> answer) {
         await().until(() -> threads.stream()
                 .allMatch(thread -> !thread.isAlive() || thread.getState() == Thread.State.TIMED_WAITING));
         catalogue.answers.add(answer);
     }
 
-    private static FeedCursor cursor(long position) {
-        return new FeedCursor(position, 7);
+    private static String cursor(long position) {
+        return new FeedCursor(position, 7).toString();
     }
 
-    private static FeedPage page(long after, String... keys) {
-        FeedEvent.Version version = new FeedEvent.Version(VersionId.NULL, 1, "etag");
-        List<FeedEvent> events = IntStream.range(0, keys.length)
-                .mapToObj(i -> new FeedEvent(
-                        cursor(after + i + 1),
-                        FeedEvent.Type.PUT,
-                        FeedEvent.Cause.REQUEST,
-                        new ObjectKey(keys[i]),
-                        version,
-                        version,
-                        Instant.EPOCH,
-                        null))
-                .toList();
-        return new FeedPage(events, cursor(after + keys.length), false, Instant.EPOCH);
+    private static EventPage page(long after, String... keys) {
+        EventPage.Builder page = EventPage.newBuilder().setCursor(cursor(after + keys.length));
+        for (int i = 0; i < keys.length; i++) {
+            page.addEventsBuilder().setCursor(cursor(after + i + 1)).setKey(keys[i]);
+        }
+        return page.build();
     }
 
-    private static final class ScriptedFeed implements FeedCatalogue {
-        private final BlockingQueue<Supplier<FeedPage>> answers = new LinkedBlockingQueue<>();
+    private static final class ScriptedFeed {
+        private final BlockingQueue<Supplier<EventPage>> answers = new LinkedBlockingQueue<>();
         private final AtomicInteger reads = new AtomicInteger();
 
-        @Override
-        public FeedPage read(BucketId bucket, FeedCursor cursor, String prefix, int limit, Duration wait) {
+        EventPage read() {
             reads.incrementAndGet();
             try {
                 return Objects.requireNonNull(answers.poll(1, TimeUnit.MINUTES), "an unexpected read")
@@ -178,21 +157,6 @@ class SharedPollsTest {
             } catch (InterruptedException e) {
                 throw new IllegalStateException(e);
             }
-        }
-
-        @Override
-        public FeedStart open(BucketId bucket, @Nullable Instant since) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public Optional<FeedStart> find(BucketId bucket, @Nullable Instant since) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public FeedPage readBackwards(BucketId bucket, FeedCursor cursor, String prefix, int limit) {
-            throw new UnsupportedOperationException();
         }
     }
 }

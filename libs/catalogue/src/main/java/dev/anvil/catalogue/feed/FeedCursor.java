@@ -17,9 +17,12 @@ public record FeedCursor(long position, long stamp) {
             throw new IllegalArgumentException(
                     "the cursor must have 32 hexadecimal digits: pass it as the feed or a snapshot has returned it");
         }
-        return new FeedCursor(
-                HexFormat.fromHexDigitsToLong(text, 0, DIGITS),
-                HexFormat.fromHexDigitsToLong(text, DIGITS, 2 * DIGITS));
+        return new FeedCursor(positionOf(text), HexFormat.fromHexDigitsToLong(text, DIGITS, 2 * DIGITS));
+    }
+
+    /** Returns the position in a cursor that the catalogue has returned. */
+    public static long positionOf(String text) {
+        return HexFormat.fromHexDigitsToLong(text, 0, DIGITS);
     }
 
     @Override

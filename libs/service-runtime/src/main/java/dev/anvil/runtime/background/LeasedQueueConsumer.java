@@ -8,6 +8,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +35,7 @@ public final class LeasedQueueConsumer<I> implements BackgroundTask.Work {
     private final Duration collectDelay;
     private final Queue<I> queue;
     private final Consumer<I> execution;
+    private final Function<I, String> description;
     private final Semaphore places;
     private final AtomicLong executed = new AtomicLong();
     private boolean lastLeaseFailed;
@@ -42,19 +44,27 @@ public final class LeasedQueueConsumer<I> implements BackgroundTask.Work {
      * @param concurrency the number of items that are executed at the same time; 0 disables the work
      * @param execution executes an item and reports the result to the queue. If it fails, the lease ends, and the item
      *     is leased again
+     * @param description names an item in the log, in one line
      */
-    public LeasedQueueConsumer(String name, int concurrency, Queue<I> queue, Consumer<I> execution) {
-        this(name, concurrency, NO_PAUSE, queue, execution);
+    public LeasedQueueConsumer(
+            String name, int concurrency, Queue<I> queue, Consumer<I> execution, Function<I, String> description) {
+        this(name, concurrency, NO_PAUSE, queue, execution, description);
     }
 
     /** @param collectDelay the pause after a lease of fewer items than possible, so that some more become due */
     public LeasedQueueConsumer(
-            String name, int concurrency, Duration collectDelay, Queue<I> queue, Consumer<I> execution) {
+            String name,
+            int concurrency,
+            Duration collectDelay,
+            Queue<I> queue,
+            Consumer<I> execution,
+            Function<I, String> description) {
         this.name = name;
         this.concurrency = concurrency;
         this.collectDelay = collectDelay;
         this.queue = queue;
         this.execution = execution;
+        this.description = description;
         this.places = new Semaphore(concurrency);
     }
 
@@ -84,7 +94,7 @@ public final class LeasedQueueConsumer<I> implements BackgroundTask.Work {
             execution.accept(item);
             executed.incrementAndGet();
         } catch (RuntimeException | Error e) {
-            LOG.warn("Background task {} will repeat {}", name, item, e);
+            LOG.warn("Background task {} will repeat {}", name, description.apply(item), e);
         } finally {
             places.release();
         }

@@ -25,11 +25,16 @@ class LeasedQueueConsumerTest {
     @Test
     void leasesOnlyForFreePlaces() throws InterruptedException {
         CountDownLatch end = new CountDownLatch(1);
-        LeasedQueueConsumer<Integer> consumer = new LeasedQueueConsumer<>("test", 3, fullQueue, item -> {
-            if (item > 1) {
-                await(end);
-            }
-        });
+        LeasedQueueConsumer<Integer> consumer = new LeasedQueueConsumer<>(
+                "test",
+                3,
+                fullQueue,
+                item -> {
+                    if (item > 1) {
+                        await(end);
+                    }
+                },
+                Object::toString);
         assertThat(consumer.run()).isPositive();
         // Waits for the place of the first item, because the other two are occupied.
         consumer.run();
@@ -39,9 +44,14 @@ class LeasedQueueConsumerTest {
 
     @Test
     void failuresReleaseTheirPlaces() throws InterruptedException {
-        LeasedQueueConsumer<Integer> consumer = new LeasedQueueConsumer<>("test", 1, fullQueue, _ -> {
-            throw new IllegalStateException("no connection");
-        });
+        LeasedQueueConsumer<Integer> consumer = new LeasedQueueConsumer<>(
+                "test",
+                1,
+                fullQueue,
+                _ -> {
+                    throw new IllegalStateException("no connection");
+                },
+                Object::toString);
         consumer.run();
         consumer.run();
         LeasedQueueConsumer<Integer> withoutQueue = new LeasedQueueConsumer<>(
@@ -50,7 +60,8 @@ class LeasedQueueConsumerTest {
                 (_, _) -> {
                     throw new IllegalStateException("no queue");
                 },
-                _ -> {});
+                _ -> {},
+                Object::toString);
         for (int attempt = 0; attempt < 2; attempt++) {
             assertThatThrownBy(withoutQueue::run).hasMessage("no queue");
         }
@@ -66,7 +77,8 @@ class LeasedQueueConsumerTest {
             }
             return List.of();
         };
-        LeasedQueueConsumer<Integer> consumer = new LeasedQueueConsumer<>("test", 1, failingOnce, _ -> {});
+        LeasedQueueConsumer<Integer> consumer =
+                new LeasedQueueConsumer<>("test", 1, failingOnce, _ -> {}, Object::toString);
 
         assertThatThrownBy(consumer::run).hasMessage("no primary");
         consumer.run();
@@ -77,7 +89,7 @@ class LeasedQueueConsumerTest {
 
     @Test
     void zeroPlacesDisableTheWork() throws InterruptedException {
-        assertThat(new LeasedQueueConsumer<>("test", 0, fullQueue, _ -> {}).run())
+        assertThat(new LeasedQueueConsumer<>("test", 0, fullQueue, _ -> {}, Object::toString).run())
                 .isEqualTo(Duration.ZERO);
         assertThat(limits).isEmpty();
     }
