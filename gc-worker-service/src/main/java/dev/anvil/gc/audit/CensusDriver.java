@@ -1,14 +1,21 @@
 package dev.anvil.gc.audit;
 
-import dev.anvil.catalogue.redundancy.CensusStep;
+import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callOnce;
+
+import dev.anvil.catalogue.peer.CensusProtoConverter;
 import dev.anvil.catalogue.redundancy.DriveTopology;
 import dev.anvil.gc.blob.LostDriveDetector;
+import dev.anvil.metadata.v1.AdvanceCensusRequest;
+import dev.anvil.metadata.v1.CensusCatalogueGrpc;
+import dev.anvil.metadata.v1.CensusCatalogueGrpc.CensusCatalogueBlockingStub;
+import dev.anvil.metadata.v1.CensusStep;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.membership.NodeRole;
 import dev.anvil.runtime.membership.NodeState;
+import io.grpc.Channel;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
@@ -23,6 +30,9 @@ final class CensusDriver implements BackgroundTask.Work {
     static final Duration NO_PAUSE = Duration.ofNanos(1);
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
+    /** A step takes much longer than usual if its blobs are not cached. */
+    private static final Duration STEP_WAIT = Duration.ofSeconds(50);
+
     /** While nothing happens, only one in this many runs calls the catalogue. */
     private static final int IDLE_RUNS = 5;
 
@@ -31,7 +41,7 @@ final class CensusDriver implements BackgroundTask.Work {
     /** Each counting worker occupies a connection and a core of the database, which clients need too. */
     private static final int MAX_COUNTING_WORKERS = 4;
 
-    private final CensusClient census;
+    private final CensusCatalogueBlockingStub census;
     private final LostDriveDetector lostDrives;
     private final DrivesInUseReporter drivesInUse;
     private final Supplier<ClusterView> views;
@@ -43,12 +53,12 @@ final class CensusDriver implements BackgroundTask.Work {
     private int stepsSinceRelease;
 
     CensusDriver(
-            CensusClient census,
+            Channel metadata,
             LostDriveDetector lostDrives,
             DrivesInUseReporter drivesInUse,
             Supplier<ClusterView> views,
             NodeId self) {
-        this.census = census;
+        this.census = CensusCatalogueGrpc.newBlockingStub(metadata);
         this.lostDrives = lostDrives;
         this.drivesInUse = drivesInUse;
         this.views = views;
@@ -79,24 +89,28 @@ final class CensusDriver implements BackgroundTask.Work {
         }
         reported = drives;
         runsToSkip = IDLE_RUNS - 1;
-        if (!isCounting(self, view)) {
-            lostDrives.adopt(census.shareLosses(drives));
+        AdvanceCensusRequest request = AdvanceCensusRequest.newBuilder()
+                .setDrives(CensusProtoConverter.message(drives))
+                .setSkipCount(!isCounting(self, view))
+                .build();
+        CensusStep step = callOnce(census, STEP_WAIT, stub -> stub.advanceCensus(request));
+        Set<DriveId> allLost = CensusProtoConverter.drives(step.getLostDrivesList());
+        lostDrives.adopt(allLost);
+        if (request.getSkipCount()) {
             return PAUSE;
         }
-        CensusStep step = census.advance(drives);
-        lostDrives.adopt(step.lostDrives());
-        neededDrives = step.neededDrives();
-        runsToSkip = step.idle() ? runsToSkip : 0;
-        if (step.complete()) {
-            releaseUnusedDrives(view, step);
+        neededDrives = CensusProtoConverter.drives(step.getNeededDrivesList());
+        runsToSkip = step.getIdle() ? runsToSkip : 0;
+        if (step.getComplete()) {
+            releaseUnusedDrives(view, allLost);
         }
-        return step.more() ? NO_PAUSE : PAUSE;
+        return step.getMore() ? NO_PAUSE : PAUSE;
     }
 
     /** Membership lists a lost node until no blob needs its drives. */
-    private void releaseUnusedDrives(ClusterView view, CensusStep step) {
-        Set<DriveId> unused = new HashSet<>(step.lostDrives());
-        unused.removeAll(step.neededDrives());
+    private void releaseUnusedDrives(ClusterView view, Set<DriveId> lost) {
+        Set<DriveId> unused = new HashSet<>(lost);
+        unused.removeAll(neededDrives);
         unused.removeIf(drive -> !view.lostSince().containsKey(drive)
                 && view.nodeOf(drive)
                         .filter(node -> node.state() == NodeState.DECOMMISSIONED)
@@ -107,7 +121,7 @@ final class CensusDriver implements BackgroundTask.Work {
             stepsSinceRelease = 0;
             Set<DriveId> inUse = new HashSet<>(view.nodesByDrive().keySet());
             inUse.addAll(view.lostSince().keySet());
-            inUse.addAll(step.neededDrives());
+            inUse.addAll(neededDrives);
             inUse.removeAll(unused);
             drivesInUse.reportDrivesInUse(inUse);
         }

@@ -1,10 +1,17 @@
 package dev.anvil.gc.audit;
 
+import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callOnce;
+
 import dev.anvil.blob.ShardException;
 import dev.anvil.catalogue.blob.BlobStatus;
-import dev.anvil.catalogue.redundancy.AuditRange;
+import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.catalogue.redundancy.DriveTopology;
 import dev.anvil.gc.blob.BlobCatalogue;
+import dev.anvil.metadata.v1.AuditRange;
+import dev.anvil.metadata.v1.CensusCatalogueGrpc;
+import dev.anvil.metadata.v1.CensusCatalogueGrpc.CensusCatalogueBlockingStub;
+import dev.anvil.metadata.v1.RequestAuditRequest;
+import dev.anvil.metadata.v1.TakeAuditRangeRequest;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
@@ -12,6 +19,7 @@ import dev.anvil.model.ShardId;
 import dev.anvil.model.ShardPlacement;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.membership.ClusterView;
+import io.grpc.Channel;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -40,7 +48,7 @@ final class PlacementAudit implements BackgroundTask.Work {
     /** The pause after a page is this many times as long as the work on it, so a busy cluster is asked less. */
     private static final int PAUSE_FACTOR = 4;
 
-    private final CensusClient census;
+    private final CensusCatalogueBlockingStub census;
     private final BlobCatalogue catalogue;
     private final ShardPlacementClient placements;
     private final ShardInspector inspector;
@@ -55,14 +63,14 @@ final class PlacementAudit implements BackgroundTask.Work {
     private record Progress(AuditRange range, BlobId after, boolean answered) {}
 
     PlacementAudit(
-            CensusClient census,
+            Channel metadata,
             BlobCatalogue catalogue,
             ShardPlacementClient placements,
             ShardInspector inspector,
             Supplier<ClusterView> views,
             NodeId self,
             PlacementAuditSettings settings) {
-        this.census = census;
+        this.census = CensusCatalogueGrpc.newBlockingStub(metadata);
         this.catalogue = catalogue;
         this.placements = placements;
         this.inspector = inspector;
@@ -82,10 +90,9 @@ final class PlacementAudit implements BackgroundTask.Work {
         }
         if (CensusDriver.isCounting(self, view)) {
             if (!every.isZero() && !knownDrives.containsAll(readable)) {
-                census.requestAudit(Optional.empty());
+                var _ = callOnce(() -> census.requestAudit(RequestAuditRequest.getDefaultInstance()));
             }
-            remaining = remaining.or(() -> census.takeAuditRange(every.isZero() ? NEVER : every)
-                    .map(range -> new Progress(range, range.ids().after(), true)));
+            remaining = remaining.or(() -> takeRange(every.isZero() ? NEVER : every));
         }
         knownDrives = readable;
         if (remaining.isEmpty()) {
@@ -96,11 +103,22 @@ final class PlacementAudit implements BackgroundTask.Work {
         return Duration.ofNanos(1 + PAUSE_FACTOR * (System.nanoTime() - start));
     }
 
+    /** Takes a range whose audit was requested, or that no worker has taken within this interval. */
+    private Optional<Progress> takeRange(Duration interval) {
+        TakeAuditRangeRequest request = TakeAuditRangeRequest.newBuilder()
+                .setIntervalSeconds(Math.clamp(interval.toSeconds(), 1, Integer.MAX_VALUE))
+                .build();
+        AuditRange range = callOnce(() -> census.takeAuditRange(request));
+        return range.getAfter().isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Progress(range, IdBytesConverter.blob(range.getAfter()), true));
+    }
+
     /** Returns the rest of the range. */
     private Optional<Progress> checkPage(Progress progress, Set<DriveId> readable) {
         AuditRange range = progress.range();
         List<BlobStatus.Live> page =
-                catalogue.liveBlobs(progress.after(), range.ids().last(), settings.page());
+                catalogue.liveBlobs(progress.after(), IdBytesConverter.blob(range.getLast()), settings.page());
         Map<DriveId, List<ShardId>> byDrive = page.stream()
                 .flatMap(blob -> blob.layout().shards().values().stream())
                 .filter(shard -> readable.contains(shard.drive()))
@@ -111,13 +129,18 @@ final class PlacementAudit implements BackgroundTask.Work {
             answered &= check(shards.getKey(), shards.getValue());
         }
         // The set outlasts a failure, because the catalogue calls a finding new only once.
-        incompleteDrives.forEach(drive -> census.requestAudit(Optional.of(drive)));
+        for (DriveId drive : incompleteDrives) {
+            RequestAuditRequest request = RequestAuditRequest.newBuilder()
+                    .setIncompleteDriveId(drive.toString())
+                    .build();
+            var _ = callOnce(() -> census.requestAudit(request));
+        }
         incompleteDrives.clear();
         if (page.size() >= settings.page()) {
             return Optional.of(new Progress(range, page.getLast().layout().blob(), answered));
         }
         if (answered) {
-            census.finishAuditRange(range);
+            var _ = callOnce(() -> census.finishAuditRange(range));
         }
         return Optional.empty();
     }

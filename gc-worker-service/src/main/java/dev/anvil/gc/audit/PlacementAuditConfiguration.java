@@ -6,6 +6,7 @@ import dev.anvil.gc.blob.LostDriveDetector;
 import dev.anvil.model.NodeId;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.membership.MembershipLink;
+import io.grpc.Channel;
 import java.time.InstantSource;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
@@ -30,18 +31,18 @@ class PlacementAuditConfiguration {
 
     @Bean
     BackgroundTask census(
-            CensusClient client,
+            Channel metadata,
             LostDriveDetector lostDrives,
             DrivesInUseReporter drivesInUse,
             MembershipLink membership,
             NodeId workerId) {
         return new BackgroundTask(
-                "census", new CensusDriver(client, lostDrives, drivesInUse, membership::current, workerId));
+                "census", new CensusDriver(metadata, lostDrives, drivesInUse, membership::current, workerId));
     }
 
     @Bean
     BackgroundTask placementAudit(
-            CensusClient client,
+            Channel metadata,
             BlobCatalogue catalogue,
             ShardPlacementClient placements,
             ShardInspector inspector,
@@ -50,6 +51,7 @@ class PlacementAuditConfiguration {
             PlacementAuditSettings settings) {
         return new BackgroundTask(
                 "placement-audit",
-                new PlacementAudit(client, catalogue, placements, inspector, membership::current, workerId, settings));
+                new PlacementAudit(
+                        metadata, catalogue, placements, inspector, membership::current, workerId, settings));
     }
 }

@@ -1,10 +1,10 @@
 package dev.anvil.gc.drain;
 
 import dev.anvil.catalogue.blob.BlobPlacement;
-import dev.anvil.catalogue.queue.Task;
 import dev.anvil.gc.audit.ShardPlacementClient;
 import dev.anvil.gc.lease.LeaseCheck;
 import dev.anvil.gc.lease.RetryDelay;
+import dev.anvil.gc.lease.Task;
 import dev.anvil.gc.lease.TaskHandler;
 import dev.anvil.gc.lease.TaskOutcome;
 import dev.anvil.gc.move.MoveResult;

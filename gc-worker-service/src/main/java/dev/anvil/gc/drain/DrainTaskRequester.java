@@ -1,6 +1,8 @@
 package dev.anvil.gc.drain;
 
+import dev.anvil.gc.lease.TaskQueueClient;
 import dev.anvil.model.DriveId;
+import dev.anvil.model.task.TaskType;
 import dev.anvil.runtime.background.BackgroundTask;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,16 +28,13 @@ final class DrainTaskRequester {
     private static final Logger LOG = LoggerFactory.getLogger(DrainTaskRequester.class);
 
     private final Supplier<Set<DriveId>> draining;
-    private final DrainTaskCreator tasks;
+    private final TaskQueueClient tasks;
     private final DrainSettings settings;
     private final InstantSource clock;
     private final Map<DriveId, Instant> due = new HashMap<>();
 
     DrainTaskRequester(
-            Supplier<Set<DriveId>> drainingDrives,
-            DrainTaskCreator tasks,
-            DrainSettings settings,
-            InstantSource clock) {
+            Supplier<Set<DriveId>> drainingDrives, TaskQueueClient tasks, DrainSettings settings, InstantSource clock) {
         this.draining = drainingDrives;
         this.tasks = tasks;
         this.settings = settings;
@@ -51,7 +50,7 @@ final class DrainTaskRequester {
                 continue;
             }
             try {
-                tasks.request(drive);
+                tasks.request(TaskType.DRAIN, drive.toString());
                 due.put(drive, now.plus(settings.again()));
             } catch (RuntimeException e) {
                 LOG.warn("Cannot create the task that drains drive {}; will be retried", drive, e);

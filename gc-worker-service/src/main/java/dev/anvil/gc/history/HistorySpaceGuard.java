@@ -1,5 +1,11 @@
 package dev.anvil.gc.history;
 
+import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callOnce;
+
+import dev.anvil.metadata.v1.DropOldestHistoryRequest;
+import dev.anvil.metadata.v1.DropOldestHistoryResponse;
+import dev.anvil.metadata.v1.HistoryCatalogueGrpc;
+import dev.anvil.metadata.v1.HistoryCatalogueGrpc.HistoryCatalogueBlockingStub;
 import dev.anvil.model.NodeId;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.membership.ClusterView;
@@ -7,6 +13,7 @@ import dev.anvil.runtime.membership.DriveView;
 import dev.anvil.runtime.membership.NodeRole;
 import dev.anvil.runtime.membership.NodeState;
 import dev.anvil.runtime.membership.NodeView;
+import io.grpc.Channel;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -30,6 +37,7 @@ import org.springframework.stereotype.Component;
 final class HistorySpaceGuard implements BackgroundTask.Work {
     private static final Logger LOG = LoggerFactory.getLogger(HistorySpaceGuard.class);
     private static final Duration PAUSE = Duration.ofSeconds(2);
+    private static final Duration DROP_WAIT = Duration.ofSeconds(20);
 
     /** The drives of a blob with 4+2. */
     private static final int DRIVES_PER_BLOB = 6;
@@ -44,19 +52,19 @@ final class HistorySpaceGuard implements BackgroundTask.Work {
     private record Pending(Instant until, long bytes) {}
 
     private final Deque<Pending> pending = new ArrayDeque<>();
-    private final OldestHistoryDeleter history;
+    private final HistoryCatalogueBlockingStub history;
     private final NodeId self;
     private final Supplier<ClusterView> views;
     private final Duration untilFree;
     private final InstantSource clock;
 
     HistorySpaceGuard(
-            OldestHistoryDeleter history,
+            Channel metadata,
             NodeId self,
             Supplier<ClusterView> views,
             HistorySpaceSettings settings,
             InstantSource clock) {
-        this.history = history;
+        this.history = HistoryCatalogueGrpc.newBlockingStub(metadata);
         this.self = self;
         this.views = views;
         this.untilFree = settings.reclaimDelay().plus(REPORTING_DELAY);
@@ -76,14 +84,17 @@ final class HistorySpaceGuard implements BackgroundTask.Work {
         if (bytes <= 0) {
             return PAUSE;
         }
-        OldestHistoryDeleter.Dropped dropped = history.dropOldest(bytes);
-        if (dropped.bytes() == 0) {
+        DropOldestHistoryRequest request =
+                DropOldestHistoryRequest.newBuilder().setBytes(bytes).build();
+        DropOldestHistoryResponse dropped = callOnce(history, DROP_WAIT, stub -> stub.dropOldestHistory(request));
+        if (dropped.getBytes() == 0) {
             return PAUSE;
         }
-        pending.add(new Pending(clock.instant().plus(untilFree), dropped.bytes()));
+        pending.add(new Pending(clock.instant().plus(untilFree), dropped.getBytes()));
         LOG.warn(
-                "The oldest history was deleted, because the drives have little free space: {} bytes", dropped.bytes());
-        return dropped.exhausted() || dropped.bytes() >= bytes ? PAUSE : Duration.ofMillis(1);
+                "The oldest history was deleted, because the drives have little free space: {} bytes",
+                dropped.getBytes());
+        return dropped.getExhausted() || dropped.getBytes() >= bytes ? PAUSE : Duration.ofMillis(1);
     }
 
     /**

@@ -1,6 +1,5 @@
 package dev.anvil.gc.lease;
 
-import dev.anvil.catalogue.queue.Task;
 import dev.anvil.runtime.background.BackgroundTask;
 import java.time.Duration;
 import java.util.ArrayList;

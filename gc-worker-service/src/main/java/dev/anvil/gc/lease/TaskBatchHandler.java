@@ -1,6 +1,5 @@
 package dev.anvil.gc.lease;
 
-import dev.anvil.catalogue.queue.Task;
 import dev.anvil.model.task.TaskType;
 import java.util.Map;
 

@@ -1,6 +1,5 @@
 package dev.anvil.gc.lease;
 
-import dev.anvil.catalogue.queue.Task;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.anvil.gc.lease;
 
-import dev.anvil.catalogue.queue.Task;
 import dev.anvil.model.task.TaskType;
 
 /** Executes tasks of one type. Must be idempotent, since a task may be executed several times, even concurrently. */

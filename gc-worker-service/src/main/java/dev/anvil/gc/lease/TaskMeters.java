@@ -1,6 +1,5 @@
 package dev.anvil.gc.lease;
 
-import dev.anvil.catalogue.queue.Task;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;

@@ -1,6 +1,5 @@
 package dev.anvil.gc.lease;
 
-import dev.anvil.catalogue.queue.Task;
 import dev.anvil.model.task.TaskType;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.background.LeasedQueueConsumer;

@@ -15,6 +15,7 @@ import dev.anvil.catalogue.peer.StampCache;
 import dev.anvil.erasure.ErasureCoding;
 import dev.anvil.gc.audit.DrivesInUseReporter;
 import dev.anvil.gc.blob.DecommissionedDrives;
+import dev.anvil.gc.lease.TaskQueueClient;
 import dev.anvil.model.NodeId;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.membership.ClusterView;
@@ -23,6 +24,7 @@ import dev.anvil.runtime.membership.NodeState;
 import dev.anvil.runtime.memory.MemoryAccount;
 import dev.anvil.runtime.memory.MemoryArea;
 import dev.anvil.runtime.memory.MemoryBudget;
+import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -54,6 +56,11 @@ class WorkerPeerConfiguration {
     @Bean(destroyMethod = "shutdownNow")
     ManagedChannel metadataChannel(ServiceChannelFactory channels, WorkerCatalogueSettings settings) {
         return channels.open(settings.hosts());
+    }
+
+    @Bean
+    TaskQueueClient taskQueue(Channel metadata, NodeId workerId, WorkerCatalogueSettings settings) {
+        return new TaskQueueClient(metadata, workerId, settings.regionName());
     }
 
     @Bean

@@ -1,8 +1,10 @@
 package dev.anvil.gc.rebalance;
 
+import dev.anvil.admin.v1.RebalancingState;
 import dev.anvil.gc.lease.UrgentWork;
 import dev.anvil.gc.move.RepairPace;
 import dev.anvil.runtime.background.BackgroundTask;
+import io.grpc.Channel;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.time.Duration;
@@ -18,13 +20,18 @@ class RebalanceConfiguration {
 
     @Bean
     RebalanceThrottle pace(
-            RebalanceCatalogue catalogue,
+            Channel metadata,
             UrgentWork urgentWork,
             RepairPace repairPace,
             RebalanceSettings settings,
             InstantSource clock) {
         return new RebalanceThrottle(
-                catalogue, urgentWork::isRunning, settings.share(), repairPace, clock, Thread::sleep);
+                start -> ClientTraffic.since(start, metadata),
+                urgentWork::isRunning,
+                settings.share(),
+                repairPace,
+                clock,
+                Thread::sleep);
     }
 
     @Bean
@@ -38,10 +45,12 @@ class RebalanceConfiguration {
     @Bean
     MeterBinder rebalanceGauges(RebalanceScheduler scheduler) {
         return registry -> {
-            Gauge.builder("anvil.rebalance.remaining", () -> scheduler.pass().remainingBytes())
+            Gauge.builder("anvil.rebalance.remaining", () -> scheduler.status().getRemainingBytes())
                     .baseUnit("bytes")
                     .register(registry);
-            Gauge.builder("anvil.rebalance.paused", () -> scheduler.pass().paused() ? 1 : 0)
+            Gauge.builder(
+                            "anvil.rebalance.paused",
+                            () -> scheduler.status().getState() == RebalancingState.REBALANCING_STATE_PAUSED ? 1 : 0)
                     .register(registry);
         };
     }

@@ -1,17 +1,22 @@
 package dev.anvil.gc.rebalance;
 
+import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callOnce;
+
 import dev.anvil.blob.BlobIoSettings;
 import dev.anvil.catalogue.blob.BlobStatus;
-import dev.anvil.catalogue.queue.Task;
-import dev.anvil.catalogue.rebalancing.RangeProgress;
-import dev.anvil.catalogue.rebalancing.UnfinishedBlobRange;
+import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.gc.blob.BlobCatalogue;
 import dev.anvil.gc.lease.LeaseCheck;
+import dev.anvil.gc.lease.Task;
 import dev.anvil.gc.lease.TaskHandler;
 import dev.anvil.gc.lease.TaskOutcome;
 import dev.anvil.gc.move.BlobMover;
 import dev.anvil.gc.move.MoveResult;
 import dev.anvil.gc.move.ParallelMoveExecutor;
+import dev.anvil.metadata.v1.RebalancingCatalogueGrpc;
+import dev.anvil.metadata.v1.RebalancingCatalogueGrpc.RebalancingCatalogueBlockingStub;
+import dev.anvil.metadata.v1.ReportRangeRequest;
+import dev.anvil.metadata.v1.ReportRangeResponse;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
@@ -19,6 +24,7 @@ import dev.anvil.model.task.RebalanceRangeId;
 import dev.anvil.model.task.TaskType;
 import dev.anvil.placement.RebalancePlanner;
 import dev.anvil.placement.Relocation;
+import io.grpc.Channel;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -70,7 +76,8 @@ final class RebalanceHandler implements TaskHandler {
     }
 
     private final BlobCatalogue blobs;
-    private final RebalanceCatalogue catalogue;
+    private final RebalancingCatalogueBlockingStub catalogue;
+    private final ExposedBlobs exposedBlobs;
     private final BlobMover mover;
     private final AvailableDrives drives;
     private final RebalanceThrottle throttle;
@@ -80,7 +87,8 @@ final class RebalanceHandler implements TaskHandler {
 
     RebalanceHandler(
             BlobCatalogue blobs,
-            RebalanceCatalogue catalogue,
+            Channel metadata,
+            ExposedBlobs exposedBlobs,
             BlobMover mover,
             AvailableDrives drives,
             RebalanceThrottle throttle,
@@ -88,7 +96,8 @@ final class RebalanceHandler implements TaskHandler {
             RebalanceMeters meters,
             InstantSource clock) {
         this.blobs = blobs;
-        this.catalogue = catalogue;
+        this.catalogue = RebalancingCatalogueGrpc.newBlockingStub(metadata);
+        this.exposedBlobs = exposedBlobs;
         this.mover = mover;
         this.drives = drives;
         this.throttle = throttle;
@@ -105,23 +114,27 @@ final class RebalanceHandler implements TaskHandler {
     @Override
     public TaskOutcome handle(Task task, LeaseCheck lease) throws InterruptedException {
         RebalanceRangeId id = RebalanceRangeId.parse(task.subject());
-        Optional<UnfinishedBlobRange> range = catalogue.report(id, RangeProgress.STARTED);
-        if (range.isEmpty()) {
+        ReportRangeRequest started = ReportRangeRequest.newBuilder()
+                .setPass(id.pass())
+                .setRange(id.number())
+                .build();
+        ReportRangeResponse range = callOnce(() -> catalogue.reportRange(started));
+        if (!range.getOpen()) {
             return new TaskOutcome.Done("the range is finished already");
         }
-        if (range.get().paused()) {
+        if (range.getPaused()) {
             return new TaskOutcome.Postponed(PAUSED_DELAY, "rebalancing is paused");
         }
         if (drives.get().isEmpty()) {
             return new TaskOutcome.Postponed(PAUSED_DELAY, "no drive is available");
         }
-        return new Run(id, range.get(), lease).run();
+        return new Run(id, range, lease).run();
     }
 
     /** One execution of the task. */
     private final class Run {
         private final RebalanceRangeId id;
-        private final UnfinishedBlobRange range;
+        private final ReportRangeResponse range;
         private final LeaseCheck lease;
         private final RebalanceProgressReporter reporter;
         private final Instant began = clock.instant();
@@ -140,7 +153,7 @@ final class RebalanceHandler implements TaskHandler {
         private boolean hasEndedTurn;
         private boolean stopped;
 
-        Run(RebalanceRangeId id, UnfinishedBlobRange range, LeaseCheck lease) {
+        Run(RebalanceRangeId id, ReportRangeResponse range, LeaseCheck lease) {
             this.id = id;
             this.range = range;
             this.lease = lease;
@@ -156,7 +169,7 @@ final class RebalanceHandler implements TaskHandler {
                 if (hasExposedBlobs) {
                     move(Goal.SURVIVAL);
                     hasExposedBlobs = false;
-                    if (movedBlobs > movedBefore && range.ranges() > 1) {
+                    if (movedBlobs > movedBefore && range.getRanges() > 1) {
                         endTurn();
                     }
                 }
@@ -247,7 +260,7 @@ final class RebalanceHandler implements TaskHandler {
                 Iterator<BlobStatus.Live> rest = page.iterator();
                 while (rest.hasNext() && !stopped) {
                     moveNextBatch(goal, rest, plannedLoads);
-                    if (goal != Goal.SURVIVAL && movedBlobs > 0 && range.ranges() > 1) {
+                    if (goal != Goal.SURVIVAL && movedBlobs > 0 && range.getRanges() > 1) {
                         endTurnIfDue();
                     }
                 }
@@ -265,7 +278,7 @@ final class RebalanceHandler implements TaskHandler {
                 turnEnds = now.plus(Collections.max(List.of(MIN_TURN, Duration.between(began, now))));
             } else if (now.isAfter(turnEnds)) {
                 turnEnds = now.plus(MIN_TURN);
-                if (catalogue.hasExposedBlobs(drives.get())) {
+                if (exposedBlobs.existOn(drives.get())) {
                     endTurn();
                 }
             }
@@ -345,14 +358,14 @@ final class RebalanceHandler implements TaskHandler {
                     drives.get(),
                     drives.inServicePerNode(),
                     plannedLoads,
-                    settings.difference() / range.ranges(),
+                    settings.difference() / range.getRanges(),
                     BlobIoSettings.DEFAULT.smallBytes());
         }
 
         private void scan(PageVisitor visitor) throws InterruptedException {
-            BlobId after = range.after();
+            BlobId after = IdBytesConverter.blob(range.getAfter());
             while (!stopped) {
-                List<BlobStatus.Live> page = blobs.liveBlobs(after, range.last(), PAGE);
+                List<BlobStatus.Live> page = blobs.liveBlobs(after, IdBytesConverter.blob(range.getLast()), PAGE);
                 boolean more = visitor.visit(page) && page.size() == PAGE;
                 giveWay(0);
                 if (!more) {

@@ -1,12 +1,14 @@
 package dev.anvil.gc.rebalance;
 
-import dev.anvil.catalogue.rebalancing.RangeProgress;
-import dev.anvil.catalogue.rebalancing.UnfinishedBlobRange;
+import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callOnce;
+
+import dev.anvil.metadata.v1.RebalancingCatalogueGrpc.RebalancingCatalogueBlockingStub;
+import dev.anvil.metadata.v1.ReportRangeRequest;
+import dev.anvil.metadata.v1.ReportRangeResponse;
 import dev.anvil.model.task.RebalanceRangeId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Reports the progress of one range to the catalogue, and learns from the answers whether to continue. */
@@ -18,7 +20,7 @@ final class RebalanceProgressReporter {
 
     private record Mark(Instant at, long movedBytes) {}
 
-    private final RebalanceCatalogue catalogue;
+    private final RebalancingCatalogueBlockingStub catalogue;
     private final RebalanceRangeId range;
     private final InstantSource clock;
     private OptionalLong remainingBytes = OptionalLong.empty();
@@ -28,7 +30,7 @@ final class RebalanceProgressReporter {
     private Mark previousPeriod;
     private Mark currentPeriod;
 
-    RebalanceProgressReporter(RebalanceCatalogue catalogue, RebalanceRangeId range, InstantSource clock) {
+    RebalanceProgressReporter(RebalancingCatalogueBlockingStub catalogue, RebalanceRangeId range, InstantSource clock) {
         this.catalogue = catalogue;
         this.range = range;
         this.clock = clock;
@@ -64,8 +66,7 @@ final class RebalanceProgressReporter {
 
     /** Returns false if the answer says that the rebalancing is paused or the range is finished. */
     boolean reportIfDue(boolean waiting) {
-        return Duration.between(reported.at(), clock.instant()).abs().compareTo(INTERVAL) < 0
-                || report(waiting, false).filter(open -> !open.paused()).isPresent();
+        return Duration.between(reported.at(), clock.instant()).abs().compareTo(INTERVAL) < 0 || report(waiting, false);
     }
 
     /** The catalogue adds up the speeds of all unfinished ranges, so one that waits for its next turn has none. */
@@ -79,7 +80,8 @@ final class RebalanceProgressReporter {
         var _ = report(false, true);
     }
 
-    private Optional<UnfinishedBlobRange> report(boolean waiting, boolean finished) {
+    /** Returns whether the work should continue. */
+    private boolean report(boolean waiting, boolean finished) {
         Mark now = new Mark(clock.instant(), movedBytes);
         if (currentPeriod.at().plus(SPEED_PERIOD).isBefore(now.at())) {
             previousPeriod = currentPeriod;
@@ -88,9 +90,17 @@ final class RebalanceProgressReporter {
         long millis =
                 Math.max(1, Duration.between(previousPeriod.at(), now.at()).toMillis());
         long speed = (movedBytes - previousPeriod.movedBytes()) * 1_000 / millis;
-        RangeProgress progress = new RangeProgress(
-                movedBytes - reported.movedBytes(), remainingBytes, speed, failedBlobs, waiting, finished);
+        ReportRangeRequest.Builder progress = ReportRangeRequest.newBuilder()
+                .setPass(range.pass())
+                .setRange(range.number())
+                .setMovedBytes(movedBytes - reported.movedBytes())
+                .setBytesPerSecond(speed)
+                .setFailedBlobs(failedBlobs)
+                .setWaiting(waiting)
+                .setFinished(finished);
+        remainingBytes.ifPresent(progress::setRemainingBytes);
         reported = now;
-        return catalogue.report(range, progress);
+        ReportRangeResponse response = callOnce(() -> catalogue.reportRange(progress.build()));
+        return response.getOpen() && !response.getPaused();
     }
 }

@@ -1,7 +1,17 @@
 package dev.anvil.gc.rebalance;
 
+import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callOnce;
+
+import dev.anvil.admin.v1.RebalancingStatus;
+import dev.anvil.gc.lease.TaskQueueClient;
+import dev.anvil.metadata.v1.RebalancingCatalogueGrpc;
+import dev.anvil.metadata.v1.RebalancingCatalogueGrpc.RebalancingCatalogueBlockingStub;
+import dev.anvil.metadata.v1.StartRebalancingRequest;
+import dev.anvil.metadata.v1.StartRebalancingResponse;
 import dev.anvil.model.task.RebalanceRangeId;
+import dev.anvil.model.task.TaskType;
 import dev.anvil.placement.RebalanceDrive;
+import io.grpc.Channel;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,7 +41,9 @@ final class RebalanceScheduler {
     private static final Duration TIME_FOR_RUNNING_PUTS = Duration.ofSeconds(20);
 
     private final Supplier<List<RebalanceDrive>> drives;
-    private final RebalanceCatalogue catalogue;
+    private final RebalancingCatalogueBlockingStub catalogue;
+    private final ExposedBlobs exposedBlobs;
+    private final TaskQueueClient tasks;
     private final RebalanceSettings settings;
     private final InstantSource clock;
     private final Map<RebalanceRangeId, Instant> requested = new HashMap<>();
@@ -39,15 +51,19 @@ final class RebalanceScheduler {
     private Instant changed;
     private Instant checked;
     private boolean hasSeenAChange;
-    private volatile RebalanceCatalogue.Pass pass = new RebalanceCatalogue.Pass(List.of(), 0, 0, false);
+    private volatile StartRebalancingResponse pass = StartRebalancingResponse.getDefaultInstance();
 
     RebalanceScheduler(
             Supplier<List<RebalanceDrive>> drives,
-            RebalanceCatalogue catalogue,
+            Channel metadata,
+            ExposedBlobs exposedBlobs,
+            TaskQueueClient tasks,
             RebalanceSettings settings,
             InstantSource clock) {
         this.drives = drives;
-        this.catalogue = catalogue;
+        this.catalogue = RebalancingCatalogueGrpc.newBlockingStub(metadata);
+        this.exposedBlobs = exposedBlobs;
+        this.tasks = tasks;
         this.settings = settings;
         this.clock = clock;
         this.changed = clock.instant();
@@ -67,22 +83,23 @@ final class RebalanceScheduler {
             return;
         }
         long rangeBlobs = RANGE_BLOBS_PER_DRIVE * available.size();
-        pass = catalogue.startIfDue(hash, maxAgeOfPass(now), rangeBlobs);
+        startIfDue(maxAgeOfPass(now), rangeBlobs, false);
         Duration interval = checkInterval(now);
         if (Duration.between(checked, now).abs().compareTo(interval) >= 0) {
             checked = now;
-            if (!pass.openRanges().isEmpty()) {
+            if (!pass.getOpenRangesList().isEmpty()) {
                 restartForExposedBlobs(available, rangeBlobs, now);
-            } else if (pass.failedBlobs() > 0 || catalogue.hasExposedBlobs(available)) {
+            } else if (pass.getStatus().getFailedBlobs() > 0 || exposedBlobs.existOn(available)) {
                 // A pass misses blobs that are committed after its start, and nodes that its worker does not see yet.
-                pass = catalogue.startIfDue(hash, interval, rangeBlobs);
+                startIfDue(interval, rangeBlobs, false);
             }
         }
         requested.values().removeIf(at -> at.plus(REQUEST_AGAIN).isBefore(now));
         // The blobs from an outage are the newest, and the most urgent.
-        for (RebalanceRangeId range : pass.openRanges().reversed()) {
+        for (int number : pass.getOpenRangesList().reversed()) {
+            RebalanceRangeId range = new RebalanceRangeId(pass.getPass(), number);
             if (!requested.containsKey(range)) {
-                catalogue.requestTask(range);
+                tasks.request(TaskType.REBALANCE, range.toString());
                 requested.put(range, now);
             }
         }
@@ -94,9 +111,24 @@ final class RebalanceScheduler {
      */
     private void restartForExposedBlobs(List<RebalanceDrive> available, long rangeBlobs, Instant now) {
         Duration sinceChange = Duration.between(changed.plus(TIME_FOR_RUNNING_PUTS), now);
-        if (sinceChange.isPositive() && catalogue.hasExposedBlobs(available)) {
-            pass = catalogue.restartIfDue(drivesHash, sinceChange, rangeBlobs);
+        if (sinceChange.isPositive() && exposedBlobs.existOn(available)) {
+            startIfDue(sinceChange, rangeBlobs, true);
         }
+    }
+
+    /**
+     * Starts a pass if the last one is finished, and it was for other drives or is older than {@code repeat}.
+     *
+     * @param urgent whether an unfinished pass of that age is replaced too
+     */
+    private void startIfDue(Duration repeat, long rangeBlobs, boolean urgent) {
+        StartRebalancingRequest request = StartRebalancingRequest.newBuilder()
+                .setDrivesHash(drivesHash)
+                .setRepeatMillis(repeat.toMillis())
+                .setRangeBlobs(rangeBlobs)
+                .setUrgent(urgent)
+                .build();
+        pass = callOnce(() -> catalogue.startRebalancing(request));
     }
 
     /** After a short outage the drives are those of the last pass, but the blobs of that time have avoided some. */
@@ -113,9 +145,9 @@ final class RebalanceScheduler {
                 LONGEST_CHECK_INTERVAL.toSeconds()));
     }
 
-    /** Returns the pass as it was at the last run. */
-    RebalanceCatalogue.Pass pass() {
-        return pass;
+    /** Returns the status as it was at the last run. */
+    RebalancingStatus status() {
+        return pass.getStatus();
     }
 
     /** The sum does not depend on the order of the drives. */

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /**
  * Keeps rebalancing behind clients, repairs and drains. While clients are active, every piece of work is followed by a
@@ -21,7 +22,7 @@ final class RebalanceThrottle {
     private static final Duration TRAFFIC_CHECK_INTERVAL = Duration.ofSeconds(2);
 
     /** Up to one request and 100 KB per second, as from health checks, clients count as idle. */
-    private static final RebalanceCatalogue.Traffic IDLE = new RebalanceCatalogue.Traffic(20, 2_000_000);
+    private static final ClientTraffic IDLE = new ClientTraffic(20, 2_000_000);
 
     /** Work that takes longer than this, and a second for each MiB, has waited for a failover or a dead node. */
     private static final Duration LONGEST_SMALL_WORK = Duration.ofSeconds(2);
@@ -32,7 +33,7 @@ final class RebalanceThrottle {
         void sleep(Duration duration) throws InterruptedException;
     }
 
-    private final RebalanceCatalogue catalogue;
+    private final Function<Instant, ClientTraffic> trafficSince;
     private final BooleanSupplier isUrgentWorkRunning;
     private final double share;
     private final RepairPace repairPace;
@@ -43,13 +44,13 @@ final class RebalanceThrottle {
     private boolean clientsActive;
 
     RebalanceThrottle(
-            RebalanceCatalogue catalogue,
+            Function<Instant, ClientTraffic> trafficSince,
             BooleanSupplier isUrgentWorkRunning,
             double share,
             RepairPace repairPace,
             InstantSource clock,
             Sleeper sleeper) {
-        this.catalogue = catalogue;
+        this.trafficSince = trafficSince;
         this.isUrgentWorkRunning = isUrgentWorkRunning;
         this.share = share;
         this.repairPace = repairPace;
@@ -95,7 +96,7 @@ final class RebalanceThrottle {
     private boolean areClientsActive() {
         Instant now = clock.instant();
         if (Duration.between(trafficChecked, now).abs().compareTo(TRAFFIC_CHECK_INTERVAL) >= 0) {
-            RebalanceCatalogue.Traffic traffic = catalogue.trafficSince(now.minus(TRAFFIC_WINDOW));
+            ClientTraffic traffic = trafficSince.apply(now.minus(TRAFFIC_WINDOW));
             clientsActive = traffic.requests() > IDLE.requests() || traffic.bytes() > IDLE.bytes();
             trafficChecked = now;
         }

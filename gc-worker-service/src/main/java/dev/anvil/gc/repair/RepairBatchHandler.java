@@ -1,10 +1,10 @@
 package dev.anvil.gc.repair;
 
 import dev.anvil.catalogue.blob.BlobStatus;
-import dev.anvil.catalogue.queue.Task;
 import dev.anvil.gc.blob.BlobCatalogue;
 import dev.anvil.gc.lease.LeaseCheck;
 import dev.anvil.gc.lease.LeaseLostException;
+import dev.anvil.gc.lease.Task;
 import dev.anvil.gc.lease.TaskBatchHandler;
 import dev.anvil.gc.lease.TaskOutcome;
 import dev.anvil.gc.lease.UrgentWork;

@@ -1,7 +1,8 @@
 package dev.anvil.gc.repair;
 
-import dev.anvil.gc.rebalance.RebalanceCatalogue;
+import dev.anvil.gc.rebalance.ClientTraffic;
 import dev.anvil.runtime.membership.MembershipLink;
+import io.grpc.Channel;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.CancellationException;
@@ -14,9 +15,9 @@ import org.springframework.context.annotation.Configuration;
 class RepairConfiguration {
     @Bean
     RepairThrottle repairThrottle(
-            RebalanceCatalogue catalogue, MembershipLink membership, RepairSettings settings, InstantSource clock) {
+            Channel metadata, MembershipLink membership, RepairSettings settings, InstantSource clock) {
         return new RepairThrottle(
-                catalogue::trafficSince,
+                start -> ClientTraffic.since(start, metadata),
                 () -> membership.current().nodesByDrive().size(),
                 settings.share(),
                 clock,

@@ -1,7 +1,7 @@
 package dev.anvil.gc.repair;
 
 import dev.anvil.gc.move.RepairPace;
-import dev.anvil.gc.rebalance.RebalanceCatalogue;
+import dev.anvil.gc.rebalance.ClientTraffic;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -32,7 +32,7 @@ final class RepairThrottle implements RepairPace {
 
     private static final double BUSY_BYTES = 10e6;
 
-    private final Function<Instant, RebalanceCatalogue.Traffic> trafficSince;
+    private final Function<Instant, ClientTraffic> trafficSince;
     private final IntSupplier drives;
     private final double minShare;
     private final InstantSource clock;
@@ -41,7 +41,7 @@ final class RepairThrottle implements RepairPace {
     private double share = 1;
 
     RepairThrottle(
-            Function<Instant, RebalanceCatalogue.Traffic> trafficSince,
+            Function<Instant, ClientTraffic> trafficSince,
             IntSupplier drives,
             double minShare,
             InstantSource clock,
@@ -67,7 +67,7 @@ final class RepairThrottle implements RepairPace {
         Instant now = clock.instant();
         if (Duration.between(trafficChecked, now).abs().compareTo(TRAFFIC_CHECK_INTERVAL) >= 0) {
             try {
-                RebalanceCatalogue.Traffic traffic = trafficSince.apply(now.minus(TRAFFIC_WINDOW));
+                ClientTraffic traffic = trafficSince.apply(now.minus(TRAFFIC_WINDOW));
                 double busyDrives =
                         (traffic.requests() / BUSY_REQUESTS + traffic.bytes() / BUSY_BYTES) / SAMPLED_SECONDS;
                 share = 1 - (1 - minShare) * Math.min(1, busyDrives / Math.max(1, drives.getAsInt()));

@@ -1,7 +1,7 @@
 package dev.anvil.gc.sweep;
 
-import dev.anvil.catalogue.queue.Task;
 import dev.anvil.gc.lease.LeaseCheck;
+import dev.anvil.gc.lease.Task;
 import dev.anvil.gc.lease.TaskHandler;
 import dev.anvil.gc.lease.TaskOutcome;
 import dev.anvil.model.DriveId;

@@ -37,7 +37,7 @@ class CensusDriverTest {
     private final LostDriveDetector lostDrives =
             new LostDriveDetector(this::view, declaredLost::contains, ABSENCE, () -> now);
     private final CensusDriver driver =
-            new CensusDriver(census, lostDrives, drivesInUse::add, this::view, NodeId.create());
+            new CensusDriver(census.channel, lostDrives, drivesInUse::add, this::view, NodeId.create());
 
     @Test
     void absentDriveIsLostAfterADelayEvenIfOnlyBlobsRememberIt() {

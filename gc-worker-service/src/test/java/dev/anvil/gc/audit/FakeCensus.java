@@ -1,54 +1,62 @@
 package dev.anvil.gc.audit;
 
-import dev.anvil.catalogue.redundancy.AuditRange;
-import dev.anvil.catalogue.redundancy.BlobIdRange;
-import dev.anvil.catalogue.redundancy.CensusStep;
+import dev.anvil.catalogue.peer.CensusProtoConverter;
 import dev.anvil.catalogue.redundancy.DriveTopology;
+import dev.anvil.metadata.v1.AdvanceCensusRequest;
+import dev.anvil.metadata.v1.AuditRange;
+import dev.anvil.metadata.v1.CensusCatalogueGrpc;
+import dev.anvil.metadata.v1.CensusStep;
+import dev.anvil.metadata.v1.FinishAuditRangeResponse;
+import dev.anvil.metadata.v1.RequestAuditResponse;
 import dev.anvil.model.DriveId;
-import java.time.Duration;
+import dev.anvil.testkit.FakeChannel;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
 /** Records what workers report, and answers what the test has set. */
-final class FakeCensus implements CensusClient {
+final class FakeCensus {
     final List<DriveTopology> reports = new ArrayList<>();
     final Set<DriveId> lost = new HashSet<>();
     final Set<DriveId> needed = new HashSet<>();
-    final Deque<BlobIdRange> dueRanges = new ArrayDeque<>();
+    final Deque<AuditRange> dueRanges = new ArrayDeque<>();
     final List<AuditRange> finishedRanges = new ArrayList<>();
     final List<Optional<DriveId>> requestedAudits = new ArrayList<>();
     boolean idle = true;
     boolean complete;
 
-    @Override
-    public CensusStep advance(DriveTopology drives) {
-        reports.add(drives);
-        return new CensusStep(false, idle, shareLosses(drives), needed, complete);
-    }
+    final FakeChannel channel = new FakeChannel()
+            .on(CensusCatalogueGrpc.getAdvanceCensusMethod(), this::advance)
+            .on(
+                    CensusCatalogueGrpc.getTakeAuditRangeMethod(),
+                    _ -> Objects.requireNonNullElse(dueRanges.poll(), AuditRange.getDefaultInstance()))
+            .on(CensusCatalogueGrpc.getFinishAuditRangeMethod(), range -> {
+                finishedRanges.add(range);
+                return FinishAuditRangeResponse.getDefaultInstance();
+            })
+            .on(CensusCatalogueGrpc.getRequestAuditMethod(), request -> {
+                requestedAudits.add(Optional.of(request.getIncompleteDriveId())
+                        .filter(id -> !id.isEmpty())
+                        .map(DriveId::parse));
+                return RequestAuditResponse.getDefaultInstance();
+            });
 
-    @Override
-    public Set<DriveId> shareLosses(DriveTopology drives) {
+    private CensusStep advance(AdvanceCensusRequest request) {
+        DriveTopology drives = CensusProtoConverter.topology(request.getDrives());
+        if (!request.getSkipCount()) {
+            reports.add(drives);
+        }
         lost.addAll(drives.lost());
-        return lost;
-    }
-
-    @Override
-    public Optional<AuditRange> takeAuditRange(Duration interval) {
-        return Optional.ofNullable(dueRanges.poll()).map(ids -> new AuditRange(ids, 1));
-    }
-
-    @Override
-    public void finishAuditRange(AuditRange range) {
-        finishedRanges.add(range);
-    }
-
-    @Override
-    public void requestAudit(Optional<DriveId> incomplete) {
-        requestedAudits.add(incomplete);
+        return CensusStep.newBuilder()
+                .setIdle(idle)
+                .addAllLostDrives(CensusProtoConverter.texts(lost))
+                .addAllNeededDrives(CensusProtoConverter.texts(needed))
+                .setComplete(complete)
+                .build();
     }
 }

@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardFailure;
-import dev.anvil.catalogue.redundancy.BlobIdRange;
+import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.gc.blob.FakeCatalogue;
+import dev.anvil.metadata.v1.AuditRange;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
@@ -32,8 +33,10 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class PlacementAuditTest {
-    private static final BlobIdRange ALL =
-            new BlobIdRange(new BlobId(new UUID(0x7000, Long.MIN_VALUE)), BlobId.create(Instant.EPOCH.plusSeconds(1)));
+    private static final AuditRange ALL = AuditRange.newBuilder()
+            .setAfter(IdBytesConverter.of(new BlobId(new UUID(0x7000, Long.MIN_VALUE))))
+            .setLast(IdBytesConverter.of(BlobId.create(Instant.EPOCH.plusSeconds(1))))
+            .build();
 
     private final DriveId drive = DriveId.create();
     private final FakeCatalogue catalogue = new FakeCatalogue();
@@ -119,7 +122,7 @@ class PlacementAuditTest {
     private PlacementAudit audit(Duration every) {
         Peers peers = new Peers();
         return new PlacementAudit(
-                census,
+                census.channel,
                 catalogue,
                 peers,
                 peers,

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.catalogue.blob.BlobPlacement;
 import dev.anvil.catalogue.blob.BlobStatus;
-import dev.anvil.catalogue.queue.Task;
 import dev.anvil.gc.LeasedTasks;
 import dev.anvil.gc.audit.ShardPlacementClient;
 import dev.anvil.gc.blob.FakeCatalogue;
 import dev.anvil.gc.lease.LeaseCheck;
 import dev.anvil.gc.lease.LeaseLostException;
 import dev.anvil.gc.lease.RetryDelay;
+import dev.anvil.gc.lease.Task;
 import dev.anvil.gc.lease.TaskOutcome;
 import dev.anvil.gc.move.FakeShardWrites;
 import dev.anvil.model.BlobId;

@@ -2,6 +2,7 @@ package dev.anvil.gc.drain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.gc.LeasedTasks;
 import dev.anvil.model.DriveId;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,12 +19,12 @@ class DrainTaskRequesterTest {
     private boolean unavailable;
     private final DrainTaskRequester schedule = new DrainTaskRequester(
             () -> draining,
-            drive -> {
+            LeasedTasks.queue(drive -> {
                 if (unavailable) {
                     throw new IllegalStateException("the queue is unavailable");
                 }
-                requested.add(drive);
-            },
+                requested.add(DriveId.parse(drive));
+            }),
             new DrainSettings(Duration.ofSeconds(2), Duration.ofMinutes(10), 1_000, 4),
             () -> now);
 

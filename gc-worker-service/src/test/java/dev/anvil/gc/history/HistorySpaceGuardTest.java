@@ -2,6 +2,8 @@ package dev.anvil.gc.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.metadata.v1.DropOldestHistoryResponse;
+import dev.anvil.metadata.v1.HistoryCatalogueGrpc;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
 import dev.anvil.runtime.membership.ClusterView;
@@ -10,6 +12,7 @@ import dev.anvil.runtime.membership.NodeRole;
 import dev.anvil.runtime.membership.NodeState;
 import dev.anvil.runtime.membership.NodeView;
 import dev.anvil.runtime.setting.HostPort;
+import dev.anvil.testkit.FakeChannel;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -95,10 +98,12 @@ class HistorySpaceGuardTest {
     }
 
     private HistorySpaceGuard guard(NodeId worker) {
-        OldestHistoryDeleter history = bytes -> {
-            requested.add(bytes);
-            return new OldestHistoryDeleter.Dropped(bytes, false);
-        };
+        FakeChannel history = new FakeChannel().on(HistoryCatalogueGrpc.getDropOldestHistoryMethod(), request -> {
+            requested.add(request.getBytes());
+            return DropOldestHistoryResponse.newBuilder()
+                    .setBytes(request.getBytes())
+                    .build();
+        });
         return new HistorySpaceGuard(
                 history, worker, () -> view, new HistorySpaceSettings(Duration.ofSeconds(30)), () -> now);
     }

@@ -1,9 +1,19 @@
 package dev.anvil.gc.lease;
 
-import dev.anvil.catalogue.queue.Task;
 import dev.anvil.gc.LeasedTasks;
+import dev.anvil.metadata.v1.CompleteTasksRequest;
+import dev.anvil.metadata.v1.ExtendLeasesRequest;
+import dev.anvil.metadata.v1.FailTaskRequest;
+import dev.anvil.metadata.v1.HeldTasks;
+import dev.anvil.metadata.v1.LeaseAnswer;
+import dev.anvil.metadata.v1.LeaseRef;
+import dev.anvil.metadata.v1.LeaseTasksRequest;
+import dev.anvil.metadata.v1.LeaseTasksResponse;
+import dev.anvil.metadata.v1.TaskQueueGrpc;
+import dev.anvil.model.NodeId;
+import dev.anvil.model.RegionName;
 import dev.anvil.model.task.TaskType;
-import java.time.Duration;
+import dev.anvil.testkit.FakeChannel;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,10 +26,9 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /** A queue in memory that records its calls. */
-final class FakeQueue implements TaskQueueClient {
+final class FakeQueue {
     final BlockingQueue<Task> due = new LinkedBlockingQueue<>();
     final Map<Long, String> results = new ConcurrentHashMap<>();
     final Set<Long> lostLeases = ConcurrentHashMap.newKeySet();
@@ -29,68 +38,82 @@ final class FakeQueue implements TaskQueueClient {
     volatile boolean unavailable;
     volatile Runnable beforeLease = () -> {};
 
+    final TaskQueueClient client = new TaskQueueClient(
+            new FakeChannel()
+                    .on(TaskQueueGrpc.getLeaseTasksMethod(), this::lease)
+                    .on(TaskQueueGrpc.getExtendLeasesMethod(), this::extend)
+                    .on(TaskQueueGrpc.getCompleteTasksMethod(), this::complete)
+                    .on(TaskQueueGrpc.getFailTaskMethod(), this::fail),
+            NodeId.create(),
+            new RegionName("here-1"));
+
     Task add(long id, TaskType type) {
         Task task = LeasedTasks.of(id, type, "subject-" + id, Instant.now(), Instant.now());
         due.add(task);
         return task;
     }
 
-    @Override
-    public List<Task> lease(int limit, Set<TaskType> together, Duration lease, Duration wait) {
+    private LeaseTasksResponse lease(LeaseTasksRequest request) {
+        int limit = request.getLimit();
         requireAvailable();
         limits.add(limit);
         beforeLease.run();
         List<Task> tasks = new ArrayList<>();
         try {
-            Task first = due.poll(wait.toMillis(), TimeUnit.MILLISECONDS);
+            Task first = due.poll(request.getWaitMillis(), TimeUnit.MILLISECONDS);
             if (first != null) {
                 tasks.add(first);
-                due.drainTo(tasks, (together.contains(first.type()) ? limit * TaskBatchHandler.MAX_TASKS : limit) - 1);
+                boolean batched = request.getTogetherValueList()
+                        .contains((int) first.type().number());
+                due.drainTo(tasks, (batched ? limit * TaskBatchHandler.MAX_TASKS : limit) - 1);
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
-        return tasks;
+        LeaseTasksResponse.Builder response = LeaseTasksResponse.newBuilder();
+        for (Task task : tasks) {
+            response.addTasksBuilder()
+                    .setTaskId(task.id())
+                    .setTypeValue(task.type().number())
+                    .setSubject(task.subject())
+                    .setAttempts(task.attempts())
+                    .setDueMillis(task.due().toEpochMilli())
+                    .setCreatedMillis(task.created().toEpochMilli());
+        }
+        return response.build();
     }
 
-    @Override
-    public Set<Long> extend(List<Task> tasks, Duration lease) {
+    private HeldTasks extend(ExtendLeasesRequest request) {
         requireAvailable();
-        extensions.addAndGet(tasks.size());
-        return idsOf(tasks, task -> !lostLeases.contains(task.id()));
+        extensions.addAndGet(request.getLeasesCount());
+        return held(request.getLeasesList(), task -> !lostLeases.contains(task));
     }
 
-    @Override
-    public boolean complete(Task task) {
-        return finish(task, "done");
+    private HeldTasks complete(CompleteTasksRequest request) {
+        completions.add(request.getLeasesCount());
+        return held(request.getLeasesList(), task -> finish(task, "done"));
     }
 
-    @Override
-    public Set<Long> complete(List<Task> tasks) {
-        completions.add(tasks.size());
-        return idsOf(tasks, this::complete);
+    private static HeldTasks held(List<LeaseRef> leases, Predicate<Long> isHeld) {
+        return HeldTasks.newBuilder()
+                .addAllTaskIds(
+                        leases.stream().map(LeaseRef::getTaskId).filter(isHeld).toList())
+                .build();
     }
 
-    private static Set<Long> idsOf(List<Task> tasks, Predicate<Task> filter) {
-        return tasks.stream().filter(filter).map(Task::id).collect(Collectors.toSet());
+    private LeaseAnswer fail(FailTaskRequest request) {
+        String outcome = request.getPostponed() ? "postponed " + request.getRetryInMillis() / 1_000 + " s" : "failed";
+        return LeaseAnswer.newBuilder()
+                .setHeld(finish(request.getLease().getTaskId(), outcome + ": " + request.getError()))
+                .build();
     }
 
-    @Override
-    public boolean fail(Task task, String error) {
-        return finish(task, "failed: " + error);
-    }
-
-    @Override
-    public boolean postpone(Task task, String reason, Duration wait) {
-        return finish(task, "postponed " + wait.toSeconds() + " s: " + reason);
-    }
-
-    private boolean finish(Task task, String result) {
+    private boolean finish(long task, String result) {
         requireAvailable();
-        if (lostLeases.contains(task.id())) {
+        if (lostLeases.contains(task)) {
             return false;
         }
-        results.put(task.id(), result);
+        results.put(task, result);
         return true;
     }
 

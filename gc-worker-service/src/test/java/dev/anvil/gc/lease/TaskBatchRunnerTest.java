@@ -2,7 +2,6 @@ package dev.anvil.gc.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.catalogue.queue.Task;
 import dev.anvil.gc.LeasedTasks;
 import dev.anvil.model.task.TaskType;
 import dev.anvil.runtime.failure.ServiceFailure;
@@ -20,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 class TaskBatchRunnerTest {
     private final FakeQueue queue = new FakeQueue();
-    private final LeaseRenewer renewer = new LeaseRenewer(queue, Duration.ofMinutes(1));
+    private final LeaseRenewer renewer = new LeaseRenewer(queue.client, Duration.ofMinutes(1));
     private final Map<Long, String> ended = new TreeMap<>();
     private final List<Integer> sizes = new ArrayList<>();
 
@@ -160,7 +159,7 @@ class TaskBatchRunnerTest {
                 return outcomes;
             }
         };
-        TaskOutcomeReporter reporter = new TaskOutcomeReporter(queue, InstantSource.system());
+        TaskOutcomeReporter reporter = new TaskOutcomeReporter(queue.client, InstantSource.system());
         new TaskBatchRunner(handler, renewer, reporter, (task, outcome) -> ended.put(task.id(), outcome))
                 .perform(tasks(tasks));
     }

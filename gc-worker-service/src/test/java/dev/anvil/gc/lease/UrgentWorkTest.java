@@ -2,7 +2,6 @@ package dev.anvil.gc.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.catalogue.queue.Task;
 import dev.anvil.gc.LeasedTasks;
 import dev.anvil.model.task.TaskType;
 import java.time.Duration;

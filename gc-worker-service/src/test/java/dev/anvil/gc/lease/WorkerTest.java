@@ -3,7 +3,6 @@ package dev.anvil.gc.lease;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.anvil.catalogue.queue.Task;
 import dev.anvil.model.task.TaskType;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.testkit.Level;
@@ -321,7 +320,7 @@ class WorkerTest {
         };
         meters.clear();
         return new Worker(
-                queue,
+                queue.client,
                 List.of(),
                 List.of(handler),
                 new WorkerSettings(places, Duration.ofSeconds(30), Duration.ofMillis(50), Duration.ofMinutes(1), drain),
@@ -345,7 +344,7 @@ class WorkerTest {
 
     private Worker worker(int places, Duration lease, Duration drain) {
         return new Worker(
-                queue,
+                queue.client,
                 List.of(handler(TaskType.RECLAIM_BLOB), handler(TaskType.REPAIR_BLOB), handler(TaskType.DRAIN)),
                 List.of(),
                 new WorkerSettings(places, lease, Duration.ofMillis(50), Duration.ofMinutes(1), drain),

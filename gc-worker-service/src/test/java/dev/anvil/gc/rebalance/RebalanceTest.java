@@ -2,13 +2,23 @@ package dev.anvil.gc.rebalance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.admin.v1.RebalancingStatus;
 import dev.anvil.catalogue.blob.BlobStatus;
-import dev.anvil.catalogue.rebalancing.RangeProgress;
-import dev.anvil.catalogue.rebalancing.UnfinishedBlobRange;
+import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.gc.LeasedTasks;
 import dev.anvil.gc.blob.FakeCatalogue;
 import dev.anvil.gc.lease.TaskOutcome;
+import dev.anvil.gc.lease.TaskQueueClient;
 import dev.anvil.gc.move.FakeShardWrites;
+import dev.anvil.metadata.v1.CensusCatalogueGrpc;
+import dev.anvil.metadata.v1.CensusGroup;
+import dev.anvil.metadata.v1.GetCensusResponse;
+import dev.anvil.metadata.v1.RebalancingCatalogueGrpc;
+import dev.anvil.metadata.v1.ReportRangeRequest;
+import dev.anvil.metadata.v1.ReportRangeResponse;
+import dev.anvil.metadata.v1.StartRebalancingRequest;
+import dev.anvil.metadata.v1.StartRebalancingResponse;
+import dev.anvil.metadata.v1.SurvivedFailures;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
@@ -25,6 +35,7 @@ import dev.anvil.runtime.membership.NodeRole;
 import dev.anvil.runtime.membership.NodeState;
 import dev.anvil.runtime.membership.NodeView;
 import dev.anvil.runtime.setting.HostPort;
+import dev.anvil.testkit.FakeChannel;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,8 +45,8 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,11 +79,12 @@ class RebalanceTest {
     private final AvailableDrives drives = new AvailableDrives(() -> ClusterView.of(1, false, nodes));
     private final RebalanceHandler handler = new RebalanceHandler(
             catalogue,
-            rebalancing,
+            rebalancing.channel,
+            rebalancing.exposedBlobs,
             writes.mover(catalogue),
             drives,
             new RebalanceThrottle(
-                    rebalancing,
+                    _ -> rebalancing.traffic,
                     () -> now.isBefore(repairsUntil),
                     SETTINGS.share(),
                     () -> REPAIR_SHARE,
@@ -101,10 +113,10 @@ class RebalanceTest {
         assertThat(loads.getCount()).isEqualTo(7);
         assertThat(loads.getMax() - loads.getMin()).isLessThanOrEqualTo(CAPACITY / 50);
         assertThat(rebalancing.movedBytes()).as("no shard was moved twice").isEqualTo(loads.getMin());
-        RangeProgress early = rebalancing.reports.get(1);
-        assertThat(early.movedBytes() + early.remainingBytes().orElseThrow()).isEqualTo(loads.getMin());
-        assertThat(early.bytesPerSecond()).isEqualTo(10_000);
-        assertThat(rebalancing.reports.getLast().finished()).isTrue();
+        ReportRangeRequest early = rebalancing.reports.get(1);
+        assertThat(early.getMovedBytes() + early.getRemainingBytes()).isEqualTo(loads.getMin());
+        assertThat(early.getBytesPerSecond()).isEqualTo(10_000);
+        assertThat(rebalancing.reports.getLast().getFinished()).isTrue();
         assertThat(catalogue.neededSpace).containsExactly(false);
         assertThat(slept).as("pauses without clients").isZero();
 
@@ -127,7 +139,7 @@ class RebalanceTest {
     void worksOnlyItsShareOfTheTimeWhileClientsAreActive() throws InterruptedException {
         store(200, FOUR_TWO, addDrives(6, 0));
         addDrives(1, 0);
-        rebalancing.traffic = new RebalanceCatalogue.Traffic(1_000, 0);
+        rebalancing.traffic = new ClientTraffic(1_000, 0);
         Instant start = now;
 
         run();
@@ -143,7 +155,7 @@ class RebalanceTest {
         store(10, new RedundancyScheme(2, 2), six.subList(0, 4));
         now = now.plusSeconds(1);
         store(10, RedundancyScheme.copies(1), six.subList(0, 1));
-        rebalancing.traffic = new RebalanceCatalogue.Traffic(1_000, 0);
+        rebalancing.traffic = new ClientTraffic(1_000, 0);
         List<Duration> sleptWhileExposed = new ArrayList<>();
         writes.onWrite = (_, _) -> {
             now = now.plus(WRITE);
@@ -169,8 +181,8 @@ class RebalanceTest {
 
         assertThat(run()).isInstanceOf(TaskOutcome.Postponed.class);
         assertThat(rebalancing.movedBytes()).isEqualTo(10 * 3 * BLOB_BYTES);
-        assertThat(rebalancing.reports.getLast().bytesPerSecond()).isZero();
-        assertThat(rebalancing.reports.getLast().remainingBytes()).hasValue(10 * BLOB_BYTES * 3 / 2);
+        assertThat(rebalancing.reports.getLast().getBytesPerSecond()).isZero();
+        assertThat(rebalancing.reports.getLast().getRemainingBytes()).isEqualTo(10 * BLOB_BYTES * 3 / 2);
 
         assertThat(run()).isInstanceOf(TaskOutcome.Done.class);
         assertThat(layouts()).extracting(BlobLayout::scheme).containsOnly(FOUR_TWO, RedundancyScheme.copies(3));
@@ -186,13 +198,13 @@ class RebalanceTest {
         store(400, FOUR_TWO, six);
         addDrives(1, 0);
         rebalancing.ranges = 2;
-        rebalancing.traffic = new RebalanceCatalogue.Traffic(1_000, 0);
+        rebalancing.traffic = new ClientTraffic(1_000, 0);
         rebalancing.concentrated = true;
 
         assertThat(run()).isInstanceOf(TaskOutcome.Postponed.class);
         assertThat(rebalancing.movedBytes()).isPositive();
         assertThat(slept).isLessThan(Duration.ofMinutes(2));
-        assertThat(rebalancing.reports.getLast().remainingBytes().orElseThrow()).isPositive();
+        assertThat(rebalancing.reports.getLast().getRemainingBytes()).isPositive();
 
         rebalancing.concentrated = false;
         assertThat(run()).isInstanceOf(TaskOutcome.Done.class);
@@ -227,7 +239,7 @@ class RebalanceTest {
         run();
 
         assertThat(written).isNotEmpty().allMatch(time -> !time.isBefore(repairsUntil));
-        assertThat(rebalancing.reports).anyMatch(RangeProgress::waiting);
+        assertThat(rebalancing.reports).anyMatch(ReportRangeRequest::getWaiting);
     }
 
     @Test
@@ -244,7 +256,7 @@ class RebalanceTest {
         assertThat(run()).isInstanceOf(TaskOutcome.Postponed.class);
 
         assertThat(Duration.between(start, now)).isEqualTo(Duration.ofSeconds(2));
-        assertThat(rebalancing.reports).noneMatch(RangeProgress::finished);
+        assertThat(rebalancing.reports).noneMatch(ReportRangeRequest::getFinished);
         rebalancing.paused = false;
         writes.onWrite = (_, _) -> {};
         assertThat(run()).isInstanceOf(TaskOutcome.Done.class);
@@ -258,7 +270,7 @@ class RebalanceTest {
 
         assertThat(run()).isEqualTo(new TaskOutcome.Done("moved 0 bytes"));
 
-        assertThat(rebalancing.reports.getLast().failedBlobs()).isPositive();
+        assertThat(rebalancing.reports.getLast().getFailedBlobs()).isPositive();
     }
 
     @ParameterizedTest
@@ -326,7 +338,7 @@ class RebalanceTest {
 
     @Test
     void passStartsWhenTheDrivesHaveBeenUnchangedForAWhile() {
-        RebalanceScheduler scheduler = new RebalanceScheduler(drives, rebalancing, SETTINGS, () -> now);
+        RebalanceScheduler scheduler = rebalancing.scheduler(drives);
         for (int node = 0; node < 3; node++) {
             addDrives(2, 0);
             scheduler.requestDueTasks();
@@ -351,7 +363,7 @@ class RebalanceTest {
         List<RebalanceDrive> all = drives.get();
         Iterator<List<RebalanceDrive>> seen =
                 List.of(all, all, all.subList(0, 4), all, all).iterator();
-        RebalanceScheduler scheduler = new RebalanceScheduler(seen::next, rebalancing, SETTINGS, () -> now);
+        RebalanceScheduler scheduler = rebalancing.scheduler(seen::next);
         scheduler.requestDueTasks();
         now = now.plusSeconds(60);
         scheduler.requestDueTasks();
@@ -397,9 +409,9 @@ class RebalanceTest {
 
     @Test
     void timeoutCausesNoLongPause() throws InterruptedException {
-        rebalancing.traffic = new RebalanceCatalogue.Traffic(1_000, 0);
+        rebalancing.traffic = new ClientTraffic(1_000, 0);
         RebalanceThrottle throttle = new RebalanceThrottle(
-                rebalancing,
+                _ -> rebalancing.traffic,
                 () -> false,
                 SETTINGS.share(),
                 () -> REPAIR_SHARE,
@@ -419,7 +431,7 @@ class RebalanceTest {
                         () -> new RebalanceDrive(DriveId.create(), NodeId.create(), "", 1, CAPACITY, CAPACITY))
                 .limit(3)
                 .toList();
-        return new RebalanceScheduler(() -> threeNodes, rebalancing, SETTINGS, () -> now);
+        return rebalancing.scheduler(() -> threeNodes);
     }
 
     private Duration maxAgeOfPassAfter(Duration time, RebalanceScheduler scheduler) {
@@ -468,54 +480,60 @@ class RebalanceTest {
         return loads;
     }
 
-    private final class FakeRebalancing implements RebalanceCatalogue {
-        private final List<RangeProgress> reports = new ArrayList<>();
+    private final class FakeRebalancing {
+        private final List<ReportRangeRequest> reports = new ArrayList<>();
         private final List<RebalanceRangeId> requested = new ArrayList<>();
         private final List<Instant> replacedIfStartedBefore = new ArrayList<>();
-        private RebalanceCatalogue.Traffic traffic = new RebalanceCatalogue.Traffic(0, 0);
+        private ClientTraffic traffic = new ClientTraffic(0, 0);
         private Duration maxAgeOfPass = Duration.ZERO;
         private List<RebalanceRangeId> openRanges = List.of(RANGE);
         private int ranges = 1;
         private long failedBlobs;
         private boolean concentrated;
         private boolean paused;
+        private final FakeChannel channel = new FakeChannel()
+                .on(RebalancingCatalogueGrpc.getStartRebalancingMethod(), this::start)
+                .on(RebalancingCatalogueGrpc.getReportRangeMethod(), this::report)
+                .on(CensusCatalogueGrpc.getGetCensusMethod(), _ -> census());
+        private final ExposedBlobs exposedBlobs = new ExposedBlobs(channel, () -> ClusterView.EMPTY);
+
+        RebalanceScheduler scheduler(Supplier<List<RebalanceDrive>> available) {
+            TaskQueueClient tasks = LeasedTasks.queue(subject -> requested.add(RebalanceRangeId.parse(subject)));
+            return new RebalanceScheduler(available, channel, exposedBlobs, tasks, SETTINGS, () -> now);
+        }
+
+        private StartRebalancingResponse start(StartRebalancingRequest request) {
+            maxAgeOfPass = Duration.ofMillis(request.getRepeatMillis());
+            if (request.getUrgent()) {
+                replacedIfStartedBefore.add(now.minus(maxAgeOfPass));
+            }
+            StartRebalancingResponse.Builder pass = StartRebalancingResponse.newBuilder();
+            openRanges.forEach(range -> pass.setPass(range.pass()).addOpenRanges(range.number()));
+            return pass.setStatus(RebalancingStatus.newBuilder().setFailedBlobs(failedBlobs))
+                    .build();
+        }
+
+        private ReportRangeResponse report(ReportRangeRequest progress) {
+            reports.add(progress);
+            return ReportRangeResponse.newBuilder()
+                    .setOpen(true)
+                    .setAfter(IdBytesConverter.of(BlobId.create(Instant.EPOCH)))
+                    .setLast(IdBytesConverter.of(BlobId.create(now)))
+                    .setRanges(ranges)
+                    .setPaused(paused)
+                    .build();
+        }
+
+        private GetCensusResponse census() {
+            return GetCensusResponse.newBuilder()
+                    .addHistogram(CensusGroup.newBuilder()
+                            .setCondition(CensusGroup.Condition.COMPLETE)
+                            .setSurvives(SurvivedFailures.newBuilder().setNodes(concentrated ? 0 : 1)))
+                    .build();
+        }
 
         long movedBytes() {
-            return reports.stream().mapToLong(RangeProgress::movedBytes).sum();
-        }
-
-        @Override
-        public RebalanceCatalogue.Pass startIfDue(long drivesHash, Duration repeat, long rangeBlobs) {
-            maxAgeOfPass = repeat;
-            return new RebalanceCatalogue.Pass(openRanges, 0, failedBlobs, paused);
-        }
-
-        @Override
-        public RebalanceCatalogue.Pass restartIfDue(long drivesHash, Duration repeat, long rangeBlobs) {
-            replacedIfStartedBefore.add(now.minus(repeat));
-            return startIfDue(drivesHash, repeat, rangeBlobs);
-        }
-
-        @Override
-        public boolean hasConcentratedBlobs() {
-            return concentrated;
-        }
-
-        @Override
-        public void requestTask(RebalanceRangeId range) {
-            requested.add(range);
-        }
-
-        @Override
-        public Optional<UnfinishedBlobRange> report(RebalanceRangeId range, RangeProgress progress) {
-            reports.add(progress);
-            return Optional.of(
-                    new UnfinishedBlobRange(BlobId.create(Instant.EPOCH), BlobId.create(now), ranges, paused));
-        }
-
-        @Override
-        public RebalanceCatalogue.Traffic trafficSince(Instant start) {
-            return traffic;
+            return reports.stream().mapToLong(ReportRangeRequest::getMovedBytes).sum();
         }
     }
 }

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.blob.ShardDeletionReason;
 import dev.anvil.catalogue.blob.BlobStatus;
-import dev.anvil.catalogue.queue.Task;
 import dev.anvil.gc.LeasedTasks;
 import dev.anvil.gc.blob.FakeCatalogue;
 import dev.anvil.gc.blob.FakeDrives;
 import dev.anvil.gc.blob.LostDriveDetector;
 import dev.anvil.gc.lease.LeaseCheck;
 import dev.anvil.gc.lease.RetryDelay;
+import dev.anvil.gc.lease.Task;
 import dev.anvil.gc.lease.TaskOutcome;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;

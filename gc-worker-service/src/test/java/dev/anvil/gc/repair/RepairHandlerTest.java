@@ -8,17 +8,17 @@ import dev.anvil.blob.DamageListener;
 import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardFailure;
 import dev.anvil.catalogue.blob.BlobStatus;
-import dev.anvil.catalogue.queue.Task;
 import dev.anvil.gc.LeasedTasks;
 import dev.anvil.gc.blob.FakeCatalogue;
 import dev.anvil.gc.blob.FakeDrives;
 import dev.anvil.gc.blob.LostDriveDetector;
 import dev.anvil.gc.lease.LeaseCheck;
 import dev.anvil.gc.lease.RetryDelay;
+import dev.anvil.gc.lease.Task;
 import dev.anvil.gc.lease.TaskOutcome;
 import dev.anvil.gc.lease.UrgentWork;
 import dev.anvil.gc.lease.WorkerSettings;
-import dev.anvil.gc.rebalance.RebalanceCatalogue;
+import dev.anvil.gc.rebalance.ClientTraffic;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.DriveId;
@@ -71,7 +71,7 @@ class RepairHandlerTest {
                     () -> ClusterView.EMPTY, decommissioned::contains, Duration.ofDays(1), InstantSource.fixed(now)),
             RetryDelay.FOR_DRIVES,
             new RepairThrottle(
-                    _ -> new RebalanceCatalogue.Traffic(1_000_000, 0),
+                    _ -> new ClientTraffic(1_000_000, 0),
                     seven::size,
                     0.1,
                     InstantSource.fixed(now.plusMillis(500)),

@@ -2,7 +2,7 @@ package dev.anvil.gc.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.gc.rebalance.RebalanceCatalogue;
+import dev.anvil.gc.rebalance.ClientTraffic;
 import java.time.Instant;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -15,19 +15,19 @@ class RepairThrottleTest {
     @ParameterizedTest
     @CsvSource({"0, 0, 6, 100", "1, 0, 6, 99", "75, 0, 6, 57", "5000, 0, 6, 15", "2, 200, 6, 15", "150, 0, 600, 99"})
     void shareOfRepairsFallsWithTheTrafficPerDrive(long requests, long megabytes, int drives, int percent) {
-        assertThat(percentWorked(_ -> new RebalanceCatalogue.Traffic(20 * requests, 20_000_000 * megabytes), drives))
+        assertThat(percentWorked(_ -> new ClientTraffic(20 * requests, 20_000_000 * megabytes), drives))
                 .isEqualTo(percent);
     }
 
     @Test
     void repairsContinueIfTheTrafficIsUnknown() {
-        Function<Instant, RebalanceCatalogue.Traffic> failing = _ -> {
+        Function<Instant, ClientTraffic> failing = _ -> {
             throw new IllegalStateException("injected");
         };
         assertThat(percentWorked(failing, 6)).isEqualTo(100);
     }
 
-    private int percentWorked(Function<Instant, RebalanceCatalogue.Traffic> traffic, int drives) {
+    private int percentWorked(Function<Instant, ClientTraffic> traffic, int drives) {
         RepairThrottle throttle =
                 new RepairThrottle(traffic, () -> drives, 0.15, () -> now, pause -> now = now.plus(pause));
         Instant end = now.plusSeconds(10);

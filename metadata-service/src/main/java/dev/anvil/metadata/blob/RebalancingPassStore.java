@@ -1,60 +1,26 @@
 package dev.anvil.metadata.blob;
 
-import dev.anvil.catalogue.rebalancing.RangeProgress;
-import dev.anvil.catalogue.rebalancing.UnfinishedBlobRange;
+import dev.anvil.admin.v1.RebalancingState;
+import dev.anvil.admin.v1.RebalancingStatus;
+import dev.anvil.metadata.database.MessageColumns;
 import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.SqlValues;
-import dev.anvil.model.BlobId;
-import dev.anvil.model.task.RebalanceRangeId;
+import dev.anvil.metadata.v1.ReportRangeRequest;
+import dev.anvil.metadata.v1.ReportRangeResponse;
+import dev.anvil.metadata.v1.StartRebalancingResponse;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.util.List;
-import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.UUID;
+import java.util.stream.LongStream;
 
 /** The current pass of the rebalancing with the progress of its ranges, and whether an operator has paused it. */
 @RegionalComponent
 public final class RebalancingPassStore {
     /** A worker reports every few seconds, but not while it copies a blob, which can take minutes. */
     private static final Duration MAX_REPORT_AGE = Duration.ofMinutes(10);
-
-    /** What the rebalancing does at the moment. */
-    public enum State {
-        IDLE,
-        CHECKING,
-        MOVING,
-        WAITING,
-        PAUSED
-    }
-
-    /**
-     * The running pass, or else the last one.
-     *
-     * @param remainingBytes assumes that ranges that were not examined yet are like the others
-     * @param keepsOldShards whether moved or deleted shards stay on their drives, because backups refer to them
-     */
-    public record Pass(
-            long number,
-            List<Integer> openRanges,
-            State state,
-            long movedBytes,
-            long remainingBytes,
-            long bytesPerSecond,
-            long failedBlobs,
-            Optional<Instant> started,
-            boolean keepsOldShards) {
-        public Optional<Duration> remainingTime() {
-            return state == State.MOVING && bytesPerSecond > 0
-                    ? Optional.of(Duration.ofSeconds(Math.ceilDiv(remainingBytes, bytesPerSecond)))
-                    : Optional.empty();
-        }
-    }
 
     private final RegionalDatabase database;
 
@@ -83,9 +49,19 @@ public final class RebalancingPassStore {
                     and started < clock_timestamp() - ?::interval""", SqlValues.interval(age));
     }
 
-    /** Records the progress. Returns empty if the range is finished or belongs to an earlier pass. */
-    public Optional<UnfinishedBlobRange> report(RebalanceRangeId range, RangeProgress progress) {
-        OptionalLong remaining = progress.finished() ? OptionalLong.of(0) : progress.remainingBytes();
+    /** Records the progress. The response is not open if the range is finished or belongs to an earlier pass. */
+    public ReportRangeResponse report(ReportRangeRequest progress) {
+        if (LongStream.of(
+                        progress.getPass(),
+                        progress.getRange(),
+                        progress.getMovedBytes(),
+                        progress.getRemainingBytes(),
+                        progress.getBytesPerSecond(),
+                        progress.getFailedBlobs())
+                .anyMatch(number -> number < 0)) {
+            throw ServiceFailure.invalid("the progress of a range cannot have negative numbers");
+        }
+        long remaining = progress.getFinished() ? 0 : progress.getRemainingBytes();
         return database.statement(jdbc -> jdbc.sql("""
                         with reported as (
                             update rebalance_range set
@@ -97,27 +73,31 @@ public final class RebalancingPassStore {
                             where pass = :pass and number = :number and not finished
                             returning after_id, last_id, finished, paused)
                         select *, (select count(*) from rebalance_range) as ranges from reported where not finished""")
-                .param("pass", range.pass())
-                .param("number", range.number())
-                .param("moved", progress.movedBytes())
-                .param("remaining", remaining.isPresent() ? remaining.getAsLong() : null)
-                .param("speed", progress.bytesPerSecond())
-                .param("failed", progress.failedBlobs())
-                .param("waiting", progress.waiting())
-                .param("finished", progress.finished())
-                .query((row, _) -> new UnfinishedBlobRange(
-                        new BlobId(row.getObject("after_id", UUID.class)),
-                        new BlobId(row.getObject("last_id", UUID.class)),
-                        row.getInt("ranges"),
-                        row.getBoolean("paused")))
-                .optional());
+                .param("pass", progress.getPass())
+                .param("number", progress.getRange())
+                .param("moved", progress.getMovedBytes())
+                .param("remaining", progress.getFinished() || progress.hasRemainingBytes() ? remaining : null)
+                .param("speed", progress.getBytesPerSecond())
+                .param("failed", progress.getFailedBlobs())
+                .param("waiting", progress.getWaiting())
+                .param("finished", progress.getFinished())
+                .query((row, _) -> ReportRangeResponse.newBuilder()
+                        .setOpen(true)
+                        .setAfter(MessageColumns.id(row, "after_id"))
+                        .setLast(MessageColumns.id(row, "last_id"))
+                        .setRanges(row.getInt("ranges"))
+                        .setPaused(row.getBoolean("paused"))
+                        .build())
+                .optional()
+                .orElseGet(ReportRangeResponse::getDefaultInstance));
     }
 
     public void setPaused(boolean paused) {
         database.update("update rebalancing set paused = ?", paused);
     }
 
-    public Pass current() {
+    /** Returns the running pass, or else the last one. Unexamined ranges are assumed to be like the others. */
+    public StartRebalancingResponse current() {
         return database.statement(jdbc -> jdbc.sql("""
                         select pass, paused, started, sums.*,
                             (select min(backup) from kept_blob) is not null as keeps_old_shards
@@ -138,29 +118,36 @@ public final class RebalancingPassStore {
                 .single());
     }
 
-    private static Pass pass(ResultSet row) throws SQLException {
+    private static StartRebalancingResponse pass(ResultSet row) throws SQLException {
         List<Integer> open = List.of((Integer[]) row.getArray("open").getArray());
         long remaining = row.getLong("remaining");
-        State state;
+        RebalancingState state;
         if (row.getBoolean("paused")) {
-            state = State.PAUSED;
+            state = RebalancingState.REBALANCING_STATE_PAUSED;
         } else if (open.isEmpty()) {
-            state = State.IDLE;
+            state = RebalancingState.REBALANCING_STATE_IDLE;
         } else if (row.getBoolean("waiting")) {
-            state = State.WAITING;
+            state = RebalancingState.REBALANCING_STATE_WAITING;
         } else {
-            state = remaining > 0 ? State.MOVING : State.CHECKING;
+            state = remaining > 0
+                    ? RebalancingState.REBALANCING_STATE_MOVING
+                    : RebalancingState.REBALANCING_STATE_CHECKING;
         }
-        return new Pass(
-                row.getLong("pass"),
-                open,
-                state,
-                row.getLong("moved"),
-                remaining,
-                row.getLong("speed"),
-                row.getLong("failed"),
-                Optional.ofNullable(row.getObject("started", OffsetDateTime.class))
-                        .map(OffsetDateTime::toInstant),
-                row.getBoolean("keeps_old_shards"));
+        RebalancingStatus.Builder status = RebalancingStatus.newBuilder()
+                .setState(state)
+                .setMovedBytes(row.getLong("moved"))
+                .setRemainingBytes(remaining)
+                .setFailedBlobs(row.getLong("failed"))
+                .setStartedMillis(MessageColumns.millis(row, "started"))
+                .setKeepsOldShards(row.getBoolean("keeps_old_shards"));
+        long speed = row.getLong("speed");
+        if (state == RebalancingState.REBALANCING_STATE_MOVING && speed > 0) {
+            status.setRemainingSeconds(Math.ceilDiv(remaining, speed));
+        }
+        return StartRebalancingResponse.newBuilder()
+                .setPass(row.getLong("pass"))
+                .addAllOpenRanges(open)
+                .setStatus(status)
+                .build();
     }
 }

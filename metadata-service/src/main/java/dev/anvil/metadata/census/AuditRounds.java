@@ -1,10 +1,14 @@
 package dev.anvil.metadata.census;
 
-import dev.anvil.catalogue.redundancy.AuditRange;
+import static dev.anvil.runtime.failure.RequestArguments.read;
+
 import dev.anvil.catalogue.redundancy.Tolerance;
+import dev.anvil.metadata.database.MessageColumns;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.SqlValues;
+import dev.anvil.metadata.v1.AuditRange;
 import dev.anvil.model.DriveId;
+import dev.anvil.runtime.message.UuidBytes;
 import java.time.Duration;
 import java.util.Optional;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -45,11 +49,15 @@ public final class AuditRounds {
 
     /** Returns a range that the present round lacks, or that no worker has taken within this interval. */
     public Optional<AuditRange> take(Duration interval) {
-        return database.statement(
-                jdbc -> jdbc.sql("select after_id, last_id, taken_round from take_audit_range(?::interval)")
-                        .param(SqlValues.interval(interval))
-                        .query((row, _) -> new AuditRange(CensusCounter.ids(row), row.getLong("taken_round")))
-                        .optional());
+        return database.statement(jdbc -> jdbc.sql(
+                        "select after_id, last_id, taken_round from take_audit_range(?::interval)")
+                .param(SqlValues.interval(interval))
+                .query((row, _) -> AuditRange.newBuilder()
+                        .setAfter(MessageColumns.id(row, "after_id"))
+                        .setLast(MessageColumns.id(row, "last_id"))
+                        .setRound(row.getLong("taken_round"))
+                        .build())
+                .optional());
     }
 
     /** The range may have been split meanwhile. If it has absorbed another one, it stays unverified. */
@@ -58,9 +66,9 @@ public final class AuditRounds {
                         update census_range set verified_round = :round
                         where after_id between :after and :last and last_id <= :last
                             and verified_round < :round and :round <= (select audit_round from census)""")
-                .param("round", range.round())
-                .param("after", range.ids().after().value())
-                .param("last", range.ids().last().value())
+                .param("round", range.getRound())
+                .param("after", read(range.getAfter(), UuidBytes::toUuid))
+                .param("last", read(range.getLast(), UuidBytes::toUuid))
                 .update());
     }
 

@@ -1,12 +1,12 @@
 package dev.anvil.metadata.census;
 
+import dev.anvil.catalogue.peer.CensusProtoConverter;
 import dev.anvil.catalogue.redundancy.BlobCount;
-import dev.anvil.catalogue.redundancy.BlobIdRange;
-import dev.anvil.catalogue.redundancy.BlobRedundancy.Condition;
-import dev.anvil.catalogue.redundancy.BlobRedundancy.Group;
 import dev.anvil.catalogue.redundancy.DriveTopology;
 import dev.anvil.catalogue.redundancy.Tolerance;
 import dev.anvil.metadata.database.SqlValues;
+import dev.anvil.metadata.v1.CensusGroup;
+import dev.anvil.metadata.v1.CensusGroup.Condition;
 import dev.anvil.model.DriveId;
 import java.nio.ByteBuffer;
 import java.sql.Array;
@@ -29,7 +29,6 @@ final class BlobTally {
             + " damaged_shards, placement_version, repair_noted";
     private static final int PAGE = 2_000;
     private static final int SLOT_BYTES = 32;
-    private static final List<Condition> CONDITIONS = List.of(Condition.values());
 
     private final Map<DriveId, DriveTopology.Member> readable;
     private final Set<DriveId> lost;
@@ -157,12 +156,20 @@ final class BlobTally {
         return (survives.disks() << 24)
                 | ((survives.nodes() & 0xff) << 16)
                 | ((survives.zones() & 0xff) << 8)
-                | CONDITIONS.indexOf(condition);
+                | condition.getNumber();
     }
 
-    static Group group(int key, BlobCount count) {
-        return new Group(
-                new Tolerance(key >> 24, (byte) (key >> 16), (byte) (key >> 8)), CONDITIONS.get(key & 0xff), count);
+    static CensusGroup group(int key, BlobCount count) {
+        return CensusGroup.newBuilder()
+                .setSurvives(CensusProtoConverter.message(tolerance(key)))
+                .setConditionValue(key & 0xff)
+                .setBlobs(count.blobs())
+                .setBytes(count.bytes())
+                .build();
+    }
+
+    static Tolerance tolerance(int key) {
+        return new Tolerance(key >> 24, (byte) (key >> 16), (byte) (key >> 8));
     }
 
     /** Returns the histogram by the keys that {@link #group} understands. */
@@ -173,8 +180,8 @@ final class BlobTally {
     long blobs(Predicate<Condition> filter) {
         return groups.entrySet().stream()
                 .map(entry -> group(entry.getKey(), entry.getValue()))
-                .filter(group -> filter.test(group.condition()))
-                .mapToLong(group -> group.count().blobs())
+                .filter(group -> filter.test(group.getCondition()))
+                .mapToLong(CensusGroup::getBlobs)
                 .sum();
     }
 

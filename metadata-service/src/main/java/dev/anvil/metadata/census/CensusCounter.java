@@ -1,12 +1,12 @@
 package dev.anvil.metadata.census;
 
+import dev.anvil.catalogue.peer.CensusProtoConverter;
 import dev.anvil.catalogue.redundancy.BlobCount;
-import dev.anvil.catalogue.redundancy.BlobIdRange;
-import dev.anvil.catalogue.redundancy.BlobRedundancy.Condition;
-import dev.anvil.catalogue.redundancy.CensusStep;
 import dev.anvil.catalogue.redundancy.DriveTopology;
 import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.database.SqlValues;
+import dev.anvil.metadata.v1.CensusGroup.Condition;
+import dev.anvil.metadata.v1.CensusStep;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.DriveId;
 import java.sql.ResultSet;
@@ -17,9 +17,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -48,7 +46,11 @@ public final class CensusCounter {
 
     /** A step that only records the lost drives, and returns those of all callers. */
     public CensusStep shareLosses(DriveTopology reported) {
-        return new CensusStep(false, true, store(reported).present().lost(), Set.of(), false);
+        return CensusStep.newBuilder()
+                .setIdle(true)
+                .addAllLostDrives(
+                        CensusProtoConverter.texts(store(reported).present().lost()))
+                .build();
     }
 
     private CensusTopologies store(DriveTopology reported) {
@@ -148,14 +150,17 @@ public final class CensusCounter {
                         from total""")
                 .param(topologies.id())
                 .param(topologies.equivalent())
-                .query((row, _) -> new CensusStep(
-                        ranOutOfTime || (counted && !row.getBoolean("complete")),
-                        !counted && row.getLong("repairs") == 0,
-                        topologies.present().lost(),
-                        Stream.of((UUID[]) row.getArray("needed").getArray())
-                                .map(DriveId::new)
-                                .collect(Collectors.toSet()),
-                        row.getBoolean("complete")))
+                .query((row, _) -> CensusStep.newBuilder()
+                        .setMore(ranOutOfTime || (counted && !row.getBoolean("complete")))
+                        .setIdle(!counted && row.getLong("repairs") == 0)
+                        .addAllLostDrives(
+                                CensusProtoConverter.texts(topologies.present().lost()))
+                        .addAllNeededDrives(
+                                Stream.of((UUID[]) row.getArray("needed").getArray())
+                                        .map(id -> new DriveId(id).toString())
+                                        .toList())
+                        .setComplete(row.getBoolean("complete"))
+                        .build())
                 .single());
     }
 

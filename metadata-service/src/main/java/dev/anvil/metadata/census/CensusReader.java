@@ -1,13 +1,13 @@
 package dev.anvil.metadata.census;
 
+import dev.anvil.catalogue.peer.CensusProtoConverter;
 import dev.anvil.catalogue.redundancy.BlobCount;
-import dev.anvil.catalogue.redundancy.BlobIdRange;
-import dev.anvil.catalogue.redundancy.BlobRedundancy;
-import dev.anvil.catalogue.redundancy.BlobRedundancy.Condition;
-import dev.anvil.catalogue.redundancy.BlobRedundancy.Group;
 import dev.anvil.catalogue.redundancy.DriveTopology;
 import dev.anvil.catalogue.redundancy.Tolerance;
 import dev.anvil.metadata.database.RegionalDatabase;
+import dev.anvil.metadata.v1.CensusGroup;
+import dev.anvil.metadata.v1.CensusGroup.Condition;
+import dev.anvil.metadata.v1.GetCensusResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +48,7 @@ public final class CensusReader {
     }
 
     /** Promises no more than {@code ofNewBlobs}, which is empty if no blob can be written. */
-    public BlobRedundancy read(DriveTopology drives, Optional<Tolerance> ofNewBlobs) {
+    public GetCensusResponse read(DriveTopology drives, Optional<Tolerance> ofNewBlobs) {
         return database.transaction(jdbc -> {
             jdbc.sql("set transaction isolation level repeatable read, read only")
                     .update();
@@ -56,7 +56,7 @@ public final class CensusReader {
         });
     }
 
-    private BlobRedundancy read(JdbcClient jdbc, CensusTopologies topologies, Optional<Tolerance> ofNewBlobs) {
+    private GetCensusResponse read(JdbcClient jdbc, CensusTopologies topologies, Optional<Tolerance> ofNewBlobs) {
         List<StoredGroup> stored = storedGroups(jdbc);
         BlobTally unsettled = new BlobTally(topologies.present(), _ -> {});
         BlobTally changed = new BlobTally(topologies.present(), _ -> {});
@@ -70,15 +70,15 @@ public final class CensusReader {
         Map<Integer, BlobCount> counts = new TreeMap<>(unsettled.groups());
         for (StoredGroup group : stored) {
             counts.merge(group.key(), group.count(), BlobCount::plus);
-            Tolerance counted = BlobTally.group(group.key(), group.count()).survives();
+            Tolerance counted = BlobTally.tolerance(group.key());
             bounds.add(topologies.lowerBound(group.topology(), counted));
         }
         // Most changed blobs are in some group already, so they are not added, but no group may hide them.
         changed.groups().forEach((key, count) -> counts.merge(key, count, (a, b) -> a.blobs() < b.blobs() ? b : a));
-        List<Group> histogram = counts.entrySet().stream()
+        List<CensusGroup> histogram = counts.entrySet().stream()
                 .map(entry -> BlobTally.group(entry.getKey(), entry.getValue()))
                 .toList();
-        histogram.forEach(group -> bounds.add(group.survives()));
+        counts.keySet().forEach(key -> bounds.add(BlobTally.tolerance(key)));
         Tolerance survives = bounds.stream().reduce(Tolerance::min).orElse(Tolerance.NONE);
         AuditRounds.Unverified unverified = AuditRounds.unverified(jdbc);
         double share = Math.min(unverified.verifiedShare(), countedShare(jdbc, topologies, hasReadAll));
@@ -123,21 +123,26 @@ public final class CensusReader {
                 .single();
     }
 
-    private static BlobRedundancy withProgress(
-            JdbcClient jdbc, Tolerance survives, List<Group> histogram, double countedShare) {
+    private static GetCensusResponse withProgress(
+            JdbcClient jdbc, Tolerance survives, List<CensusGroup> histogram, double countedShare) {
         RepairStart start = jdbc.sql(
                         "select most_repairs, (1000 * date_part('epoch', now() - repair_started))::bigint from census")
                 .query((row, _) -> new RepairStart(row.getLong(1), Duration.ofMillis(row.getLong(2))))
                 .single();
         long remaining = histogram.stream()
-                .filter(group -> group.condition() == Condition.REPAIRING)
-                .mapToLong(group -> group.count().blobs())
+                .filter(group -> group.getCondition() == Condition.REPAIRING)
+                .mapToLong(CensusGroup::getBlobs)
                 .sum();
         long repaired = remaining == 0 ? 0 : Math.max(0, start.mostRepairs() - remaining);
-        Optional<Duration> timeLeft =
-                repaired == 0 || countedShare < 1 || start.age().isNegative()
-                        ? Optional.empty()
-                        : Optional.of(start.age().multipliedBy(remaining).dividedBy(repaired));
-        return new BlobRedundancy(survives, histogram, countedShare, repaired, timeLeft);
+        GetCensusResponse.Builder census = GetCensusResponse.newBuilder()
+                .setSurvives(CensusProtoConverter.message(survives))
+                .addAllHistogram(histogram)
+                .setCountedShare(countedShare)
+                .setRepairedBlobs(repaired);
+        if (repaired > 0 && countedShare >= 1 && !start.age().isNegative()) {
+            census.setRepairMillisLeft(
+                    start.age().multipliedBy(remaining).dividedBy(repaired).toMillis());
+        }
+        return census.build();
     }
 }

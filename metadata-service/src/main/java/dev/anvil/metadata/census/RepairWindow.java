@@ -1,6 +1,5 @@
 package dev.anvil.metadata.census;
 
-import dev.anvil.catalogue.redundancy.BlobIdRange;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

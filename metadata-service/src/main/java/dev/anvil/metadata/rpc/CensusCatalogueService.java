@@ -4,9 +4,6 @@ import static dev.anvil.metadata.rpc.UnaryCalls.respond;
 import static dev.anvil.runtime.failure.RequestArguments.read;
 
 import dev.anvil.catalogue.peer.CensusProtoConverter;
-import dev.anvil.catalogue.peer.IdBytesConverter;
-import dev.anvil.catalogue.redundancy.AuditRange;
-import dev.anvil.catalogue.redundancy.BlobIdRange;
 import dev.anvil.catalogue.redundancy.DriveTopology;
 import dev.anvil.catalogue.redundancy.Tolerance;
 import dev.anvil.metadata.census.AuditRounds;
@@ -14,16 +11,15 @@ import dev.anvil.metadata.census.CensusCounter;
 import dev.anvil.metadata.census.CensusReader;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
 import dev.anvil.metadata.v1.AdvanceCensusRequest;
-import dev.anvil.metadata.v1.AdvanceCensusResponse;
+import dev.anvil.metadata.v1.AuditRange;
 import dev.anvil.metadata.v1.CensusCatalogueGrpc.CensusCatalogueImplBase;
-import dev.anvil.metadata.v1.FinishAuditRangeRequest;
+import dev.anvil.metadata.v1.CensusStep;
 import dev.anvil.metadata.v1.FinishAuditRangeResponse;
 import dev.anvil.metadata.v1.GetCensusRequest;
 import dev.anvil.metadata.v1.GetCensusResponse;
 import dev.anvil.metadata.v1.RequestAuditRequest;
 import dev.anvil.metadata.v1.RequestAuditResponse;
 import dev.anvil.metadata.v1.TakeAuditRangeRequest;
-import dev.anvil.metadata.v1.TakeAuditRangeResponse;
 import dev.anvil.model.DriveId;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
@@ -51,38 +47,30 @@ final class CensusCatalogueService extends CensusCatalogueImplBase {
             Optional<Tolerance> ofNewBlobs = request.hasNewBlobs()
                     ? Optional.of(CensusProtoConverter.tolerance(request.getNewBlobs()))
                     : Optional.empty();
-            return CensusProtoConverter.message(reader.read(drives, ofNewBlobs));
+            return reader.read(drives, ofNewBlobs);
         });
     }
 
     @Override
-    public void advanceCensus(AdvanceCensusRequest request, StreamObserver<AdvanceCensusResponse> observer) {
+    public void advanceCensus(AdvanceCensusRequest request, StreamObserver<CensusStep> observer) {
         respond(observer, () -> {
             DriveTopology drives = read(request.getDrives(), CensusProtoConverter::topology);
-            return CensusProtoConverter.message(
-                    request.getSkipCount() ? counter.shareLosses(drives) : counter.advance(drives));
+            return request.getSkipCount() ? counter.shareLosses(drives) : counter.advance(drives);
         });
     }
 
     @Override
-    public void takeAuditRange(TakeAuditRangeRequest request, StreamObserver<TakeAuditRangeResponse> observer) {
-        respond(observer, () -> {
-            TakeAuditRangeResponse.Builder response = TakeAuditRangeResponse.newBuilder();
-            audit.take(Duration.ofSeconds(Integer.toUnsignedLong(request.getIntervalSeconds())))
-                    .ifPresent(range -> response.setAfter(
-                                    IdBytesConverter.of(range.ids().after()))
-                            .setLast(IdBytesConverter.of(range.ids().last()))
-                            .setRound(range.round()));
-            return response.build();
-        });
+    public void takeAuditRange(TakeAuditRangeRequest request, StreamObserver<AuditRange> observer) {
+        respond(
+                observer,
+                () -> audit.take(Duration.ofSeconds(Integer.toUnsignedLong(request.getIntervalSeconds())))
+                        .orElseGet(AuditRange::getDefaultInstance));
     }
 
     @Override
-    public void finishAuditRange(FinishAuditRangeRequest request, StreamObserver<FinishAuditRangeResponse> observer) {
+    public void finishAuditRange(AuditRange request, StreamObserver<FinishAuditRangeResponse> observer) {
         respond(observer, () -> {
-            BlobIdRange ids = new BlobIdRange(
-                    read(request.getAfter(), IdBytesConverter::blob), read(request.getLast(), IdBytesConverter::blob));
-            audit.finish(new AuditRange(ids, request.getRound()));
+            audit.finish(request);
             return FinishAuditRangeResponse.getDefaultInstance();
         });
     }

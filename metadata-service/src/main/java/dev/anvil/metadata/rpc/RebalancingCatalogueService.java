@@ -1,14 +1,10 @@
 package dev.anvil.metadata.rpc;
 
 import static dev.anvil.metadata.rpc.UnaryCalls.respond;
-import static dev.anvil.runtime.failure.RequestArguments.read;
 
 import dev.anvil.admin.v1.GetRebalancingRequest;
 import dev.anvil.admin.v1.PauseRebalancingRequest;
-import dev.anvil.admin.v1.RebalancingState;
 import dev.anvil.admin.v1.RebalancingStatus;
-import dev.anvil.catalogue.peer.IdBytesConverter;
-import dev.anvil.catalogue.rebalancing.RangeProgress;
 import dev.anvil.metadata.audit.AuditLog;
 import dev.anvil.metadata.blob.RebalancingPassStore;
 import dev.anvil.metadata.database.ConditionalOnRegionalDatabase;
@@ -17,12 +13,9 @@ import dev.anvil.metadata.v1.ReportRangeRequest;
 import dev.anvil.metadata.v1.ReportRangeResponse;
 import dev.anvil.metadata.v1.StartRebalancingRequest;
 import dev.anvil.metadata.v1.StartRebalancingResponse;
-import dev.anvil.model.task.RebalanceRangeId;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.grpc.server.service.GrpcService;
@@ -50,44 +43,18 @@ final class RebalancingCatalogueService extends RebalancingCatalogueImplBase {
                 passes.abandonIfOlderThan(repeat);
             }
             passes.startIfDue(request.getDrivesHash(), repeat, request.getRangeBlobs());
-            RebalancingPassStore.Pass pass = passes.current();
-            return StartRebalancingResponse.newBuilder()
-                    .setPass(pass.number())
-                    .addAllOpenRanges(pass.openRanges())
-                    .setStatus(message(pass))
-                    .build();
+            return passes.current();
         });
     }
 
     @Override
     public void reportRange(ReportRangeRequest request, StreamObserver<ReportRangeResponse> observer) {
-        respond(observer, () -> {
-            ReportRangeResponse.Builder response = ReportRangeResponse.newBuilder();
-            passes.report(
-                            read(request, r -> new RebalanceRangeId(r.getPass(), r.getRange())),
-                            read(request, RebalancingCatalogueService::progress))
-                    .ifPresent(range -> response.setOpen(true)
-                            .setPaused(range.paused())
-                            .setAfter(IdBytesConverter.of(range.after()))
-                            .setLast(IdBytesConverter.of(range.last()))
-                            .setRanges(range.ranges()));
-            return response.build();
-        });
-    }
-
-    private static RangeProgress progress(ReportRangeRequest request) {
-        return new RangeProgress(
-                request.getMovedBytes(),
-                request.hasRemainingBytes() ? OptionalLong.of(request.getRemainingBytes()) : OptionalLong.empty(),
-                request.getBytesPerSecond(),
-                request.getFailedBlobs(),
-                request.getWaiting(),
-                request.getFinished());
+        respond(observer, () -> passes.report(request));
     }
 
     @Override
     public void getRebalancing(GetRebalancingRequest request, StreamObserver<RebalancingStatus> observer) {
-        respond(observer, () -> message(passes.current()));
+        respond(observer, () -> passes.current().getStatus());
     }
 
     @Override
@@ -98,26 +65,7 @@ final class RebalancingCatalogueService extends RebalancingCatalogueImplBase {
                     log -> log.addEntry(request.getPaused() ? "rebalance.pause" : "rebalance.resume", "catalogue", ""));
             passes.setPaused(request.getPaused());
             LOG.info("Rebalancing was changed by an administrator: {}", request.getPaused() ? "paused" : "resumed");
-            return message(passes.current());
+            return passes.current().getStatus();
         });
-    }
-
-    private static RebalancingStatus message(RebalancingPassStore.Pass pass) {
-        RebalancingStatus.Builder status = RebalancingStatus.newBuilder()
-                .setState(
-                        switch (pass.state()) {
-                            case IDLE -> RebalancingState.REBALANCING_STATE_IDLE;
-                            case CHECKING -> RebalancingState.REBALANCING_STATE_CHECKING;
-                            case MOVING -> RebalancingState.REBALANCING_STATE_MOVING;
-                            case WAITING -> RebalancingState.REBALANCING_STATE_WAITING;
-                            case PAUSED -> RebalancingState.REBALANCING_STATE_PAUSED;
-                        })
-                .setMovedBytes(pass.movedBytes())
-                .setRemainingBytes(pass.remainingBytes())
-                .setFailedBlobs(pass.failedBlobs())
-                .setKeepsOldShards(pass.keepsOldShards())
-                .setStartedMillis(pass.started().map(Instant::toEpochMilli).orElse(0L));
-        pass.remainingTime().ifPresent(time -> status.setRemainingSeconds(time.toSeconds()));
-        return status.build();
     }
 }

@@ -10,15 +10,12 @@ import dev.anvil.admin.v1.GetTaskRequest;
 import dev.anvil.admin.v1.ListTasksRequest;
 import dev.anvil.admin.v1.ListTasksResponse;
 import dev.anvil.admin.v1.RetryTaskRequest;
-import dev.anvil.catalogue.peer.TaskProtoConverter;
-import dev.anvil.catalogue.queue.Task;
+import dev.anvil.admin.v1.Task;
 import dev.anvil.metadata.Page;
 import dev.anvil.metadata.audit.AuditLog;
 import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
-import dev.anvil.metadata.task.LeaseId;
 import dev.anvil.metadata.task.LeaseTerm;
 import dev.anvil.metadata.task.TaskBatchingRule;
-import dev.anvil.metadata.task.TaskCount;
 import dev.anvil.metadata.task.TaskQueue;
 import dev.anvil.metadata.task.WorkerId;
 import dev.anvil.metadata.v1.CompleteTasksRequest;
@@ -37,6 +34,7 @@ import dev.anvil.model.RegionName;
 import dev.anvil.model.task.RebalanceRangeId;
 import dev.anvil.model.task.TaskType;
 import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.status.TaskMessages;
 import io.grpc.Context;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
@@ -72,30 +70,29 @@ final class TaskQueueService extends TaskQueueImplBase {
                     worker,
                     ClampedPageSize.of(request.getLimit(), TaskQueue.MAX_LEASES),
                     term,
-                    waitTime(request.getWaitMillis()),
+                    RequestedDuration.ofMillis(request.getWaitMillis(), TaskQueue.MAX_WAIT),
                     () -> !call.isCancelled() && !shutdown.isShuttingDown());
-            LeaseTasksResponse.Builder response = LeaseTasksResponse.newBuilder();
-            tasks.forEach(task -> response.addTasks(TaskProtoConverter.message(task)));
-            queue.leaseForBatches(tasks, batchPolicy(request), region, worker, term)
-                    .forEach(task -> response.addTasks(TaskProtoConverter.message(task)));
-            return response.build();
+            return LeaseTasksResponse.newBuilder()
+                    .addAllTasks(tasks)
+                    .addAllTasks(queue.leaseForBatches(tasks, batchPolicy(request), region, worker, term))
+                    .build();
         });
     }
 
     @Override
     public void extendLeases(ExtendLeasesRequest request, StreamObserver<HeldTasks> observer) {
-        respond(observer, () -> held(queue.extend(leases(request.getLeasesList()), term(request.getLeaseSeconds()))));
+        respond(observer, () -> held(queue.extend(request.getLeasesList(), term(request.getLeaseSeconds()))));
     }
 
     @Override
     public void completeTasks(CompleteTasksRequest request, StreamObserver<HeldTasks> observer) {
-        respond(observer, () -> held(queue.complete(leases(request.getLeasesList()))));
+        respond(observer, () -> held(queue.complete(request.getLeasesList())));
     }
 
     @Override
     public void failTask(FailTaskRequest request, StreamObserver<LeaseAnswer> observer) {
         respond(observer, () -> {
-            LeaseId lease = lease(request.getLease());
+            LeaseRef lease = request.getLease();
             Optional<Duration> delay = request.getRetryInMillis() > 0
                     ? Optional.of(Duration.ofMillis(request.getRetryInMillis()))
                     : Optional.empty();
@@ -110,47 +107,48 @@ final class TaskQueueService extends TaskQueueImplBase {
     public void listTasks(ListTasksRequest request, StreamObserver<ListTasksResponse> observer) {
         respond(observer, () -> {
             Page<Task> page = queue.list(
-                    request.hasState() ? TaskProtoConverter.state(request.getState()) : null,
-                    request.hasType() ? TaskProtoConverter.type(request.getType()) : null,
+                    request.hasState() ? request.getState() : null,
+                    request.hasType() ? TaskType.ofNumber(request.getTypeValue()) : null,
                     request.getAfter(),
                     ClampedPageSize.of(request.getLimit(), TaskQueue.MAX_PAGE));
-            ListTasksResponse.Builder response = ListTasksResponse.newBuilder().setMore(page.more());
-            page.items().forEach(task -> response.addTasks(TaskProtoConverter.message(task)));
-            return response.build();
+            return ListTasksResponse.newBuilder()
+                    .addAllTasks(page.items())
+                    .setMore(page.more())
+                    .build();
         });
     }
 
     @Override
-    public void retryTask(RetryTaskRequest request, StreamObserver<dev.anvil.admin.v1.Task> observer) {
+    public void retryTask(RetryTaskRequest request, StreamObserver<Task> observer) {
         respond(
                 observer,
-                () -> TaskProtoConverter.message(audit.change(
+                () -> audit.change(
                         "task.retry",
                         String.valueOf(request.getTaskId()),
                         TaskQueueService::detail,
-                        () -> queue.retry(request.getTaskId()))));
+                        () -> queue.retry(request.getTaskId())));
     }
 
     @Override
-    public void getTask(GetTaskRequest request, StreamObserver<dev.anvil.admin.v1.Task> observer) {
-        respond(observer, () -> TaskProtoConverter.message(queue.get(request.getTaskId())));
+    public void getTask(GetTaskRequest request, StreamObserver<Task> observer) {
+        respond(observer, () -> queue.get(request.getTaskId()));
     }
 
     @Override
-    public void cancelTask(CancelTaskRequest request, StreamObserver<dev.anvil.admin.v1.Task> observer) {
+    public void cancelTask(CancelTaskRequest request, StreamObserver<Task> observer) {
         respond(
                 observer,
-                () -> TaskProtoConverter.message(audit.change(
+                () -> audit.change(
                         "task.cancel",
                         String.valueOf(request.getTaskId()),
                         TaskQueueService::detail,
-                        () -> queue.cancel(request.getTaskId()))));
+                        () -> queue.cancel(request.getTaskId())));
     }
 
     @Override
     public void requestTask(RequestTaskRequest request, StreamObserver<RequestTaskResponse> observer) {
         respond(observer, () -> {
-            TaskType type = TaskProtoConverter.type(request.getType());
+            TaskType type = TaskType.ofNumber(request.getTypeValue());
             String subject = switch (type) {
                 case DRAIN, SWEEP_DRIVE ->
                     read(request.getSubject(), DriveId::parse).toString();
@@ -170,53 +168,32 @@ final class TaskQueueService extends TaskQueueImplBase {
 
     @Override
     public void countTasks(CountTasksRequest request, StreamObserver<CountTasksResponse> observer) {
-        respond(observer, () -> {
-            CountTasksResponse.Builder response =
-                    CountTasksResponse.newBuilder().setOutbox(queue.countOutbox());
-            queue.count().forEach(count -> response.addCounts(message(count)));
-            return response.build();
-        });
+        respond(
+                observer,
+                () -> CountTasksResponse.newBuilder()
+                        .setOutbox(queue.countOutbox())
+                        .addAllCounts(queue.count().keySet())
+                        .build());
     }
 
     private static TaskBatchingRule batchPolicy(LeaseTasksRequest request) {
         return new TaskBatchingRule(
-                request.getTogetherList().stream()
-                        .map(TaskProtoConverter::type)
+                request.getTogetherValueList().stream()
+                        .map(TaskType::ofNumber)
                         .filter(type -> type != TaskType.UNKNOWN)
                         .collect(Collectors.toSet()),
                 request.getTogetherMost());
     }
 
-    private static dev.anvil.admin.v1.TaskCount message(TaskCount count) {
-        return dev.anvil.admin.v1.TaskCount.newBuilder()
-                .setTypeValue(count.type().number())
-                .setState(TaskProtoConverter.message(count.state()))
-                .setCount(count.count())
-                .build();
-    }
-
     private static String detail(Task task) {
-        return task.type() + " of region " + task.region() + ", subject " + task.subject();
+        return TaskMessages.typeOf(task) + " of region " + task.getRegion() + ", subject " + task.getSubject();
     }
 
     private static HeldTasks held(List<Long> tasks) {
         return HeldTasks.newBuilder().addAllTaskIds(tasks).build();
     }
 
-    private static List<LeaseId> leases(List<LeaseRef> leases) {
-        return leases.stream().map(TaskQueueService::lease).toList();
-    }
-
-    private static LeaseId lease(LeaseRef lease) {
-        return new LeaseId(lease.getTaskId(), lease.getFence());
-    }
-
     private static LeaseTerm term(int seconds) {
         return read(Duration.ofSeconds(Integer.toUnsignedLong(seconds)), LeaseTerm::new);
-    }
-
-    private static Duration waitTime(int millis) {
-        Duration requested = Duration.ofMillis(Integer.toUnsignedLong(millis));
-        return requested.compareTo(TaskQueue.MAX_WAIT) > 0 ? TaskQueue.MAX_WAIT : requested;
     }
 }

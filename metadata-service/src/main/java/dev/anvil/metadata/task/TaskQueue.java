@@ -1,17 +1,21 @@
 package dev.anvil.metadata.task;
 
-import dev.anvil.catalogue.queue.Task;
+import dev.anvil.admin.v1.Task;
+import dev.anvil.admin.v1.TaskCount;
+import dev.anvil.admin.v1.TaskState;
 import dev.anvil.metadata.Page;
+import dev.anvil.metadata.v1.LeaseRef;
 import dev.anvil.model.RegionName;
-import dev.anvil.model.task.TaskState;
 import dev.anvil.model.task.TaskType;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.runtime.failure.ServiceFailure.Kind;
 import io.github.resilience4j.core.IntervalFunction;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -90,8 +94,9 @@ public final class TaskQueue {
             List<Task> leased, TaskBatchingRule batching, RegionName region, WorkerId worker, LeaseTerm term) {
         List<Task> additional = new ArrayList<>();
         for (TaskType type : batching.types()) {
-            long leasedCount =
-                    leased.stream().filter(task -> task.type() == type).count();
+            long leasedCount = leased.stream()
+                    .filter(task -> task.getTypeValue() == type.number())
+                    .count();
             int more = (int) Math.min(leasedCount * (batching.maxSize() - 1), MAX_ADDITIONAL_LEASES);
             if (more > 0) {
                 additional.addAll(rows.lease(type, region, worker, more, term.length(), maxAttempts));
@@ -105,12 +110,12 @@ public final class TaskQueue {
     }
 
     /** Returns the ids of the tasks whose leases are still valid. */
-    public List<Long> extend(List<LeaseId> leases, LeaseTerm term) {
+    public List<Long> extend(List<LeaseRef> leases, LeaseTerm term) {
         return rows.extend(requireAllowedCount(leases), term.length());
     }
 
     /** Returns the ids of the tasks whose leases were still valid. */
-    public List<Long> complete(List<LeaseId> leases) {
+    public List<Long> complete(List<LeaseRef> leases) {
         return rows.delete(requireAllowedCount(leases));
     }
 
@@ -118,23 +123,23 @@ public final class TaskQueue {
      * Postponing is not a failure and resets the count of consecutive failures. Only tasks that fail repeatedly become
      * dead letters, not those that run for years and fail occasionally.
      */
-    public boolean postpone(LeaseId lease, String reason, Optional<Duration> delay) {
+    public boolean postpone(LeaseRef lease, String reason, Optional<Duration> delay) {
         return release(
                 lease,
                 _ -> rows.release(
                         lease,
-                        TaskState.PENDING,
+                        TaskState.TASK_STATE_PENDING,
                         0,
                         capped(delay.orElseGet(() -> Duration.ofMillis(backoff.apply(1)))),
                         truncate(reason)));
     }
 
-    public boolean fail(LeaseId lease, String error, Optional<Duration> delay) {
+    public boolean fail(LeaseRef lease, String error, Optional<Duration> delay) {
         return release(
                 lease,
                 attempts -> rows.release(
                         lease,
-                        attempts < maxAttempts ? TaskState.PENDING : TaskState.DEAD_LETTER,
+                        attempts < maxAttempts ? TaskState.TASK_STATE_PENDING : TaskState.TASK_STATE_DEAD_LETTER,
                         attempts,
                         capped(delay.orElseGet(() -> Duration.ofMillis(backoff.apply(Math.max(1, attempts))))),
                         truncate(error)));
@@ -181,7 +186,8 @@ public final class TaskQueue {
         return added;
     }
 
-    public List<TaskCount> count() {
+    /** Returns the counts, each with the time at which its oldest task was due. */
+    public Map<TaskCount, Instant> count() {
         return rows.count();
     }
 
@@ -190,7 +196,7 @@ public final class TaskQueue {
         return outbox.map(OutboxReader::count).orElse(0L);
     }
 
-    private boolean release(LeaseId lease, IntConsumer update) {
+    private boolean release(LeaseRef lease, IntConsumer update) {
         return transactions.execute(_ -> {
             OptionalInt attempts = rows.attemptsOf(lease);
             attempts.ifPresent(update);
@@ -198,7 +204,7 @@ public final class TaskQueue {
         });
     }
 
-    private static List<LeaseId> requireAllowedCount(List<LeaseId> leases) {
+    private static List<LeaseRef> requireAllowedCount(List<LeaseRef> leases) {
         if (leases.size() > MAX_LEASES_PER_UPDATE) {
             throw ServiceFailure.invalid("at most " + MAX_LEASES_PER_UPDATE + " tasks are allowed per request");
         }

@@ -1,13 +1,16 @@
 package dev.anvil.metadata.task;
 
+import dev.anvil.admin.v1.TaskCount;
+import dev.anvil.model.task.TaskType;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,15 +45,15 @@ final class TaskQueueMeters {
      */
     void update() {
         outbox = countOrElse("outbox", () -> (double) queue.countOutbox(), Double.NaN);
-        List<TaskCount> tasks = countOrElse("task queue", queue::count, List.of());
+        Map<TaskCount, Instant> tasks = countOrElse("task queue", queue::count, Map.of());
         counts.register(
-                tasks.stream()
-                        .map(count -> MultiGauge.Row.of(tags(count), count.count()))
+                tasks.keySet().stream()
+                        .map(count -> MultiGauge.Row.of(tags(count), count.getCount()))
                         .toList(),
                 true);
         ages.register(
-                tasks.stream()
-                        .map(count -> MultiGauge.Row.of(tags(count), overdueSeconds(count)))
+                tasks.entrySet().stream()
+                        .map(count -> MultiGauge.Row.of(tags(count.getKey()), overdueSeconds(count.getValue())))
                         .toList(),
                 true);
     }
@@ -64,15 +67,13 @@ final class TaskQueueMeters {
         }
     }
 
-    private long overdueSeconds(TaskCount count) {
-        return Math.max(0, Duration.between(count.oldestDue(), clock.instant()).toSeconds());
+    private long overdueSeconds(Instant due) {
+        return Math.max(0, Duration.between(due, clock.instant()).toSeconds());
     }
 
     private static Tags tags(TaskCount count) {
-        return Tags.of("type", name(count.type()), "state", name(count.state()));
-    }
-
-    private static String name(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT);
+        String type = TaskType.ofNumber(count.getTypeValue()).name();
+        String state = TaskRows.storedName(count.getState());
+        return Tags.of("type", type.toLowerCase(Locale.ROOT), "state", state.toLowerCase(Locale.ROOT));
     }
 }

@@ -1,17 +1,26 @@
 package dev.anvil.metadata.task;
 
-import dev.anvil.catalogue.queue.Task;
+import dev.anvil.admin.v1.Task;
+import dev.anvil.admin.v1.TaskCount;
+import dev.anvil.admin.v1.TaskState;
+import dev.anvil.metadata.database.MessageColumns;
+import dev.anvil.metadata.database.SqlValues;
+import dev.anvil.metadata.v1.LeaseRef;
 import dev.anvil.model.RegionName;
 import dev.anvil.model.task.TaskPriority;
-import dev.anvil.model.task.TaskState;
 import dev.anvil.model.task.TaskType;
+import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.status.TaskMessages;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +50,9 @@ final class TaskRows {
             Arrays.stream(TaskPriority.values()).map(TaskPriority::number).toArray(Short[]::new);
     private static final Short[] LOWEST_FIRST =
             List.of(HIGHEST_FIRST).reversed().toArray(Short[]::new);
+
+    /** The table has the states of the contract without this prefix. */
+    private static final String STATE_PREFIX = "TASK_STATE_";
 
     private final JdbcClient jdbc;
 
@@ -104,15 +116,16 @@ final class TaskRows {
                 .query(TaskRows::task)
                 .list()
                 .stream()
-                .filter(task -> task.state() == TaskState.RUNNING)
-                .sorted(Comparator.comparing((Task task) -> task.type().priority())
-                        .thenComparing(Task::due)
-                        .thenComparingLong(Task::id))
+                .filter(task -> task.getState() == TaskState.TASK_STATE_RUNNING)
+                .sorted(Comparator.comparing(
+                                (Task task) -> TaskMessages.typeOf(task).priority())
+                        .thenComparingLong(Task::getDueMillis)
+                        .thenComparingLong(Task::getTaskId))
                 .toList();
     }
 
     /** Returns the ids of the tasks whose leases are still valid. */
-    List<Long> extend(List<LeaseId> leases, Duration term) {
+    List<Long> extend(List<LeaseRef> leases, Duration term) {
         return onLeases(
                         "update task set lease_until = now() + :term * interval '1 millisecond'"
                                 + BY_LEASES
@@ -124,14 +137,14 @@ final class TaskRows {
     }
 
     /** Returns the ids of the tasks whose leases were still valid. */
-    List<Long> delete(List<LeaseId> leases) {
+    List<Long> delete(List<LeaseRef> leases) {
         return onLeases("delete from task" + BY_LEASES + " returning task_id", leases)
                 .query(Long.class)
                 .list();
     }
 
     /** Locks the row. Returns empty if the lease was lost. */
-    OptionalInt attemptsOf(LeaseId lease) {
+    OptionalInt attemptsOf(LeaseRef lease) {
         return onLease("select attempts from task" + BY_LEASE + " for update", lease)
                 .query(Integer.class)
                 .optional()
@@ -139,12 +152,12 @@ final class TaskRows {
                 .orElseGet(OptionalInt::empty);
     }
 
-    void release(LeaseId lease, TaskState state, int attempts, Duration wait, String error) {
+    void release(LeaseRef lease, TaskState state, int attempts, Duration wait, String error) {
         onLease("""
                         update task set state = :state, lease_until = null, attempts = :attempts, last_error = :error,
                             due = now() + :wait * interval '1 millisecond'
                         """ + BY_LEASE, lease)
-                .param("state", state.name())
+                .param("state", storedName(state))
                 .param("attempts", attempts)
                 .param("error", error)
                 .param("wait", wait.toMillis())
@@ -153,7 +166,7 @@ final class TaskRows {
 
     List<Task> list(@Nullable TaskState state, @Nullable TaskType type, long after, int limit) {
         return jdbc.sql("select " + COLUMNS + " from task where task_id > :after"
-                        + (state == null ? "" : " and state = '" + state.name() + "'")
+                        + (state == null ? "" : " and state = '" + storedName(state) + "'")
                         + (type == null ? "" : " and type = " + type.number())
                         + " order by task_id limit :limit")
                 .param("after", after)
@@ -183,14 +196,19 @@ final class TaskRows {
                         returning\s""" + COLUMNS).param(id).query(TaskRows::task).optional();
     }
 
-    List<TaskCount> count() {
-        return jdbc.sql("select type, state, count(*) as tasks, min(due) as oldest from task group by type, state")
-                .query((row, _) -> new TaskCount(
-                        TaskType.ofNumber(row.getInt("type")),
-                        TaskState.valueOf(row.getString("state")),
-                        row.getLong("tasks"),
-                        row.getTimestamp("oldest").toInstant()))
-                .list();
+    /** Returns the counts, each with the time at which its oldest task was due. */
+    Map<TaskCount, Instant> count() {
+        Map<TaskCount, Instant> counts = new LinkedHashMap<>();
+        jdbc.sql("select type, state, count(*) as tasks, min(due) as oldest from task group by type, state")
+                .query(row -> {
+                    TaskCount count = TaskCount.newBuilder()
+                            .setTypeValue(TaskType.ofNumber(row.getInt("type")).number())
+                            .setState(state(row))
+                            .setCount(row.getLong("tasks"))
+                            .build();
+                    counts.put(count, SqlValues.instant(row, "oldest"));
+                });
+        return counts;
     }
 
     /**
@@ -254,28 +272,39 @@ final class TaskRows {
                 == 1;
     }
 
-    private JdbcClient.StatementSpec onLease(String sql, LeaseId lease) {
-        return jdbc.sql(sql).param("task", lease.taskId()).param("fence", lease.fence());
+    private JdbcClient.StatementSpec onLease(String sql, LeaseRef lease) {
+        return jdbc.sql(sql).param("task", lease.getTaskId()).param("fence", lease.getFence());
     }
 
-    private JdbcClient.StatementSpec onLeases(String sql, List<LeaseId> leases) {
+    private JdbcClient.StatementSpec onLeases(String sql, List<LeaseRef> leases) {
         return jdbc.sql(sql)
-                .param("tasks", leases.stream().map(LeaseId::taskId).toArray(Long[]::new))
-                .param("fences", leases.stream().map(LeaseId::fence).toArray(Long[]::new));
+                .param("tasks", leases.stream().map(LeaseRef::getTaskId).toArray(Long[]::new))
+                .param("fences", leases.stream().map(LeaseRef::getFence).toArray(Long[]::new));
     }
 
     private static Task task(ResultSet row, int index) throws SQLException {
-        String error = row.getString("last_error");
-        return new Task(
-                row.getLong("task_id"),
-                TaskType.ofNumber(row.getInt("type")),
-                new RegionName(row.getString("region")),
-                row.getString("subject"),
-                TaskState.valueOf(row.getString("state")),
-                row.getInt("attempts"),
-                error == null ? "" : error,
-                row.getTimestamp("due").toInstant(),
-                row.getTimestamp("created").toInstant(),
-                row.getLong("fence"));
+        return Task.newBuilder()
+                .setTaskId(row.getLong("task_id"))
+                .setTypeValue(TaskType.ofNumber(row.getInt("type")).number())
+                .setRegion(row.getString("region"))
+                .setSubject(row.getString("subject"))
+                .setState(state(row))
+                .setAttempts(row.getInt("attempts"))
+                .setLastError(MessageColumns.text(row, "last_error"))
+                .setDueMillis(MessageColumns.millis(row, "due"))
+                .setCreatedMillis(MessageColumns.millis(row, "created"))
+                .setFence(row.getLong("fence"))
+                .build();
+    }
+
+    private static TaskState state(ResultSet row) throws SQLException {
+        return TaskState.valueOf(STATE_PREFIX + row.getString("state"));
+    }
+
+    static String storedName(TaskState state) {
+        if (state == TaskState.TASK_STATE_UNSPECIFIED || state == TaskState.UNRECOGNIZED) {
+            throw ServiceFailure.invalid("a task state that this version of Anvil does not support");
+        }
+        return state.name().substring(STATE_PREFIX.length());
     }
 }

@@ -3,11 +3,14 @@ package dev.anvil.metadata.blob;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anvil.admin.v1.RebalancingState;
 import dev.anvil.catalogue.blob.BlobStatus;
 import dev.anvil.catalogue.bucket.Versioning;
-import dev.anvil.catalogue.rebalancing.RangeProgress;
-import dev.anvil.catalogue.rebalancing.UnfinishedBlobRange;
+import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.metadata.RegionalCatalogue;
+import dev.anvil.metadata.v1.ReportRangeRequest;
+import dev.anvil.metadata.v1.ReportRangeResponse;
+import dev.anvil.metadata.v1.StartRebalancingResponse;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.BucketId;
@@ -15,7 +18,6 @@ import dev.anvil.model.DriveId;
 import dev.anvil.model.RedundancyScheme;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.ShardPlacement;
-import dev.anvil.model.task.RebalanceRangeId;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,7 +27,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -35,7 +36,6 @@ import org.junit.jupiter.api.Test;
 class RebalancingIT {
     private static final Duration DAY = Duration.ofDays(1);
     private static final RedundancyScheme EIGHT_FOUR = new RedundancyScheme(8, 4);
-    private static final RangeProgress FINISHED = new RangeProgress(0, OptionalLong.empty(), 0, 0, false, true);
     private static final RegionalCatalogue CATALOGUE = new RegionalCatalogue();
 
     /** The same catalogue with rules under which shards become garbage immediately. */
@@ -53,10 +53,11 @@ class RebalancingIT {
     @BeforeEach
     void finishThePass() {
         passes.setPaused(false);
-        RebalancingPassStore.Pass pass = passes.current();
-        pass.openRanges()
-                .forEach(range -> assertThat(passes.report(new RebalanceRangeId(pass.number(), range), FINISHED))
-                        .isEmpty());
+        StartRebalancingResponse pass = passes.current();
+        pass.getOpenRangesList()
+                .forEach(range -> assertThat(report(range(pass.getPass(), range).setFinished(true))
+                                .getOpen())
+                        .isFalse());
     }
 
     @Test
@@ -158,8 +159,7 @@ class RebalancingIT {
 
         passes.abandonIfOlderThan(Duration.ZERO);
         assertThat(start(5, Duration.ZERO)).isEqualTo(first + 1);
-        assertThat(passes.report(new RebalanceRangeId(first, 0), RangeProgress.STARTED))
-                .isEmpty();
+        assertThat(report(range(first, 0)).getOpen()).isFalse();
     }
 
     @Test
@@ -170,16 +170,15 @@ class RebalancingIT {
 
         passes.startIfDue(1, DAY, 15);
 
-        RebalancingPassStore.Pass pass = passes.current();
-        assertThat(pass.openRanges()).hasSizeBetween(4, 6);
+        StartRebalancingResponse pass = passes.current();
+        assertThat(pass.getOpenRangesList()).hasSizeBetween(4, 6);
         List<BlobId> listed = new ArrayList<>();
-        for (int number : pass.openRanges()) {
-            UnfinishedBlobRange range = passes.report(
-                            new RebalanceRangeId(pass.number(), number), RangeProgress.STARTED)
-                    .orElseThrow();
-            List<BlobStatus> blobs = CATALOGUE.blobs.liveBlobs(range.after(), range.last(), 1_000);
+        for (int number : pass.getOpenRangesList()) {
+            ReportRangeResponse range = report(range(pass.getPass(), number));
+            List<BlobStatus> blobs = CATALOGUE.blobs.liveBlobs(
+                    IdBytesConverter.blob(range.getAfter()), IdBytesConverter.blob(range.getLast()), 1_000);
             assertThat(blobs).hasSizeBetween(9, 20);
-            assertThat(range.ranges()).isEqualTo(pass.openRanges().size());
+            assertThat(range.getRanges()).isEqualTo(pass.getOpenRangesList().size());
             blobs.forEach(blob -> listed.add(((BlobStatus.Live) blob).layout().blob()));
         }
         assertThat(listed).doesNotHaveDuplicates().containsAll(stored);
@@ -197,8 +196,8 @@ class RebalancingIT {
         passes.setPaused(false);
 
         assertThat(start(3, DAY)).isEqualTo(first + 1);
-        assertThat(passes.report(new RebalanceRangeId(first, 0), FINISHED)).isEmpty();
-        assertThat(passes.current().openRanges())
+        assertThat(report(range(first, 0).setFinished(true)).getOpen()).isFalse();
+        assertThat(passes.current().getOpenRangesList())
                 .as("after a report for the earlier pass")
                 .containsExactly(0);
         finishThePass();
@@ -210,37 +209,52 @@ class RebalancingIT {
         IntStream.range(0, 4).forEach(i -> put("k" + i));
         CATALOGUE.jdbc.sql("analyze blob").update();
         passes.startIfDue(4, DAY, 1);
-        long ranges = passes.current().openRanges().size();
-        RebalanceRangeId range = new RebalanceRangeId(passes.current().number(), 0);
-        assertThat(passes.current().state()).isEqualTo(RebalancingPassStore.State.CHECKING);
+        long ranges = passes.current().getOpenRangesList().size();
+        long number = passes.current().getPass();
+        assertThat(passes.current().getStatus().getState()).isEqualTo(RebalancingState.REBALANCING_STATE_CHECKING);
 
-        assertThat(passes.report(range, new RangeProgress(100, OptionalLong.of(900), 10, 0, false, false)))
-                .isPresent();
-        assertThat(passes.report(range, new RangeProgress(300, OptionalLong.of(600), 20, 0, false, false)))
-                .isPresent();
+        assertThat(report(range(number, 0)
+                                .setMovedBytes(100)
+                                .setRemainingBytes(900)
+                                .setBytesPerSecond(10))
+                        .getOpen())
+                .isTrue();
+        assertThat(report(range(number, 0)
+                                .setMovedBytes(300)
+                                .setRemainingBytes(600)
+                                .setBytesPerSecond(20))
+                        .getOpen())
+                .isTrue();
 
-        RebalancingPassStore.Pass pass = passes.current();
-        assertThat(pass.state()).isEqualTo(RebalancingPassStore.State.MOVING);
-        assertThat(pass.movedBytes()).isEqualTo(400);
-        assertThat(pass.remainingBytes())
+        StartRebalancingResponse pass = passes.current();
+        assertThat(pass.getStatus().getState()).isEqualTo(RebalancingState.REBALANCING_STATE_MOVING);
+        assertThat(pass.getStatus().getMovedBytes()).isEqualTo(400);
+        assertThat(pass.getStatus().getRemainingBytes())
                 .as("with the other ranges like this one")
                 .isEqualTo(ranges * 1_000 - 400);
-        assertThat(pass.remainingTime()).contains(Duration.ofSeconds(ranges * 50 - 20));
+        assertThat(pass.getStatus().getRemainingSeconds()).isEqualTo(ranges * 50 - 20);
 
         passes.setPaused(true);
-        assertThat(passes.report(range, new RangeProgress(0, OptionalLong.empty(), 0, 0, true, false)))
-                .hasValueSatisfying(open -> assertThat(open.paused()).isTrue());
-        assertThat(passes.current().state()).isEqualTo(RebalancingPassStore.State.PAUSED);
+        assertThat(report(range(number, 0).setWaiting(true)).getPaused()).isTrue();
+        assertThat(passes.current().getStatus().getState()).isEqualTo(RebalancingState.REBALANCING_STATE_PAUSED);
         passes.setPaused(false);
-        assertThat(passes.current().state()).isEqualTo(RebalancingPassStore.State.WAITING);
+        assertThat(passes.current().getStatus().getState()).isEqualTo(RebalancingState.REBALANCING_STATE_WAITING);
         finishThePass();
-        assertThat(passes.current().state()).isEqualTo(RebalancingPassStore.State.IDLE);
-        assertThat(passes.current().remainingBytes()).isZero();
+        assertThat(passes.current().getStatus().getState()).isEqualTo(RebalancingState.REBALANCING_STATE_IDLE);
+        assertThat(passes.current().getStatus().getRemainingBytes()).isZero();
+    }
+
+    private static ReportRangeRequest.Builder range(long pass, int number) {
+        return ReportRangeRequest.newBuilder().setPass(pass).setRange(number);
+    }
+
+    private ReportRangeResponse report(ReportRangeRequest.Builder progress) {
+        return passes.report(progress.build());
     }
 
     private long start(long drivesHash, Duration repeat) {
         passes.startIfDue(drivesHash, repeat, 1_000_000);
-        return passes.current().number();
+        return passes.current().getPass();
     }
 
     private static void assertRefused(BlobLayout replacements, String reason) {

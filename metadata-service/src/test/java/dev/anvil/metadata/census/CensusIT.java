@@ -6,16 +6,19 @@ import static org.awaitility.Awaitility.await;
 import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.blob.BlobStatus;
 import dev.anvil.catalogue.bucket.Versioning;
-import dev.anvil.catalogue.redundancy.AuditRange;
+import dev.anvil.catalogue.peer.BlobRedundancy;
+import dev.anvil.catalogue.peer.CensusProtoConverter;
+import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.catalogue.redundancy.BlobCount;
-import dev.anvil.catalogue.redundancy.BlobRedundancy;
-import dev.anvil.catalogue.redundancy.BlobRedundancy.Condition;
-import dev.anvil.catalogue.redundancy.BlobRedundancy.Group;
-import dev.anvil.catalogue.redundancy.CensusStep;
 import dev.anvil.catalogue.redundancy.DriveTopology;
 import dev.anvil.catalogue.redundancy.DriveTopology.Member;
 import dev.anvil.catalogue.redundancy.Tolerance;
 import dev.anvil.metadata.RegionalCatalogue;
+import dev.anvil.metadata.v1.AuditRange;
+import dev.anvil.metadata.v1.CensusGroup;
+import dev.anvil.metadata.v1.CensusGroup.Condition;
+import dev.anvil.metadata.v1.CensusStep;
+import dev.anvil.metadata.v1.GetCensusResponse;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BlobLayout;
 import dev.anvil.model.BucketId;
@@ -84,7 +87,10 @@ class CensusIT {
     void emptyStoreReportsWhatNewBlobsGet() {
         Tolerance expected = new Tolerance(4, 1, 0);
         assertThat(new CensusReader(CATALOGUE.database, RANGE).read(topology(), Optional.of(expected)))
-                .isEqualTo(new BlobRedundancy(expected, List.of(), 1, 0, Optional.empty()));
+                .isEqualTo(GetCensusResponse.newBuilder()
+                        .setSurvives(CensusProtoConverter.message(expected))
+                        .setCountedShare(1)
+                        .build());
     }
 
     @Test
@@ -96,10 +102,10 @@ class CensusIT {
         put(1, SPREAD);
 
         assertThat(read().isCounting()).isFalse();
-        assertThat(read().histogram())
+        assertThat(read().census().getHistogramList())
                 .containsExactly(
-                        new Group(new Tolerance(2, 0, 0), Condition.COMPLETE, new BlobCount(30, 3_000)),
-                        new Group(new Tolerance(2, 1, 0), Condition.COMPLETE, new BlobCount(1, 100)));
+                        group(new Tolerance(2, 0, 0), Condition.COMPLETE, new BlobCount(30, 3_000)),
+                        group(new Tolerance(2, 1, 0), Condition.COMPLETE, new BlobCount(1, 100)));
     }
 
     @Test
@@ -158,7 +164,8 @@ class CensusIT {
     @Test
     void nothingIsPromisedWhileTooManyBlobsAreUncounted() {
         put(30, SPREAD);
-        BlobRedundancy answer = new CensusReader(CATALOGUE.database, RANGE).read(topology(), Optional.empty());
+        BlobRedundancy answer =
+                new BlobRedundancy(new CensusReader(CATALOGUE.database, RANGE).read(topology(), Optional.empty()));
         assertThat(answer.survives()).isEqualTo(Tolerance.NONE);
         assertThat(answer.isCounting()).isTrue();
     }
@@ -186,7 +193,7 @@ class CensusIT {
     void driveThatMayReturnCausesNoRepairs() {
         put(30, SPREAD);
         readable.remove(0);
-        assertThat(countAll().neededDrives()).containsExactly(drive(0));
+        assertThat(countAll().getNeededDrivesList()).containsExactly(drive(0).toString());
         assertThat(read().in(Condition.DRIVE_ABSENT).blobs()).isEqualTo(30);
         assertThat(takeRequests()).isEmpty();
     }
@@ -208,15 +215,15 @@ class CensusIT {
         countAll();
         takeRequests().forEach(blob -> swap(blob, 0, 2));
         countAll();
-        assertThat(read().repairedBlobs()).isEqualTo(RANGE);
-        assertThat(read().repairTimeLeft()).isPresent();
+        assertThat(read().census().getRepairedBlobs()).isEqualTo(RANGE);
+        assertThat(read().census().hasRepairMillisLeft()).isTrue();
         for (int window = 0; window < 2; window++) {
             takeRequests().forEach(blob -> swap(blob, 0, 2));
             countAll();
         }
 
         assertThat(read().degraded()).isEqualTo(BlobCount.ZERO);
-        assertThat(countAll().neededDrives()).isEmpty();
+        assertThat(countAll().getNeededDrivesList()).isEmpty();
         assertThat(CATALOGUE.blobs.settleAbandonedShards(drive(0), 10)).isEqualTo(20);
     }
 
@@ -285,7 +292,7 @@ class CensusIT {
         }
         assertThat(CATALOGUE.database.value(Integer.class, "select count(*) from census_range"))
                 .isEqualTo(2);
-        assertThat(read().histogram()).isEmpty();
+        assertThat(read().census().getHistogramList()).isEmpty();
     }
 
     @Test
@@ -293,10 +300,16 @@ class CensusIT {
         put(30, SPREAD);
         countAll();
         sql("update census_range set audited = now() - interval '2 hours'");
-        assertThat(Stream.generate(() -> audit.take(Duration.ofHours(1)).map(AuditRange::ids))
+        assertThat(Stream.generate(() -> audit.take(Duration.ofHours(1)))
                         .limit(10)
                         .flatMap(Optional::stream)
-                        .flatMap(range -> CATALOGUE.blobs.liveBlobs(range.after(), range.last(), 100).stream()))
+                        .flatMap(range -> CATALOGUE
+                                .blobs
+                                .liveBlobs(
+                                        IdBytesConverter.blob(range.getAfter()),
+                                        IdBytesConverter.blob(range.getLast()),
+                                        100)
+                                .stream()))
                 .hasSize(30)
                 .doesNotHaveDuplicates();
     }
@@ -312,7 +325,7 @@ class CensusIT {
         List<AuditRange> ranges = takeAudits();
         ranges.stream().skip(1).forEach(audit::finish);
         assertThat(read().survives()).isEqualTo(Tolerance.NONE);
-        assertThat(read().countedShare()).isStrictlyBetween(0.0, 1.0);
+        assertThat(read().census().getCountedShare()).isStrictlyBetween(0.0, 1.0);
 
         sql("update census_range set audited = now() - interval '2 minutes'");
         assertThat(takeAudits()).as("the range of a worker that has failed").containsExactly(ranges.getFirst());
@@ -332,7 +345,7 @@ class CensusIT {
         audit.beginFor(drive(0));
         List<AuditRange> ranges = takeAudits();
         assertThat(ranges.reversed())
-                .extracting(range -> range.ids().after().toString())
+                .extracting(range -> IdBytesConverter.blob(range.getAfter()).toString())
                 .isSorted();
         for (AuditRange range : ranges) {
             assertThat(read().survives()).isEqualTo(new Tolerance(1, 0, 0));
@@ -425,7 +438,7 @@ class CensusIT {
     }
 
     private BlobRedundancy read() {
-        return new CensusReader(CATALOGUE.database, 1_000).read(topology(), Optional.empty());
+        return new BlobRedundancy(new CensusReader(CATALOGUE.database, 1_000).read(topology(), Optional.empty()));
     }
 
     /** Returns the blobs in the order in which workers would lease their tasks. */
@@ -487,5 +500,14 @@ class CensusIT {
 
     private static void sql(String statements) {
         CATALOGUE.jdbc.sql(statements).update();
+    }
+
+    private static CensusGroup group(Tolerance survives, Condition condition, BlobCount count) {
+        return CensusGroup.newBuilder()
+                .setSurvives(CensusProtoConverter.message(survives))
+                .setCondition(condition)
+                .setBlobs(count.blobs())
+                .setBytes(count.bytes())
+                .build();
     }
 }

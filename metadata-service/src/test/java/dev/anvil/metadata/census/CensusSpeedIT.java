@@ -3,10 +3,11 @@ package dev.anvil.metadata.census;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.anvil.catalogue.redundancy.BlobRedundancy.Condition;
-import dev.anvil.catalogue.redundancy.CensusStep;
+import dev.anvil.catalogue.peer.BlobRedundancy;
 import dev.anvil.catalogue.redundancy.DriveTopology;
 import dev.anvil.metadata.RegionalCatalogue;
+import dev.anvil.metadata.v1.CensusGroup.Condition;
+import dev.anvil.metadata.v1.CensusStep;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
@@ -38,7 +39,7 @@ class CensusSpeedIT {
             DriveTopology degraded = drivesFrom(1).withLost(Set.of(drive(0)));
             measure("first count", BLOBS, _ -> countAll(counter, drivesFrom(0)));
             measure("count after a loss", BLOBS, _ -> countAll(counter, degraded));
-            assertThat(reader.read(degraded, Optional.empty())
+            assertThat(new BlobRedundancy(reader.read(degraded, Optional.empty()))
                             .in(Condition.REPAIRING)
                             .blobs())
                     .isCloseTo(BLOBS / 2L, within((long) DRIVES));
@@ -74,7 +75,7 @@ class CensusSpeedIT {
         CensusStep step;
         do {
             step = counter.advance(drives);
-        } while (step.more());
+        } while (step.getMore());
     }
 
     /** The workers check alternate ranges of the shards of one drive. */

@@ -134,7 +134,10 @@ class KeptBlobsIT {
 
         move(blob, 0, false);
         assertThat(kept()).hasSize(1);
-        assertThat(new RebalancingPassStore(CATALOGUE.database).current().keepsOldShards())
+        assertThat(new RebalancingPassStore(CATALOGUE.database)
+                        .current()
+                        .getStatus()
+                        .getKeepsOldShards())
                 .isTrue();
         assertThat(valueOf("losses", backup)).isEqualTo("{}");
 

@@ -2,11 +2,12 @@ package dev.anvil.metadata.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anvil.catalogue.queue.Task;
+import dev.anvil.admin.v1.Task;
+import dev.anvil.admin.v1.TaskState;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.metadata.database.ServedDatabase;
+import dev.anvil.metadata.v1.LeaseRef;
 import dev.anvil.model.RegionName;
-import dev.anvil.model.task.TaskState;
 import dev.anvil.model.task.TaskType;
 import io.github.resilience4j.core.IntervalFunction;
 import java.sql.Timestamp;
@@ -62,7 +63,7 @@ class TaskCostIT {
         for (int use = 0; use < USES_UNTIL_A_PLAN_IS_KEPT; use++) {
             ROWS.lease(REGION, WORKER, SOME, TERM.length(), 3, false);
             ROWS.lease(TaskType.RECLAIM_BLOB, REGION, WORKER, SOME, TERM.length(), 3);
-            useEveryUpdate(new LeaseId(1, 1));
+            useEveryUpdate(LeaseRef.newBuilder().setTaskId(1).setFence(1).build());
         }
         JDBC.sql("""
             insert into task (type, priority, region, subject, due, created)
@@ -89,7 +90,7 @@ class TaskCostIT {
 
     @Test
     void updateReadsOnlyItsTask() {
-        List<LeaseId> leases = leases(SOME);
+        List<LeaseRef> leases = leases(SOME);
         assertThat(read(() -> QUEUE.extend(List.of(leases.get(0)), TERM))).isBetween(1L, MOST_READ_FOR_ONE);
         assertThat(read(() -> QUEUE.complete(List.of(leases.get(0))))).isBetween(1L, MOST_READ_FOR_ONE);
         assertThat(read(() -> QUEUE.postpone(leases.get(1), "later", Optional.empty())))
@@ -109,7 +110,7 @@ class TaskCostIT {
 
     @Test
     void batchUpdateReadsOnlyItsTasks() {
-        List<LeaseId> leases = leases(MANY);
+        List<LeaseRef> leases = leases(MANY);
         assertThat(read(() -> assertThat(QUEUE.extend(leases, TERM)).hasSize(MANY)))
                 .isBetween((long) MANY, MANY * MOST_READ_FOR_ONE);
         assertThat(read(() -> assertThat(QUEUE.complete(leases)).hasSize(MANY)))
@@ -133,7 +134,7 @@ class TaskCostIT {
         ROWS.insert(region, List.of(repair("damaged"), repair("damaged"), repair("other")));
         ROWS.insert(region, List.of(repair("damaged")));
         assertThat(ROWS.lease(region, WORKER, SOME, TERM.length(), 3, false))
-                .extracting(Task::subject)
+                .extracting(Task::getSubject)
                 .containsExactlyInAnyOrder("damaged", "other");
 
         ROWS.insert(region, List.of(repair("damaged")));
@@ -147,14 +148,22 @@ class TaskCostIT {
         RegionName region = new RegionName("repairs-2");
         ROWS.insert(region, List.of(repair("damaged")));
         Task task = ROWS.lease(region, WORKER, SOME, TERM.length(), 3, false).getFirst();
-        for (TaskState state : List.of(TaskState.PENDING, TaskState.DEAD_LETTER)) {
-            int attempts = state == TaskState.PENDING ? 0 : 3;
-            ROWS.release(new LeaseId(task.id(), task.fence()), state, attempts, Duration.ofDays(1), "no drive");
+        for (TaskState state : List.of(TaskState.TASK_STATE_PENDING, TaskState.TASK_STATE_DEAD_LETTER)) {
+            int attempts = state == TaskState.TASK_STATE_PENDING ? 0 : 3;
+            ROWS.release(
+                    LeaseRef.newBuilder()
+                            .setTaskId(task.getTaskId())
+                            .setFence(task.getFence())
+                            .build(),
+                    state,
+                    attempts,
+                    Duration.ofDays(1),
+                    "no drive");
 
             ROWS.insert(region, List.of(repair("damaged")));
 
             List<Task> leased = ROWS.lease(region, WORKER, SOME, TERM.length(), 3, false);
-            assertThat(leased).extracting(Task::id).containsExactly(task.id());
+            assertThat(leased).extracting(Task::getTaskId).containsExactly(task.getTaskId());
             task = leased.getFirst();
         }
     }
@@ -172,16 +181,19 @@ class TaskCostIT {
         leases(SOME).forEach(TaskCostIT::useEveryUpdate);
     }
 
-    private static void useEveryUpdate(LeaseId lease) {
+    private static void useEveryUpdate(LeaseRef lease) {
         QUEUE.postpone(lease, "later", Optional.of(Duration.ZERO));
         QUEUE.fail(lease, "broken", Optional.of(Duration.ZERO));
         QUEUE.extend(List.of(lease), TERM);
         QUEUE.complete(List.of(lease));
     }
 
-    private static List<LeaseId> leases(int count) {
+    private static List<LeaseRef> leases(int count) {
         return ROWS.lease(REGION, WORKER, count, TERM.length(), 3, false).stream()
-                .map(task -> new LeaseId(task.id(), task.fence()))
+                .map(task -> LeaseRef.newBuilder()
+                        .setTaskId(task.getTaskId())
+                        .setFence(task.getFence())
+                        .build())
                 .toList();
     }
 

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
-import dev.anvil.catalogue.queue.Task;
+import dev.anvil.admin.v1.Task;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.metadata.database.TestPostgres;
+import dev.anvil.metadata.v1.LeaseRef;
 import dev.anvil.model.RegionName;
 import dev.anvil.model.task.TaskType;
+import dev.anvil.status.TaskMessages;
 import io.github.resilience4j.core.IntervalFunction;
 import java.sql.Timestamp;
 import java.time.Duration;
@@ -69,13 +71,13 @@ class TaskPriorityIT {
                 OF_A_NEWER_SERVICE,
                 TaskType.REPAIR_BLOB.number());
         assertThat(rows.lease(region, WORKER, 2, TERM.length(), 3, false))
-                .extracting(Task::type)
+                .extracting(TaskMessages::typeOf)
                 .containsExactly(TaskType.REPAIR_BLOB, TaskType.RECLAIM_BLOB);
         assertThat(rows.lease(region, WORKER, 1, TERM.length(), 3, true))
-                .extracting(Task::type)
+                .extracting(TaskMessages::typeOf)
                 .containsExactly(TaskType.EXPIRE);
         assertThat(rows.lease(region, WORKER, 9, TERM.length(), 3, false))
-                .extracting(Task::type)
+                .extracting(TaskMessages::typeOf)
                 .containsExactly(TaskType.UNKNOWN);
     }
 
@@ -92,13 +94,16 @@ class TaskPriorityIT {
             insert(region, TaskType.REPAIR_BLOB.number());
 
             Task first = lease(region, 1).getFirst();
-            if (first.type() != TaskType.REPAIR_BLOB) {
+            if (TaskMessages.typeOf(first) != TaskType.REPAIR_BLOB) {
                 // Now and then a task of the lowest priority is leased first. The next one is urgent again.
                 first = lease(region, 1).getFirst();
             }
 
-            assertThat(first.type()).isEqualTo(TaskType.REPAIR_BLOB);
-            assertThat(queue.complete(List.of(new LeaseId(first.id(), first.fence()))))
+            assertThat(TaskMessages.typeOf(first)).isEqualTo(TaskType.REPAIR_BLOB);
+            assertThat(queue.complete(List.of(LeaseRef.newBuilder()
+                            .setTaskId(first.getTaskId())
+                            .setFence(first.getFence())
+                            .build())))
                     .hasSize(1);
         }
         assertThat(rowsRead() - before).as("rows read in all rounds").isBetween((long) rounds, 100L * rounds);
@@ -118,7 +123,7 @@ class TaskPriorityIT {
         boolean leased = false;
         for (int look = 0; look < 16 && !leased; look++) {
             insert(region, TaskType.REPAIR_BLOB.number(), TaskType.REPAIR_BLOB.number());
-            leased = lease(region, 1).stream().anyMatch(task -> task.type() == TaskType.EXPIRE);
+            leased = lease(region, 1).stream().anyMatch(task -> TaskMessages.typeOf(task) == TaskType.EXPIRE);
         }
         assertThat(leased).isTrue();
     }

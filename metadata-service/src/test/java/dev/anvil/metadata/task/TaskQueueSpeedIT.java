@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
-import dev.anvil.catalogue.queue.Task;
+import dev.anvil.admin.v1.Task;
 import dev.anvil.metadata.database.Schema;
 import dev.anvil.metadata.database.TestPostgres;
+import dev.anvil.metadata.v1.LeaseRef;
 import dev.anvil.model.RegionName;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
@@ -87,7 +88,10 @@ class TaskQueueSpeedIT {
                 return done;
             }
             for (Task task : leased) {
-                done += queue.complete(List.of(new LeaseId(task.id(), task.fence())))
+                done += queue.complete(List.of(LeaseRef.newBuilder()
+                                .setTaskId(task.getTaskId())
+                                .setFence(task.getFence())
+                                .build()))
                         .size();
             }
         }

@@ -1,9 +1,9 @@
 package dev.anvil.gateway.background.redundancy;
 
+import dev.anvil.catalogue.peer.BlobRedundancy;
 import dev.anvil.catalogue.redundancy.BlobCount;
-import dev.anvil.catalogue.redundancy.BlobRedundancy;
-import dev.anvil.catalogue.redundancy.BlobRedundancy.Condition;
 import dev.anvil.catalogue.redundancy.Tolerance;
+import dev.anvil.metadata.v1.CensusGroup.Condition;
 import dev.anvil.model.EphemeralMode;
 import dev.anvil.model.finding.Finding;
 import dev.anvil.model.finding.Finding.Kind;
@@ -70,11 +70,11 @@ final class RedundancyAssessment {
                         degraded.bytes(),
                         number(Condition.UNREADABLE)),
                 new Repair(
-                        blobs.repairedBlobs(),
+                        blobs.census().getRepairedBlobs(),
                         number(Condition.REPAIRING),
-                        blobs.repairTimeLeft()
-                                .map(left -> Math.max(1, left.toSeconds()))
-                                .orElse(0L)),
+                        blobs.census().hasRepairMillisLeft()
+                                ? Math.max(1, blobs.census().getRepairMillisLeft() / 1_000)
+                                : 0),
                 servers,
                 backup,
                 findings());
@@ -234,7 +234,7 @@ final class RedundancyAssessment {
             return Optional.of(surviveOnly(weakestDegraded(), "more disk"));
         }
         if (objects.disks() < drives.scheme().parity()) {
-            long weakest = blobs.count(group -> group.survives().disks() == objects.disks())
+            long weakest = blobs.count(group -> group.getSurvives().getDisks() == objects.disks())
                     .blobs();
             if (drives.shareDisks()) {
                 return limitOfObjectsOnNodes()
@@ -253,7 +253,8 @@ final class RedundancyAssessment {
         if (drives.nodes() == 1 || objects.nodes() > 0) {
             return Optional.empty();
         }
-        long concentrated = blobs.count(group -> group.survives().nodes() == 0).blobs();
+        long concentrated =
+                blobs.count(group -> group.getSurvives().getNodes() == 0).blobs();
         return Optional.of((concentrated > 0 ? count(concentrated, "object has", "objects have") : "New objects get")
                 + " too many shards on one node to survive its loss"
                 + (drives.writableNodes() < NODES_TO_SURVIVE_ONE ? ": add nodes" : ""));
@@ -323,7 +324,7 @@ final class RedundancyAssessment {
             String subject = count(number, "object is", "objects are");
             Optional<Finding> finding = switch (condition) {
                 case COMPLETE, UNREADABLE -> Optional.empty();
-                case REPAIRING ->
+                case REPAIRING, CONDITION_UNSPECIFIED, UNRECOGNIZED ->
                     Optional.of(new Finding(
                             Kind.OBJECTS_DEGRADED,
                             severity,
@@ -484,13 +485,13 @@ final class RedundancyAssessment {
     }
 
     private String countingProgress() {
-        return "The objects are being counted (" + (int) (100 * blobs.countedShare()) + " %)";
+        return "The objects are being counted (" + (int) (100 * blobs.census().getCountedShare()) + " %)";
     }
 
     /** Returns the number of objects that lack a shard and survive no more disks than any other. */
     private long weakestDegraded() {
-        return blobs.count(group -> group.condition() != Condition.COMPLETE
-                        && group.survives().disks() == objects.disks())
+        return blobs.count(group -> group.getCondition() != Condition.COMPLETE
+                        && group.getSurvives().getDisks() == objects.disks())
                 .blobs();
     }
 

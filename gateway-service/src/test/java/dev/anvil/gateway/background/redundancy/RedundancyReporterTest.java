@@ -2,11 +2,14 @@ package dev.anvil.gateway.background.redundancy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.catalogue.peer.CensusProtoConverter;
 import dev.anvil.catalogue.redundancy.BlobCount;
-import dev.anvil.catalogue.redundancy.BlobRedundancy;
-import dev.anvil.catalogue.redundancy.BlobRedundancy.Condition;
-import dev.anvil.catalogue.redundancy.BlobRedundancy.Group;
 import dev.anvil.catalogue.redundancy.Tolerance;
+import dev.anvil.metadata.v1.CatalogueHealthGrpc;
+import dev.anvil.metadata.v1.CensusCatalogueGrpc;
+import dev.anvil.metadata.v1.CensusGroup;
+import dev.anvil.metadata.v1.CensusGroup.Condition;
+import dev.anvil.metadata.v1.GetCensusResponse;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
 import dev.anvil.model.finding.Finding;
@@ -18,6 +21,7 @@ import dev.anvil.model.redundancy.RedundancyReport;
 import dev.anvil.model.redundancy.RedundancyReport.Repair;
 import dev.anvil.model.redundancy.RedundancyReport.State;
 import dev.anvil.model.redundancy.RedundancyReport.StoredObjects;
+import dev.anvil.placement.PlacementView;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.membership.DriveView;
@@ -26,6 +30,7 @@ import dev.anvil.runtime.membership.NodeState;
 import dev.anvil.runtime.membership.NodeView;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.status.CopiesProtoConverter;
+import dev.anvil.testkit.FakeChannel;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -44,17 +49,21 @@ import org.junit.jupiter.api.Test;
 class RedundancyReporterTest {
     private int nearlyFull;
     private ClusterView view = view(1, 6, false, 0);
-    private BlobRedundancy blobs = counted(1, group(500, 2, 0, Condition.COMPLETE));
+    private GetCensusResponse blobs = counted(1, group(500, 2, 0, Condition.COMPLETE));
     private List<CatalogueServer> servers = List.of(included(2, 3, 3));
     private LastBackup backup = LastBackup.NONE;
     private boolean catalogueAnswers = true;
 
-    private final RedundancyReporter reporter = new RedundancyReporter(() -> view, () -> blobs, () -> {
-        if (!catalogueAnswers) {
-            throw ServiceFailure.unavailable("no connection", new IOException());
-        }
-        return CopiesProtoConverter.copies(CopiesProtoConverter.message(new CatalogueCopies(servers, backup)));
-    });
+    private final FakeChannel metadata = new FakeChannel()
+            .on(CensusCatalogueGrpc.getGetCensusMethod(), _ -> blobs)
+            .on(CatalogueHealthGrpc.getDescribeCopiesMethod(), _ -> {
+                if (!catalogueAnswers) {
+                    throw ServiceFailure.unavailable("no connection", new IOException());
+                }
+                return CopiesProtoConverter.message(new CatalogueCopies(servers, backup));
+            });
+    private final RedundancyReporter reporter =
+            new RedundancyReporter(() -> view, () -> new PlacementView(List.of()), metadata);
 
     @Test
     void sixDisksWithThreeStandbysHaveNoFinding() {
@@ -106,7 +115,7 @@ class RedundancyReporterTest {
 
     @Test
     void objectsAreCalledUnreadableOnlyAfterTheCount() {
-        Group unreadable = group(7, -1, -1, Condition.UNREADABLE);
+        CensusGroup unreadable = group(7, -1, -1, Condition.UNREADABLE);
         blobs = counted(0.5, unreadable);
         assertThat(reporter.report().summary()).isEqualTo("Some objects may be unreadable");
         blobs = counted(1, unreadable);
@@ -201,7 +210,7 @@ class RedundancyReporterTest {
     @Test
     void membersSurviveAZoneOnlyIfEachIsKnownToHaveItsOwn() {
         view = view(4, 3, false, 0);
-        blobs = counted(1, new Group(new Tolerance(4, 1, 1), Condition.COMPLETE, new BlobCount(1, 1)));
+        blobs = counted(1, group(new Tolerance(4, 1, 1), Condition.COMPLETE, new BlobCount(1, 1)));
         useMembers(2, voter(1), voter(2));
         assertThat(reporter.report().summary()).endsWith("or 1 node or 1 zone");
         useMembers(2, voter(1), voter(3));
@@ -330,14 +339,31 @@ class RedundancyReporterTest {
                 "node" + node, "", state, 0L, false, new Standby.Member("node" + node + ":1", role, failure, 0));
     }
 
-    private static Group group(long number, int disks, int nodes, Condition condition) {
-        return new Group(new Tolerance(disks, nodes, 0), condition, new BlobCount(number, 10 * number));
+    private static CensusGroup group(long number, int disks, int nodes, Condition condition) {
+        return group(new Tolerance(disks, nodes, 0), condition, new BlobCount(number, 10 * number));
     }
 
-    private static BlobRedundancy counted(double share, Group... groups) {
-        Tolerance weakest =
-                Stream.of(groups).map(Group::survives).reduce(Tolerance::min).orElseThrow();
-        return new BlobRedundancy(weakest, List.of(groups), share, 43, Optional.of(Duration.ofMinutes(1)));
+    private static CensusGroup group(Tolerance survives, Condition condition, BlobCount count) {
+        return CensusGroup.newBuilder()
+                .setSurvives(CensusProtoConverter.message(survives))
+                .setCondition(condition)
+                .setBlobs(count.blobs())
+                .setBytes(count.bytes())
+                .build();
+    }
+
+    private static GetCensusResponse counted(double share, CensusGroup... groups) {
+        Tolerance weakest = Stream.of(groups)
+                .map(group -> CensusProtoConverter.tolerance(group.getSurvives()))
+                .reduce(Tolerance::min)
+                .orElseThrow();
+        return GetCensusResponse.newBuilder()
+                .setSurvives(CensusProtoConverter.message(weakest))
+                .addAllHistogram(List.of(groups))
+                .setCountedShare(share)
+                .setRepairedBlobs(43)
+                .setRepairMillisLeft(60_000)
+                .build();
     }
 
     /** The standbys are on the first drives. */
