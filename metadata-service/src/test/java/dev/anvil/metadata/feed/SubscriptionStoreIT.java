@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.admin.v1.EventTargetStatus;
 import dev.anvil.catalogue.bucket.Versioning;
-import dev.anvil.catalogue.queue.EventDelivery;
+import dev.anvil.catalogue.feed.FeedCursor;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.metadata.database.LongPoll;
+import dev.anvil.metadata.v1.EventDelivery;
+import dev.anvil.metadata.v1.ReportDeliveryRequest;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
 import java.time.Duration;
