@@ -1,8 +1,8 @@
 package dev.anvil.metadata.replication;
 
+import dev.anvil.admin.v1.Replication;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.bucket.Versioning;
-import dev.anvil.catalogue.queue.ReplicationRules;
 import dev.anvil.catalogue.queue.ReplicationTarget;
 import dev.anvil.metadata.Page;
 import dev.anvil.metadata.bucket.BucketStore;
@@ -12,16 +12,15 @@ import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.identity.AccessKeyStore;
 import dev.anvil.metadata.secret.EncryptedSecret;
 import dev.anvil.metadata.secret.SecretEncryptor;
+import dev.anvil.metadata.v1.ReplicationRules;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.RegionName;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -58,6 +57,17 @@ public final class BucketReplicationStore {
     /** Changes of rules wait here, because each one that waits for its bucket occupies a connection to the database. */
     private final Lock ruleChanges = new ReentrantLock(true);
 
+    /** A replication with the ids that only the catalogue knows. */
+    private record Stored(BucketId bucket, long id, Replication replication) {
+        /** Returns the text by which an operator selects it among the replications of its bucket. */
+        String selector() {
+            var target = replication.getTarget();
+            return replication.getTargetName().isEmpty()
+                    ? target.getEndpoint() + "/" + target.getBucket()
+                    : replication.getTargetName();
+        }
+    }
+
     private final JdbcClient jdbc;
     private final TransactionTemplate transactions;
     private final BucketStore buckets;
@@ -88,21 +98,23 @@ public final class BucketReplicationStore {
      */
     public Replication put(BucketName name, ReplicationTarget target, List<String> prefixes, boolean restores) {
         requireFew(prefixes);
-        return Objects.requireNonNull(transactions.execute(_ -> {
+        return withProgress(Objects.requireNonNull(transactions.execute(_ -> {
             Bucket bucket = buckets.lock(name);
             store(bucket.id(), target, prefixes.isEmpty() ? List.of("") : prefixes);
             updateRegion(bucket);
-            Replication stored = select(bucket, target.url());
+            Stored stored = select(bucket, target.url());
             if (!versionsOf(bucket.region()).startReplication(bucket.id(), stored.id(), restores)) {
                 throw withoutVersioning(name);
             }
             return stored;
-        }));
+        })));
     }
 
     /** Replaces the tenant's replications of a bucket. One whose filters stay the same continues where it is. */
     public void putRules(BucketName name, BucketId id, ReplicationRules rules) {
-        requireFew(rules.rules().stream().map(ReplicationRules.Rule::prefix).toList());
+        requireFew(rules.getRulesList().stream()
+                .map(ReplicationRules.Rule::getPrefix)
+                .toList());
         try {
             if (!ruleChanges.tryLock(MAX_WAIT_SECONDS, TimeUnit.SECONDS)) {
                 throw RefusalReason.CONFLICT.failure("other requests are changing replication rules: try again");
@@ -126,8 +138,8 @@ public final class BucketReplicationStore {
             jdbc.sql("delete from replication_rule where bucket_id = ?")
                     .param(id.value())
                     .update();
-            for (int position = 0; position < rules.rules().size(); position++) {
-                store(bucket, position, rules.role(), rules.rules().get(position));
+            for (int position = 0; position < rules.getRulesCount(); position++) {
+                store(bucket, position, rules.getRole(), rules.getRules(position));
             }
             applyRules(id);
         });
@@ -142,18 +154,18 @@ public final class BucketReplicationStore {
                 .params(
                         bucket.id().value(),
                         position,
-                        rule.enabled(),
-                        rule.priority(),
-                        rule.prefix(),
-                        rule.deleteMarkers(),
+                        rule.getEnabled(),
+                        rule.getPriority(),
+                        rule.getPrefix(),
+                        rule.getDeleteMarkers(),
                         role,
-                        rule.xml(),
+                        rule.getXml(),
                         bucket.tenant().value(),
-                        rule.target())
+                        rule.getTarget())
                 .update();
         if (stored == 0) {
             throw RefusalReason.INVALID_REQUEST.failure("the owner of the bucket has no replication target '"
-                    + rule.target() + "': an operator defines it with `anvil admin replications targets create`");
+                    + rule.getTarget() + "': an operator defines it with `anvil admin replications targets create`");
         }
     }
 
@@ -181,19 +193,18 @@ public final class BucketReplicationStore {
         return jdbc.sql("""
                         select r.*, t.name from replication_rule r join replication_target t using (target_id)
                         where bucket_id = ? order by position""").param(bucket.value()).query(rows -> {
-            String role = "";
-            List<ReplicationRules.Rule> rules = new ArrayList<>();
+            ReplicationRules.Builder rules = ReplicationRules.newBuilder();
             while (rows.next()) {
-                role = rows.getString("role");
-                rules.add(new ReplicationRules.Rule(
-                        rows.getString("name"),
-                        rows.getBoolean("enabled"),
-                        rows.getInt("priority"),
-                        rows.getString("prefix"),
-                        rows.getBoolean("delete_markers"),
-                        rows.getString("xml")));
+                rules.setRole(rows.getString("role"))
+                        .addRulesBuilder()
+                        .setTarget(rows.getString("name"))
+                        .setEnabled(rows.getBoolean("enabled"))
+                        .setPriority(rows.getInt("priority"))
+                        .setPrefix(rows.getString("prefix"))
+                        .setDeleteMarkers(rows.getBoolean("delete_markers"))
+                        .setXml(rows.getString("xml"));
             }
-            return new ReplicationRules(role, rules);
+            return rules.build();
         });
     }
 
@@ -286,51 +297,54 @@ public final class BucketReplicationStore {
                         .update());
     }
 
-    private Replication select(Bucket bucket, String selector) {
-        List<Replication> all = allOf(bucket);
+    private Stored select(Bucket bucket, String selector) {
+        List<Stored> all = allOf(bucket);
         if (all.isEmpty()) {
             throw RefusalReason.NOT_FOUND.failure("bucket '" + bucket.name() + "' is not replicated");
         }
         String given = StringUtils.trimTrailingCharacter(selector, '/');
         Set<String> spellings = Set.of(given, given + "/" + bucket.name());
-        List<Replication> found = all.stream()
+        List<Stored> found = all.stream()
                 .filter(each -> selector.isEmpty() || spellings.contains(each.selector()))
                 .toList();
         if (found.size() != 1) {
             throw ServiceFailure.invalid("bucket '" + bucket.name() + "' "
                     + (found.isEmpty() ? "is not replicated to '" + selector + "'" : "has several replications")
                     + ": choose one of "
-                    + all.stream().map(Replication::selector).sorted().toList() + " with --to");
+                    + all.stream().map(Stored::selector).sorted().toList() + " with --to");
         }
         return found.getFirst();
     }
 
-    private List<Replication> allOf(Bucket bucket) {
+    private List<Stored> allOf(Bucket bucket) {
         return jdbc.sql(SELECT + "where bucket_id = ?")
                 .param(bucket.id().value())
-                .query((row, _) -> replication(row, ""))
+                .query(BucketReplicationStore::stored)
                 .list();
     }
 
     /** A page exceeds the limit by the remaining replications of its last bucket. */
     public Page<Replication> list(String after, int limit) {
-        List<Replication> found = jdbc.sql("select * from (" + SELECT
+        List<Stored> found = jdbc.sql("select * from (" + SELECT
                         + "where b.name > ? order by b.name fetch first (?) rows with ties) as page"
                         + " order by name, endpoint, target_bucket, target_name")
                 .params(after, limit)
-                .query((row, _) -> replication(row, ""))
+                .query(BucketReplicationStore::stored)
                 .list();
-        return new Page<>(found, found.size() >= limit);
+        return new Page<>(found.stream().map(this::withProgress).toList(), found.size() >= limit);
     }
 
-    /** Returns the progress if this process serves the region of the bucket. */
-    public Optional<ReplicationProgress> progress(Replication replication) {
-        return versions.filter(_ -> replication.region().equals(ownRegion))
-                .flatMap(regional -> regional.progress(replication.bucketId(), replication.id()));
+    /** Adds the progress if this process serves the region of the bucket. */
+    private Replication withProgress(Stored stored) {
+        Replication.Builder replication = stored.replication().toBuilder();
+        versions.filter(_ -> replication.getRegion().equals(ownRegion.value()))
+                .flatMap(regional -> regional.progress(stored.bucket(), stored.id()))
+                .ifPresent(replication::setProgress);
+        return replication.build();
     }
 
-    /** Returns the replication with the secret of its target. */
-    public Replication getWithSecret(BucketId bucket, long id) {
+    /** Returns the target of a replication, and the name of its bucket. */
+    public dev.anvil.admin.v1.ReplicationTarget targetWithSecret(BucketId bucket, long id) {
         // Waits for a change that has started in the region, and is not committed here yet.
         jdbc.sql("select 1 from bucket where bucket_id = ? for share")
                 .param(bucket.value())
@@ -341,8 +355,11 @@ public final class BucketReplicationStore {
                 .query((row, _) -> {
                     EncryptedSecret secret =
                             new EncryptedSecret(row.getString("secret_key_id"), row.getBytes("secret"));
-                    return replication(
-                            row, encryptor.decrypt(AccessKeyStore.ownerOf(row.getString("access_key_id")), secret));
+                    return withoutSecret(row)
+                            .setSecretKey(
+                                    encryptor.decrypt(AccessKeyStore.ownerOf(row.getString("access_key_id")), secret))
+                            .setSourceBucket(row.getString("name"))
+                            .build();
                 })
                 .optional()
                 .orElseThrow(() -> RefusalReason.NOT_FOUND.failure("the bucket is not replicated"));
@@ -354,25 +371,25 @@ public final class BucketReplicationStore {
                         "the bucket is in region '" + region + "': use the administration API of that region"));
     }
 
-    private static Replication replication(ResultSet row, String secret) throws SQLException {
+    private static Stored stored(ResultSet row, int index) throws SQLException {
         List<String> prefixes = List.of((String[]) row.getArray("prefixes").getArray());
-        return new Replication(
-                new BucketId(row.getObject("bucket_id", UUID.class)),
-                row.getLong("replication_id"),
-                new BucketName(row.getString("name")),
-                new RegionName(row.getString("own_region")),
-                target(row, secret),
-                row.getString("target_name"),
-                prefixes.contains("") ? List.of() : prefixes);
+        Replication replication = Replication.newBuilder()
+                .setBucket(row.getString("name"))
+                .setRegion(row.getString("own_region"))
+                .setTarget(withoutSecret(row))
+                .setTargetName(row.getString("target_name"))
+                .addAllPrefixes(prefixes.contains("") ? List.of() : prefixes)
+                .build();
+        return new Stored(
+                new BucketId(row.getObject("bucket_id", UUID.class)), row.getLong("replication_id"), replication);
     }
 
-    static ReplicationTarget target(ResultSet row, String secret) throws SQLException {
-        return new ReplicationTarget(
-                URI.create(row.getString("endpoint")),
-                row.getString("target_bucket"),
-                row.getString("region"),
-                row.getString("access_key_id"),
-                secret,
-                row.getBoolean("same_version_ids"));
+    static dev.anvil.admin.v1.ReplicationTarget.Builder withoutSecret(ResultSet row) throws SQLException {
+        return dev.anvil.admin.v1.ReplicationTarget.newBuilder()
+                .setEndpoint(row.getString("endpoint"))
+                .setBucket(row.getString("target_bucket"))
+                .setRegion(row.getString("region"))
+                .setAccessKey(row.getString("access_key_id"))
+                .setSameVersionIds(row.getBoolean("same_version_ids"));
     }
 }

@@ -1,5 +1,6 @@
 package dev.anvil.metadata.replication;
 
+import dev.anvil.admin.v1.TenantReplicationTarget;
 import dev.anvil.catalogue.queue.ReplicationTarget;
 import dev.anvil.metadata.Page;
 import dev.anvil.metadata.database.Global;
@@ -23,9 +24,6 @@ public final class ReplicationTargetStore {
     private final JdbcClient jdbc;
     private final TransactionTemplate transactions;
     private final SecretEncryptor encryptor;
-
-    /** A target without its secret. */
-    public record Entry(String tenant, String name, ReplicationTarget target) {}
 
     ReplicationTargetStore(
             @Global JdbcClient jdbc, @Global TransactionTemplate transactions, SecretEncryptor encryptor) {
@@ -103,13 +101,16 @@ public final class ReplicationTargetStore {
         }
     }
 
-    public Page<Entry> list(String afterTenant, String afterName) {
-        List<Entry> found = jdbc.sql("""
+    public Page<TenantReplicationTarget> list(String afterTenant, String afterName) {
+        List<TenantReplicationTarget> found = jdbc.sql("""
                         select t.*, o.name as tenant from replication_target t join tenant o using (tenant_id)
                         where (o.name, t.name) > (?, ?) order by o.name, t.name limit ?""")
                 .params(afterTenant, afterName, PAGE_SIZE + 1)
-                .query((row, _) -> new Entry(
-                        row.getString("tenant"), row.getString("name"), BucketReplicationStore.target(row, "")))
+                .query((row, _) -> TenantReplicationTarget.newBuilder()
+                        .setTenant(row.getString("tenant"))
+                        .setName(row.getString("name"))
+                        .setTarget(BucketReplicationStore.withoutSecret(row))
+                        .build())
                 .list();
         return Page.of(found, PAGE_SIZE, entry -> entry);
     }

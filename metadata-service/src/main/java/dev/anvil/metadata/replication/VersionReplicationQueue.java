@@ -1,21 +1,23 @@
 package dev.anvil.metadata.replication;
 
 import static dev.anvil.metadata.database.SqlValues.interval;
+import static dev.anvil.runtime.failure.RequestArguments.read;
 
-import dev.anvil.catalogue.queue.UnreplicatedVersion;
+import dev.anvil.admin.v1.ReplicationProgress;
 import dev.anvil.metadata.database.LongPoll;
+import dev.anvil.metadata.database.MessageColumns;
 import dev.anvil.metadata.database.RegionalComponent;
 import dev.anvil.metadata.database.RegionalDatabase;
-import dev.anvil.metadata.database.VersionUuidConverter;
+import dev.anvil.metadata.v1.UnreplicatedVersion;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
+import dev.anvil.runtime.message.UuidBytes;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.OffsetDateTime;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -97,12 +99,12 @@ public final class VersionReplicationQueue {
     public Optional<UnreplicatedVersion> complete(UnreplicatedVersion version, Duration lease) {
         return database.statement(jdbc -> jdbc.sql("select * from complete_replication(?, ?, ?, ?::interval, ?)")
                 .params(
-                        version.bucket().value(),
-                        version.key().value(),
-                        version.position(),
+                        bucketOf(version),
+                        keyOf(version),
+                        version.getPosition(),
                         interval(lease),
-                        version.replication())
-                .query((row, _) -> version(row, version.replication(), version.endpoint()))
+                        version.getReplicationId())
+                .query((row, _) -> version(row, version.getReplicationId(), version.getEndpoint()))
                 .optional());
     }
 
@@ -112,17 +114,17 @@ public final class VersionReplicationQueue {
      */
     public void fail(UnreplicatedVersion version, String error) {
         Duration pause = LongPoll.shorter(
-                Duration.ofSeconds(1L << Math.clamp(version.attempts(), 0, MAX_EXPONENT)), MAX_VERSION_PAUSE);
+                Duration.ofSeconds(1L << Math.clamp(version.getAttempts(), 0, MAX_EXPONENT)), MAX_VERSION_PAUSE);
 
         database.call(
                 "select fail_replication(?, ?, ?, ?::interval, ?, ?, ?)",
-                version.bucket().value(),
-                version.key().value(),
-                version.position(),
+                bucketOf(version),
+                keyOf(version),
+                version.getPosition(),
                 interval(pause),
                 storable(error),
-                version.attempts() >= ATTEMPTS_IN_ORDER,
-                version.replication());
+                version.getAttempts() >= ATTEMPTS_IN_ORDER,
+                version.getReplicationId());
     }
 
     /** The other store cannot be used, so no version of this replication is tried for a while. */
@@ -130,17 +132,17 @@ public final class VersionReplicationQueue {
 
         database.call(
                 "select pause_replication(?, ?, ?::interval, ?)",
-                version.bucket().value(),
+                bucketOf(version),
                 storable(error),
                 interval(MAX_TARGET_PAUSE),
-                version.replication());
+                version.getReplicationId());
         update("due = now(), attempts = attempts - 1", version);
     }
 
     private void update(String assignments, UnreplicatedVersion version, Object... values) {
         List<Object> parameters = new ArrayList<>(List.of(values));
-        parameters.addAll(List.of(
-                version.bucket().value(), version.replication(), version.key().value(), version.position()));
+        parameters.addAll(
+                List.of(bucketOf(version), version.getReplicationId(), keyOf(version), version.getPosition()));
         int _ = database.statement(jdbc -> jdbc.sql("update unreplicated_version set " + assignments
                         + " where bucket_id = ? and replication_id = ? and key = ? and position = ?")
                 .params(parameters)
@@ -178,34 +180,41 @@ public final class VersionReplicationQueue {
                 .param("bucket", bucket.value())
                 .param("limit", MAX_COUNT)
                 .query((row, _) -> {
-                    OffsetDateTime oldest = row.getObject("oldest", OffsetDateTime.class);
-                    String targetError = row.getString("last_error");
-                    String versionError = row.getString("version_error");
-                    return new ReplicationProgress(
-                            row.getLong("pending"),
-                            oldest == null ? null : oldest.toInstant(),
-                            row.getBoolean("scanning"),
-                            row.getLong("failed"),
-                            targetError != null ? targetError : versionError != null ? versionError : "");
+                    String error = Objects.requireNonNullElse(
+                            row.getString("last_error"), MessageColumns.text(row, "version_error"));
+                    return ReplicationProgress.newBuilder()
+                            .setPending(row.getLong("pending"))
+                            .setOldestMillis(MessageColumns.millis(row, "oldest"))
+                            .setScanning(row.getBoolean("scanning"))
+                            .setFailed(row.getLong("failed"))
+                            .setError(error)
+                            .build();
                 })
                 .optional();
     }
 
     private static UnreplicatedVersion version(ResultSet row, long replication, String endpoint) throws SQLException {
-        return new UnreplicatedVersion(
-                new BucketId(row.getObject("bucket_id", UUID.class)),
-                new ObjectKey(row.getString("key")),
-                row.getLong("position"),
-                VersionUuidConverter.ofUuid(row.getObject("version_id", UUID.class)),
-                row.getBoolean("existing"),
-                row.getBoolean("settings_only"),
-                row.getBoolean("restores"),
-                row.getInt("attempts"),
-                row.getObject("replication_started", OffsetDateTime.class)
-                        .toInstant()
-                        .truncatedTo(ChronoUnit.MILLIS),
-                replication,
-                endpoint);
+        return UnreplicatedVersion.newBuilder()
+                .setBucketId(MessageColumns.id(row, "bucket_id"))
+                .setKey(row.getString("key"))
+                .setPosition(row.getLong("position"))
+                .setVersionId(MessageColumns.versionId(row, "version_id"))
+                .setExisting(row.getBoolean("existing"))
+                .setSettingsOnly(row.getBoolean("settings_only"))
+                .setRestores(row.getBoolean("restores"))
+                .setAttempts(row.getInt("attempts"))
+                .setReplicationStartedMillis(MessageColumns.millis(row, "replication_started"))
+                .setReplicationId(replication)
+                .setEndpoint(endpoint)
+                .build();
+    }
+
+    private static UUID bucketOf(UnreplicatedVersion version) {
+        return read(version.getBucketId(), UuidBytes::toUuid);
+    }
+
+    private static String keyOf(UnreplicatedVersion version) {
+        return read(version.getKey(), ObjectKey::new).value();
     }
 
     private static String storable(String error) {

@@ -11,20 +11,17 @@ import dev.anvil.admin.v1.ListReplicationTargetsResponse;
 import dev.anvil.admin.v1.ListReplicationsRequest;
 import dev.anvil.admin.v1.ListReplicationsResponse;
 import dev.anvil.admin.v1.PutReplicationRequest;
-import dev.anvil.admin.v1.ReplicationProgress;
+import dev.anvil.admin.v1.Replication;
 import dev.anvil.admin.v1.TenantReplicationTarget;
 import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.catalogue.peer.PostgresTextValidator;
 import dev.anvil.catalogue.peer.ReplicationProtoConverter;
-import dev.anvil.catalogue.queue.ReplicationRules;
 import dev.anvil.catalogue.queue.ReplicationTarget;
-import dev.anvil.catalogue.queue.UnreplicatedVersion;
 import dev.anvil.metadata.Page;
 import dev.anvil.metadata.audit.AuditLog;
 import dev.anvil.metadata.database.ConditionalOnGlobalDatabase;
 import dev.anvil.metadata.database.LongPoll;
 import dev.anvil.metadata.replication.BucketReplicationStore;
-import dev.anvil.metadata.replication.Replication;
 import dev.anvil.metadata.replication.ReplicationTargetStore;
 import dev.anvil.metadata.replication.VersionReplicationQueue;
 import dev.anvil.metadata.v1.ExtendVersionLeasesRequest;
@@ -36,8 +33,10 @@ import dev.anvil.metadata.v1.LeaseVersionsResponse;
 import dev.anvil.metadata.v1.PutReplicationRulesRequest;
 import dev.anvil.metadata.v1.PutReplicationRulesResponse;
 import dev.anvil.metadata.v1.ReplicationCatalogueGrpc.ReplicationCatalogueImplBase;
+import dev.anvil.metadata.v1.ReplicationRules;
 import dev.anvil.metadata.v1.ReportReplicationRequest;
 import dev.anvil.metadata.v1.ReportReplicationResponse;
+import dev.anvil.metadata.v1.UnreplicatedVersion;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
 import dev.anvil.runtime.failure.ServiceFailure;
@@ -73,19 +72,18 @@ final class ReplicationCatalogueService extends ReplicationCatalogueImplBase {
     }
 
     @Override
-    public void putReplication(PutReplicationRequest request, StreamObserver<dev.anvil.admin.v1.Replication> observer) {
+    public void putReplication(PutReplicationRequest request, StreamObserver<Replication> observer) {
         respond(observer, () -> {
             BucketName bucket = read(request.getBucket(), BucketName::new);
             ReplicationTarget target = read(request.getTarget(), ReplicationProtoConverter::target);
             List<String> prefixes = request.getPrefixesList().stream()
                     .map(prefix -> PostgresTextValidator.of("the prefix", prefix))
                     .toList();
-            Replication replication = audit.attempt(
+            return audit.attempt(
                     "replication.put",
                     bucket.value(),
                     "to " + target,
                     () -> replications.put(bucket, target, prefixes, request.getRestoresDeletedVersions()));
-            return message(replication);
         });
     }
 
@@ -109,23 +107,20 @@ final class ReplicationCatalogueService extends ReplicationCatalogueImplBase {
             Page<Replication> page = replications.list(
                     PostgresTextValidator.of("the marker", request.getAfter()),
                     ClampedPageSize.of(request.getLimit(), MAX_PAGE));
-            ListReplicationsResponse.Builder response =
-                    ListReplicationsResponse.newBuilder().setMore(page.more());
-            page.items().forEach(replication -> response.addReplications(message(replication)));
-            return response.build();
+            return ListReplicationsResponse.newBuilder()
+                    .addAllReplications(page.items())
+                    .setMore(page.more())
+                    .build();
         });
     }
 
     @Override
     public void getReplicationTarget(
             GetReplicationTargetRequest request, StreamObserver<dev.anvil.admin.v1.ReplicationTarget> observer) {
-        respond(observer, () -> {
-            Replication replication = replications.getWithSecret(
-                    read(request.getBucketId(), IdBytesConverter::bucket), request.getReplicationId());
-            return ReplicationProtoConverter.message(replication.target()).toBuilder()
-                    .setSourceBucket(replication.bucket().value())
-                    .build();
-        });
+        respond(
+                observer,
+                () -> replications.targetWithSecret(
+                        read(request.getBucketId(), IdBytesConverter::bucket), request.getReplicationId()));
     }
 
     @Override
@@ -161,17 +156,13 @@ final class ReplicationCatalogueService extends ReplicationCatalogueImplBase {
     public void listReplicationTargets(
             ListReplicationTargetsRequest request, StreamObserver<ListReplicationTargetsResponse> observer) {
         respond(observer, () -> {
-            Page<ReplicationTargetStore.Entry> page = targets.list(
+            Page<TenantReplicationTarget> page = targets.list(
                     PostgresTextValidator.of("the marker", request.getAfterTenant()),
                     PostgresTextValidator.of("the marker", request.getAfterName()));
-            var response = ListReplicationTargetsResponse.newBuilder().setMore(page.more());
-            for (ReplicationTargetStore.Entry entry : page.items()) {
-                response.addTargetsBuilder()
-                        .setTenant(entry.tenant())
-                        .setName(entry.name())
-                        .setTarget(ReplicationProtoConverter.message(entry.target()));
-            }
-            return response.build();
+            return ListReplicationTargetsResponse.newBuilder()
+                    .addAllTargets(page.items())
+                    .setMore(page.more())
+                    .build();
         });
     }
 
@@ -181,10 +172,10 @@ final class ReplicationCatalogueService extends ReplicationCatalogueImplBase {
         respond(observer, () -> {
             BucketName bucket = read(request.getBucket(), BucketName::new);
             BucketId id = read(request.getBucketId(), IdBytesConverter::bucket);
-            ReplicationRules rules = read(request.getRules(), ReplicationProtoConverter::rules);
-            List<String> chosen = rules.rules().stream()
-                    .filter(ReplicationRules.Rule::enabled)
-                    .map(ReplicationRules.Rule::target)
+            ReplicationRules rules = requireStorable(request.getRules());
+            List<String> chosen = rules.getRulesList().stream()
+                    .filter(ReplicationRules.Rule::getEnabled)
+                    .map(ReplicationRules.Rule::getTarget)
                     .distinct()
                     .toList();
             return audit.attempt("replication.rules", bucket.value(), "targets " + chosen, () -> {
@@ -195,12 +186,8 @@ final class ReplicationCatalogueService extends ReplicationCatalogueImplBase {
     }
 
     @Override
-    public void getReplicationRules(
-            GetReplicationRulesRequest request, StreamObserver<dev.anvil.metadata.v1.ReplicationRules> observer) {
-        respond(
-                observer,
-                () -> ReplicationProtoConverter.message(
-                        replications.rules(read(request.getBucketId(), IdBytesConverter::bucket))));
+    public void getReplicationRules(GetReplicationRulesRequest request, StreamObserver<ReplicationRules> observer) {
+        respond(observer, () -> replications.rules(read(request.getBucketId(), IdBytesConverter::bucket)));
     }
 
     @Override
@@ -214,9 +201,7 @@ final class ReplicationCatalogueService extends ReplicationCatalogueImplBase {
                             lease(request.getLeaseSeconds()),
                             request.getBusyEndpointsList(),
                             new LongPoll(wait, () -> !call.isCancelled() && !shutdown.isShuttingDown()));
-            LeaseVersionsResponse.Builder response = LeaseVersionsResponse.newBuilder();
-            leased.forEach(version -> response.addVersions(ReplicationProtoConverter.message(version)));
-            return response.build();
+            return LeaseVersionsResponse.newBuilder().addAllVersions(leased).build();
         });
     }
 
@@ -228,12 +213,7 @@ final class ReplicationCatalogueService extends ReplicationCatalogueImplBase {
                 throw ServiceFailure.invalid(
                         "at most " + VersionReplicationQueue.MAX_LEASES + " versions are allowed per request");
             }
-            versions()
-                    .extend(
-                            request.getVersionsList().stream()
-                                    .map(version -> read(version, ReplicationProtoConverter::version))
-                                    .toList(),
-                            lease(request.getLeaseSeconds()));
+            versions().extend(request.getVersionsList(), lease(request.getLeaseSeconds()));
             return ExtendVersionLeasesResponse.getDefaultInstance();
         });
     }
@@ -242,13 +222,13 @@ final class ReplicationCatalogueService extends ReplicationCatalogueImplBase {
     public void reportReplication(
             ReportReplicationRequest request, StreamObserver<ReportReplicationResponse> observer) {
         respond(observer, () -> {
-            UnreplicatedVersion version = read(request.getVersion(), ReplicationProtoConverter::version);
+            UnreplicatedVersion version = request.getVersion();
             ReportReplicationResponse.Builder response = ReportReplicationResponse.newBuilder();
             switch (request.getOutcome()) {
                 case REPLICATION_OUTCOME_DONE ->
                     versions()
                             .complete(version, lease(request.getLeaseSeconds()))
-                            .ifPresent(next -> response.setNext(ReplicationProtoConverter.message(next)));
+                            .ifPresent(response::setNext);
                 case REPLICATION_OUTCOME_FAILED -> versions().fail(version, request.getError());
                 case REPLICATION_OUTCOME_TARGET_UNAVAILABLE -> versions().pause(version, request.getError());
                 case REPLICATION_OUTCOME_UNSPECIFIED, UNRECOGNIZED ->
@@ -263,25 +243,14 @@ final class ReplicationCatalogueService extends ReplicationCatalogueImplBase {
                 () -> ServiceFailure.invalid("this metadata service has no regional database: use another one"));
     }
 
-    private dev.anvil.admin.v1.Replication message(Replication replication) {
-        var message = dev.anvil.admin.v1.Replication.newBuilder()
-                .setBucket(replication.bucket().value())
-                .setTarget(ReplicationProtoConverter.message(replication.target()))
-                .addAllPrefixes(replication.prefixes())
-                .setTargetName(replication.targetName())
-                .setRegion(replication.region().value());
-        replications.progress(replication).ifPresent(progress -> {
-            var progressMessage = ReplicationProgress.newBuilder()
-                    .setPending(progress.pending())
-                    .setScanning(progress.scanning())
-                    .setFailed(progress.failed())
-                    .setError(progress.error());
-            if (progress.oldest() != null) {
-                progressMessage.setOldestMillis(progress.oldest().toEpochMilli());
-            }
-            message.setProgress(progressMessage);
-        });
-        return message.build();
+    private static ReplicationRules requireStorable(ReplicationRules rules) {
+        PostgresTextValidator.of("the role", rules.getRole());
+        for (ReplicationRules.Rule rule : rules.getRulesList()) {
+            PostgresTextValidator.of("the target", rule.getTarget());
+            PostgresTextValidator.of("the prefix", rule.getPrefix());
+            PostgresTextValidator.of("the rule", rule.getXml());
+        }
+        return rules;
     }
 
     private static Duration lease(int seconds) {

@@ -20,12 +20,12 @@ import dev.anvil.catalogue.multipart.NewUpload;
 import dev.anvil.catalogue.multipart.PartCommit;
 import dev.anvil.catalogue.multipart.UploadCompletion;
 import dev.anvil.catalogue.multipart.UploadRef;
-import dev.anvil.catalogue.queue.UnreplicatedVersion;
 import dev.anvil.metadata.Invariants;
 import dev.anvil.metadata.RegionalCatalogue;
 import dev.anvil.metadata.database.LongPoll;
 import dev.anvil.metadata.database.SqlRecord;
 import dev.anvil.metadata.database.VersionUuidConverter;
+import dev.anvil.metadata.v1.UnreplicatedVersion;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
@@ -77,13 +77,13 @@ final class VersionReplicationQueueIT {
         VersionId other = put("b");
         List<VersionId> copied = new ArrayList<>();
         List<UnreplicatedVersion> leased = lease();
-        assertThat(leased).extracting(UnreplicatedVersion::key).doesNotHaveDuplicates();
+        assertThat(leased).extracting(UnreplicatedVersion::getKey).doesNotHaveDuplicates();
         assertThat(lease()).as("while others are leased").isEmpty();
         for (UnreplicatedVersion first : leased) {
             for (Optional<UnreplicatedVersion> next = Optional.of(first);
                     next.isPresent();
                     next = versions.complete(next.get(), LEASE)) {
-                copied.add(next.get().version());
+                copied.add(idOf(next.get()));
             }
         }
         assertThat(lease()).isEmpty();
@@ -139,13 +139,13 @@ final class VersionReplicationQueueIT {
         VersionId second = put("a");
 
         assertThat(copyAllExcept("store-1")).containsExactly(first, second);
-        assertThat(versions.progress(bucket, 1).orElseThrow().pending()).isEqualTo(2);
+        assertThat(versions.progress(bucket, 1).orElseThrow().getPending()).isEqualTo(2);
 
         versions.pause(lease().getFirst(), "connection refused");
         VersionId third = put("a");
-        assertThat(versions.progress(bucket, 2).orElseThrow().error()).isEmpty();
+        assertThat(versions.progress(bucket, 2).orElseThrow().getError()).isEmpty();
         assertThat(copyAllExcept("store-1")).containsExactly(third);
-        assertThat(versions.progress(bucket, 1).orElseThrow().error()).isEqualTo("connection refused");
+        assertThat(versions.progress(bucket, 1).orElseThrow().getError()).isEqualTo("connection refused");
     }
 
     @Test
@@ -162,7 +162,7 @@ final class VersionReplicationQueueIT {
         CATALOGUE.delete(bucket, "public/b");
 
         assertThat(copyAllExcept()).containsExactlyInAnyOrder(folder, existing, later);
-        assertThat(versions.progress(bucket, 1).orElseThrow().scanning()).isFalse();
+        assertThat(versions.progress(bucket, 1).orElseThrow().getScanning()).isFalse();
     }
 
     @Test
@@ -195,7 +195,7 @@ final class VersionReplicationQueueIT {
         for (UnreplicatedVersion first :
                 versions.lease(10, LEASE, List.of(endpoints), new LongPoll(Duration.ZERO, () -> true))) {
             for (var next = Optional.of(first); next.isPresent(); next = versions.complete(next.get(), LEASE)) {
-                copied.add(next.get().version());
+                copied.add(idOf(next.get()));
             }
         }
         return copied;
@@ -222,12 +222,12 @@ final class VersionReplicationQueueIT {
         startReplication();
         List<VersionId> copied = new ArrayList<>();
         for (List<UnreplicatedVersion> leased = lease(7); !leased.isEmpty(); leased = lease(7)) {
-            assertThat(leased).allMatch(UnreplicatedVersion::existing).hasSizeLessThanOrEqualTo(7);
-            leased.forEach(version -> copied.add(version.version()));
+            assertThat(leased).allMatch(UnreplicatedVersion::getExisting).hasSizeLessThanOrEqualTo(7);
+            leased.forEach(version -> copied.add(idOf(version)));
             List<UnreplicatedVersion> next = leased.stream()
                     .flatMap(version -> versions.complete(version, Duration.ZERO).stream())
                     .toList();
-            assertThat(next).allMatch(UnreplicatedVersion::existing);
+            assertThat(next).allMatch(UnreplicatedVersion::getExisting);
         }
         assertThat(copied).containsExactlyInAnyOrderElementsOf(existing);
     }
@@ -237,11 +237,11 @@ final class VersionReplicationQueueIT {
         put("a");
         startReplication();
         UnreplicatedVersion existing = lease().getFirst();
-        assertThat(existing).matches(UnreplicatedVersion::existing).matches(version -> !version.restores());
+        assertThat(existing).matches(UnreplicatedVersion::getExisting).matches(version -> !version.getRestores());
         versions.complete(existing, LEASE);
         versions.startReplication(bucket, 0, true);
         existing = lease().getFirst();
-        assertThat(existing).matches(UnreplicatedVersion::restores);
+        assertThat(existing).matches(UnreplicatedVersion::getRestores);
         versions.complete(existing, LEASE);
         put("b");
         UnreplicatedVersion failing = lease().getFirst();
@@ -252,24 +252,13 @@ final class VersionReplicationQueueIT {
         assertThat(lease())
                 .as("a new version that failed several times")
                 .singleElement()
-                .matches(UnreplicatedVersion::existing)
-                .matches(version -> !version.restores());
+                .matches(UnreplicatedVersion::getExisting)
+                .matches(version -> !version.getRestores());
     }
 
     /** Returns the version as leased for this attempt. */
     private static UnreplicatedVersion attempt(UnreplicatedVersion leased, int attempt) {
-        return new UnreplicatedVersion(
-                leased.bucket(),
-                leased.key(),
-                leased.position(),
-                leased.version(),
-                leased.existing(),
-                leased.settingsOnly(),
-                leased.restores(),
-                attempt,
-                leased.replicationStarted(),
-                leased.replication(),
-                leased.endpoint());
+        return leased.toBuilder().setAttempts(attempt).build();
     }
 
     @Test
@@ -291,9 +280,9 @@ final class VersionReplicationQueueIT {
         assertThat(versions.complete(leased.getLast(), LEASE)).isEmpty();
         assertThat(lease()).isEmpty();
         assertThat(versions.progress(bucket, 0)).hasValueSatisfying(progress -> {
-            assertThat(progress.pending()).isEqualTo(1);
-            assertThat(progress.failed()).isEqualTo(1);
-            assertThat(progress.error()).isEqualTo("400 InvalidArgument");
+            assertThat(progress.getPending()).isEqualTo(1);
+            assertThat(progress.getFailed()).isEqualTo(1);
+            assertThat(progress.getError()).isEqualTo("400 InvalidArgument");
         });
     }
 
@@ -303,16 +292,16 @@ final class VersionReplicationQueueIT {
         VersionId unreadable = put("a");
         VersionId second = put("a");
         UnreplicatedVersion first = lease().getFirst();
-        assertThat(first.version()).isEqualTo(unreadable);
+        assertThat(idOf(first)).isEqualTo(unreadable);
         for (int attempt = 1; attempt <= 5; attempt++) {
             assertThat(lease()).as("before attempt %d", attempt).isEmpty();
             versions.fail(attempt(first, attempt), "500 ObjectLost");
         }
         UnreplicatedVersion next = lease().getFirst();
-        assertThat(next.version()).isEqualTo(second);
+        assertThat(idOf(next)).isEqualTo(second);
         VersionId third = put("a");
         UnreplicatedVersion last = versions.complete(next, LEASE).orElseThrow();
-        assertThat(last.version()).isEqualTo(third);
+        assertThat(idOf(last)).isEqualTo(third);
         assertThat(versions.complete(first, LEASE))
                 .as("the third version is leased")
                 .isEmpty();
@@ -320,7 +309,7 @@ final class VersionReplicationQueueIT {
         for (Optional<UnreplicatedVersion> copied = versions.complete(last, LEASE);
                 copied.isPresent();
                 copied = versions.complete(copied.get(), LEASE)) {
-            again.add(copied.get().version());
+            again.add(idOf(copied.get()));
         }
         assertThat(again).containsExactlyInAnyOrder(unreadable, third);
     }
@@ -345,12 +334,12 @@ final class VersionReplicationQueueIT {
         put("a");
         UnreplicatedVersion version = lease().getFirst();
         versions.pause(version, "connection refused");
-        assertThat(versions.progress(bucket, 0).orElseThrow().error()).isEqualTo("connection refused");
+        assertThat(versions.progress(bucket, 0).orElseThrow().getError()).isEqualTo("connection refused");
         List<UnreplicatedVersion> again =
                 versions.lease(10, LEASE, List.of(), new LongPoll(Duration.ofSeconds(10), () -> true));
         assertThat(again).containsExactly(version);
         assertThat(versions.complete(version, LEASE)).isEmpty();
-        assertThat(versions.progress(bucket, 0).orElseThrow().error()).isEmpty();
+        assertThat(versions.progress(bucket, 0).orElseThrow().getError()).isEmpty();
     }
 
     @Test
@@ -460,11 +449,11 @@ final class VersionReplicationQueueIT {
         CATALOGUE.updates.putTags(bucket, new ObjectKey("a"), version, null, tags, null);
         assertThat(lease())
                 .singleElement()
-                .returns(version, UnreplicatedVersion::version)
-                .matches(UnreplicatedVersion::settingsOnly);
+                .returns(version, VersionReplicationQueueIT::idOf)
+                .matches(UnreplicatedVersion::getSettingsOnly);
         CATALOGUE.updates.putLock(
                 bucket, new ObjectKey("a"), version, new ObjectLockChange.LegalHoldChange(true), null);
-        assertThat(versions.progress(bucket, 0).orElseThrow().pending())
+        assertThat(versions.progress(bucket, 0).orElseThrow().getPending())
                 .as("the tags and the legal hold")
                 .isEqualTo(2);
     }
@@ -689,14 +678,15 @@ final class VersionReplicationQueueIT {
         execute("update unreplicated_version set added = added + interval '2 hours' where bucket_id = ? and key = 'a'");
         execute("update replicated_bucket set retry_at = now() + interval '2 hours' where bucket_id = ?");
         List<UnreplicatedVersion> leased = lease();
-        assertThat(leased).extracting(UnreplicatedVersion::version).containsExactlyInAnyOrder(early, first, failed);
-        assertThat(versions.progress(bucket, 0).orElseThrow().oldest()).isBefore(Instant.now());
+        assertThat(leased).extracting(VersionReplicationQueueIT::idOf).containsExactlyInAnyOrder(early, first, failed);
+        assertThat(versions.progress(bucket, 0).orElseThrow().getOldestMillis())
+                .isBetween(1L, Instant.now().toEpochMilli());
         UnreplicatedVersion copied = leased.stream()
-                .filter(version -> version.version().equals(first))
+                .filter(version -> idOf(version).equals(first))
                 .findFirst()
                 .orElseThrow();
         assertThat(versions.complete(copied, LEASE))
-                .hasValueSatisfying(next -> assertThat(next.version()).isEqualTo(second));
+                .hasValueSatisfying(next -> assertThat(idOf(next)).isEqualTo(second));
     }
 
     private void execute(String change) {
@@ -757,7 +747,7 @@ final class VersionReplicationQueueIT {
                 .copy(RegionalCatalogue.copy(bucket, "a", bucket, "b"))
                 .version();
         assertThat(copy).isNotEqualTo(original.id());
-        assertThat(lease()).extracting(UnreplicatedVersion::version).containsExactly(copy);
+        assertThat(lease()).extracting(VersionReplicationQueueIT::idOf).containsExactly(copy);
     }
 
     private ObjectCommit replica(String key, Original original) {
@@ -795,5 +785,9 @@ final class VersionReplicationQueueIT {
 
     private List<UnreplicatedVersion> lease(int limit) throws InterruptedException {
         return versions.lease(limit, LEASE, List.of(), new LongPoll(Duration.ZERO, () -> true));
+    }
+
+    private static VersionId idOf(UnreplicatedVersion version) {
+        return new VersionId(version.getVersionId());
     }
 }

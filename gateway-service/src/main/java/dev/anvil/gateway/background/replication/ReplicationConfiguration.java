@@ -6,6 +6,7 @@ import dev.anvil.gateway.operation.content.ContentReader;
 import dev.anvil.gateway.operation.encryption.DataKeyFactory;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.tls.TrustedAuthorities;
+import io.grpc.Channel;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -22,7 +23,7 @@ class ReplicationConfiguration {
 
     @Bean
     Replicator replicator(
-            ReplicationQueue queue,
+            Channel metadata,
             TargetClients clients,
             ObjectCatalogue objects,
             ContentReader reader,
@@ -37,7 +38,7 @@ class ReplicationConfiguration {
                         dataKeys.keyOf(version.attributes().protection().encryption()),
                         range),
                 clock);
-        return new Replicator(queue, clients, copier, settings.concurrency(), meters);
+        return new Replicator(metadata, clients, copier, settings.concurrency(), meters);
     }
 
     @Bean

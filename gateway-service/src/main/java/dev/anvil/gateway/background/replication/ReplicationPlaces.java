@@ -1,6 +1,10 @@
 package dev.anvil.gateway.background.replication;
 
-import dev.anvil.catalogue.queue.UnreplicatedVersion;
+import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callOnce;
+
+import dev.anvil.metadata.v1.LeaseVersionsRequest;
+import dev.anvil.metadata.v1.ReplicationCatalogueGrpc.ReplicationCatalogueBlockingStub;
+import dev.anvil.metadata.v1.UnreplicatedVersion;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -21,7 +25,7 @@ final class ReplicationPlaces {
     private static final Duration WAIT = Duration.ofSeconds(20);
     private static final Duration POLL_WHILE_BUSY = Duration.ofSeconds(1);
 
-    private final ReplicationQueue queue;
+    private final ReplicationCatalogueBlockingStub queue;
     private final int placesPerStore;
     private final Map<String, Integer> usedByEndpoint = new HashMap<>();
 
@@ -30,7 +34,7 @@ final class ReplicationPlaces {
 
     private long nextPollNanos;
 
-    ReplicationPlaces(ReplicationQueue queue, int placesPerStore) {
+    ReplicationPlaces(ReplicationCatalogueBlockingStub queue, int placesPerStore) {
         this.queue = queue;
         this.placesPerStore = placesPerStore;
     }
@@ -55,10 +59,17 @@ final class ReplicationPlaces {
                     .orElse(placesPerStore);
         }
         // During a wait in the queue, a store that becomes free would still be left out.
+        Duration wait = mayWait && busy.isEmpty() ? WAIT : Duration.ZERO;
+        LeaseVersionsRequest request = LeaseVersionsRequest.newBuilder()
+                .setLimit(Math.min(limit, free))
+                .addAllBusyEndpoints(busy)
+                .setLeaseSeconds((int) lease.toSeconds())
+                .setWaitMillis((int) wait.toMillis())
+                .build();
         List<UnreplicatedVersion> leased =
-                queue.lease(Math.min(limit, free), lease, mayWait && busy.isEmpty() ? WAIT : Duration.ZERO, busy);
+                callOnce(queue, wait, stub -> stub.leaseVersions(request)).getVersionsList();
         synchronized (this) {
-            leased.forEach(version -> usedByEndpoint.merge(version.endpoint(), 1, Integer::sum));
+            leased.forEach(version -> usedByEndpoint.merge(version.getEndpoint(), 1, Integer::sum));
             if (leased.isEmpty() && !busy.isEmpty()) {
                 onlyStoresWithWork = busy;
                 nextPollNanos = System.nanoTime() + POLL_WHILE_BUSY.toNanos();
@@ -68,8 +79,8 @@ final class ReplicationPlaces {
     }
 
     synchronized void release(UnreplicatedVersion version) {
-        usedByEndpoint.computeIfPresent(version.endpoint(), (_, used) -> used == 1 ? null : used - 1);
-        if (!onlyStoresWithWork.contains(version.endpoint())) {
+        usedByEndpoint.computeIfPresent(version.getEndpoint(), (_, used) -> used == 1 ? null : used - 1);
+        if (!onlyStoresWithWork.contains(version.getEndpoint())) {
             onlyStoresWithWork = Set.of();
         }
         notifyAll();

@@ -1,16 +1,27 @@
 package dev.anvil.gateway.background.replication;
 
+import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callWithRetries;
+
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
-import dev.anvil.catalogue.queue.UnreplicatedVersion;
-import dev.anvil.model.BucketId;
+import com.google.protobuf.ByteString;
+import dev.anvil.catalogue.peer.IdBytesConverter;
+import dev.anvil.catalogue.peer.ReplicationProtoConverter;
+import dev.anvil.metadata.v1.ExtendVersionLeasesRequest;
+import dev.anvil.metadata.v1.GetReplicationTargetRequest;
+import dev.anvil.metadata.v1.ReplicationCatalogueGrpc;
+import dev.anvil.metadata.v1.ReplicationCatalogueGrpc.ReplicationCatalogueBlockingStub;
+import dev.anvil.metadata.v1.ReplicationOutcome;
+import dev.anvil.metadata.v1.ReportReplicationRequest;
+import dev.anvil.metadata.v1.ReportReplicationResponse;
+import dev.anvil.metadata.v1.UnreplicatedVersion;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.runtime.background.LeasedQueueConsumer;
 import dev.anvil.runtime.failure.ServiceFailure;
+import io.grpc.Channel;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +45,7 @@ final class Replicator {
     private static final Duration BUCKET_LIFETIME = Duration.ofSeconds(30);
     private static final int MAX_BUCKETS = 1_000;
 
-    private final ReplicationQueue queue;
+    private final ReplicationCatalogueBlockingStub queue;
     private final TargetClients clients;
     private final VersionCopier copier;
     private final int concurrency;
@@ -47,21 +58,17 @@ final class Replicator {
             .asMap());
 
     /** The address of a replication never changes. After a new start, its key is read again at once. */
-    private record ReplicationId(BucketId bucket, long id, Instant started) {
+    private record ReplicationId(ByteString bucket, long id, long startedMillis) {
         static ReplicationId of(UnreplicatedVersion version) {
-            return new ReplicationId(version.bucket(), version.replication(), version.replicationStarted());
+            return new ReplicationId(
+                    version.getBucketId(), version.getReplicationId(), version.getReplicationStartedMillis());
         }
     }
 
     private final LoadingCache<ReplicationId, NamedReplicationTarget> buckets;
 
-    Replicator(
-            ReplicationQueue queue,
-            TargetClients clients,
-            VersionCopier copier,
-            int concurrency,
-            MeterRegistry meters) {
-        this.queue = queue;
+    Replicator(Channel metadata, TargetClients clients, VersionCopier copier, int concurrency, MeterRegistry meters) {
+        this.queue = ReplicationCatalogueGrpc.newBlockingStub(metadata);
         this.clients = clients;
         this.copier = copier;
         this.concurrency = concurrency;
@@ -69,7 +76,16 @@ final class Replicator {
         this.buckets = Caffeine.newBuilder()
                 .maximumSize(MAX_BUCKETS)
                 .expireAfterWrite(BUCKET_LIFETIME)
-                .build(replication -> queue.bucket(replication.bucket(), replication.id()));
+                .build(this::lookUpTarget);
+    }
+
+    private NamedReplicationTarget lookUpTarget(ReplicationId replication) {
+        GetReplicationTargetRequest request = GetReplicationTargetRequest.newBuilder()
+                .setBucketId(replication.bucket())
+                .setReplicationId(replication.id())
+                .build();
+        var target = callWithRetries(() -> queue.getReplicationTarget(request));
+        return new NamedReplicationTarget(target.getSourceBucket(), ReplicationProtoConverter.target(target));
     }
 
     /** The work of the background task. */
@@ -105,7 +121,11 @@ final class Replicator {
     void extendLeases() {
         List.copyOf(running).stream()
                 .gather(Gatherers.windowFixed(LEASES_PER_REQUEST))
-                .forEach(versions -> queue.extend(versions, LEASE));
+                .map(versions -> ExtendVersionLeasesRequest.newBuilder()
+                        .addAllVersions(versions)
+                        .setLeaseSeconds((int) LEASE.toSeconds())
+                        .build())
+                .forEach(request -> callWithRetries(() -> queue.extendVersionLeases(request)));
     }
 
     private Optional<UnreplicatedVersion> copy(UnreplicatedVersion version) {
@@ -129,9 +149,10 @@ final class Replicator {
         }
         count("done");
         if (paused.remove(ReplicationId.of(version))) {
-            LOG.info("The replication of bucket {} continues to {}", bucketOf(version), version.endpoint());
+            LOG.info("The replication of bucket {} continues to {}", bucketOf(version), version.getEndpoint());
         }
-        return queue.complete(version, LEASE);
+        ReportReplicationResponse response = report(version, ReplicationOutcome.REPLICATION_OUTCOME_DONE, "");
+        return response.hasNext() ? Optional.of(response.getNext()) : Optional.empty();
     }
 
     private void pause(UnreplicatedVersion version, String error) {
@@ -140,16 +161,26 @@ final class Replicator {
             LOG.warn(
                     "The replication of bucket {} pauses, because the store at {} cannot be used: {}",
                     bucketOf(version),
-                    version.endpoint(),
+                    version.getEndpoint(),
                     error);
         }
-        queue.pause(version, error);
+        var _ = report(version, ReplicationOutcome.REPLICATION_OUTCOME_TARGET_UNAVAILABLE, error);
     }
 
     private void fail(UnreplicatedVersion version, String error) {
         count("failed");
         LOG.info("Cannot replicate {}; it will be tried again: {}", describe(version), error);
-        queue.fail(version, error);
+        var _ = report(version, ReplicationOutcome.REPLICATION_OUTCOME_FAILED, error);
+    }
+
+    private ReportReplicationResponse report(UnreplicatedVersion version, ReplicationOutcome outcome, String error) {
+        ReportReplicationRequest request = ReportReplicationRequest.newBuilder()
+                .setVersion(version)
+                .setOutcome(outcome)
+                .setError(error)
+                .setLeaseSeconds((int) LEASE.toSeconds())
+                .build();
+        return callWithRetries(() -> queue.reportReplication(request));
     }
 
     private String describe(UnreplicatedVersion version) {
@@ -159,7 +190,7 @@ final class Replicator {
     /** Returns the name of the bucket, or its id if the metadata service has not answered. */
     private String bucketOf(UnreplicatedVersion version) {
         NamedReplicationTarget bucket = buckets.getIfPresent(ReplicationId.of(version));
-        return bucket == null ? version.bucket().toString() : bucket.name();
+        return bucket == null ? IdBytesConverter.bucket(version.getBucketId()).toString() : bucket.name();
     }
 
     private void count(String outcome) {

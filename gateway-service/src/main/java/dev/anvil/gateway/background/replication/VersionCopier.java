@@ -12,11 +12,14 @@ import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.attribute.Retention;
 import dev.anvil.catalogue.attribute.StoredHttpHeader;
 import dev.anvil.catalogue.attribute.Tag;
+import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.catalogue.queue.ReplicationTarget;
-import dev.anvil.catalogue.queue.UnreplicatedVersion;
+import dev.anvil.metadata.v1.UnreplicatedVersion;
 import dev.anvil.model.ByteRange;
 import dev.anvil.model.ByteSelection;
 import dev.anvil.model.Checksum.Algorithm;
+import dev.anvil.model.ObjectKey;
+import dev.anvil.model.VersionId;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.s3.http.ReplicaHeaders;
 import dev.anvil.s3.http.Rfc2047HeaderCodec;
@@ -98,7 +101,11 @@ final class VersionCopier {
 
     private Optional<ResolvedVersion> find(UnreplicatedVersion version, @Nullable ByteSelection bytes) {
         try {
-            return Optional.of(objects.lookUp(version.bucket(), version.key(), version.version(), bytes));
+            return Optional.of(objects.lookUp(
+                    IdBytesConverter.bucket(version.getBucketId()),
+                    new ObjectKey(version.getKey()),
+                    new VersionId(version.getVersionId()),
+                    bytes));
         } catch (ServiceFailure e) {
             return switch (e.refusal()) {
                 case NO_SUCH_BUCKET, NO_SUCH_KEY, NO_SUCH_VERSION -> Optional.empty();
@@ -113,7 +120,7 @@ final class VersionCopier {
      */
     private static boolean isObsolete(
             UnreplicatedVersion unreplicated, ReplicationTarget target, ResolvedVersion version) {
-        return unreplicated.existing() && !target.sameVersionIds() && !version.latest();
+        return unreplicated.getExisting() && !target.sameVersionIds() && !version.latest();
     }
 
     private void copyObject(
@@ -214,7 +221,7 @@ final class VersionCopier {
         ObjectPartPage page;
         do {
             page = objects.parts(
-                    unreplicated.bucket(),
+                    IdBytesConverter.bucket(unreplicated.getBucketId()),
                     version.key(),
                     version.version(),
                     parts.isEmpty() ? 0 : parts.getLast().number(),
@@ -270,7 +277,7 @@ final class VersionCopier {
             put(headers, ReplicaHeaders.TAGS_CHANGED, text(times.tags()));
             put(headers, ReplicaHeaders.RETENTION_CHANGED, text(times.retention()));
             put(headers, ReplicaHeaders.LEGAL_HOLD_CHANGED, text(times.legalHold()));
-            if (unreplicated.settingsOnly()) {
+            if (unreplicated.getSettingsOnly()) {
                 ReplicaHeaders.ofSettings().forEach(headers::putHeader);
             }
             restore(unreplicated, headers);
@@ -280,7 +287,7 @@ final class VersionCopier {
     }
 
     private static void restore(UnreplicatedVersion unreplicated, AwsRequestOverrideConfiguration.Builder headers) {
-        if (unreplicated.restores()) {
+        if (unreplicated.getRestores()) {
             ReplicaHeaders.ofRestoredVersion().forEach(headers::putHeader);
         }
     }

@@ -2,6 +2,7 @@ package dev.anvil.gateway.protocol.grpc;
 
 import static dev.anvil.runtime.failure.RequestArguments.read;
 
+import dev.anvil.admin.v1.Usage;
 import dev.anvil.api.v1.BucketServiceGrpc.BucketServiceImplBase;
 import dev.anvil.api.v1.CreateBucketRequest;
 import dev.anvil.api.v1.CreateBucketResponse;
@@ -21,9 +22,8 @@ import dev.anvil.catalogue.bucket.NewBucket;
 import dev.anvil.gateway.backend.cache.InvalidationListeners;
 import dev.anvil.gateway.backend.catalogue.BucketCatalogue;
 import dev.anvil.gateway.backend.catalogue.BucketPage;
-import dev.anvil.gateway.backend.catalogue.Usage;
-import dev.anvil.gateway.backend.catalogue.UsageSource;
 import dev.anvil.gateway.protocol.s3.header.PageTokenCodec;
+import dev.anvil.gateway.security.admission.UsageReader;
 import dev.anvil.gateway.security.auth.Authorizer;
 import dev.anvil.gateway.security.auth.Resource;
 import dev.anvil.gateway.security.auth.ShortAction;
@@ -48,7 +48,7 @@ final class BucketGrpcService extends BucketServiceImplBase {
     private final AuthorizingBucketLookup buckets;
     private final Authorizer authorizer;
     private final InvalidationListeners listeners;
-    private final UsageSource usage;
+    private final UsageReader usage;
     private final RegionName region;
 
     BucketGrpcService(
@@ -56,7 +56,7 @@ final class BucketGrpcService extends BucketServiceImplBase {
             AuthorizingBucketLookup buckets,
             Authorizer authorizer,
             InvalidationListeners listeners,
-            UsageSource usage,
+            UsageReader usage,
             RegionName region) {
         this.catalogue = catalogue;
         this.buckets = buckets;
@@ -140,12 +140,12 @@ final class BucketGrpcService extends BucketServiceImplBase {
         Bucket bucket = buckets.authorizeView(caller, request.getBucketName(), request.getPrefix(), exampleKey);
         boolean mayList =
                 caller.allows(authorizer, ShortAction.OBJECT_LIST, new Resource.OfPrefix(bucket, request.getPrefix()));
-        Usage used = mayList ? usage.ofBucket(bucket.name()) : new Usage(0, 0);
+        Usage used = mayList ? usage.ofBucket(bucket.name()) : Usage.getDefaultInstance();
         return DescribeBucketResponse.newBuilder()
-                .setObjects(used.objects())
-                .setBytes(used.bytes())
-                .setHistoryBytes(used.historyBytes())
-                .setSnapshotBytes(used.snapshotBytes())
+                .setObjects(used.getObjects())
+                .setBytes(UsageReader.storedBytes(used))
+                .setHistoryBytes(used.getHistoryBytes())
+                .setSnapshotBytes(used.getSnapshotBytes())
                 .setPublic(authorizer.accessControlOf(bucket).isPublic())
                 .addAllAllowedActions(Arrays.stream(ShortAction.values())
                         .filter(action -> action == ShortAction.OBJECT_LIST

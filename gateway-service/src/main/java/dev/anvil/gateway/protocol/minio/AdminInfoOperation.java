@@ -1,9 +1,9 @@
 package dev.anvil.gateway.protocol.minio;
 
+import dev.anvil.admin.v1.Usage;
 import dev.anvil.gateway.backend.catalogue.BucketCatalogue;
 import dev.anvil.gateway.backend.catalogue.BucketPage;
-import dev.anvil.gateway.backend.catalogue.Usage;
-import dev.anvil.gateway.backend.catalogue.UsageSource;
+import dev.anvil.gateway.security.admission.UsageReader;
 import dev.anvil.model.RedundancyScheme;
 import dev.anvil.model.RegionName;
 import dev.anvil.model.TenantId;
@@ -76,10 +76,10 @@ final class AdminInfoOperation {
 
     private final Supplier<ClusterView> cluster;
     private final BucketCatalogue buckets;
-    private final UsageSource usage;
+    private final UsageReader usage;
     private final RegionName region;
 
-    AdminInfoOperation(Supplier<ClusterView> cluster, BucketCatalogue buckets, UsageSource usage, RegionName region) {
+    AdminInfoOperation(Supplier<ClusterView> cluster, BucketCatalogue buckets, UsageReader usage, RegionName region) {
         this.cluster = cluster;
         this.buckets = buckets;
         this.usage = usage;
@@ -115,8 +115,8 @@ final class AdminInfoOperation {
                 "online",
                 region.value(),
                 new Count(countBuckets(account)),
-                new Count(stored.objects()),
-                new Size(stored.bytes()),
+                new Count(stored.getObjects()),
+                new Size(UsageReader.storedBytes(stored)),
                 new Backend(
                         "Erasure",
                         online,
@@ -139,10 +139,12 @@ final class AdminInfoOperation {
         page.buckets().forEach(bucket -> {
             Usage stored = usage.ofBucket(bucket.name());
             byBucket.put(
-                    bucket.name().value(), new BucketUsageInfo(stored.bytes(), stored.objects(), stored.objects()));
+                    bucket.name().value(),
+                    new BucketUsageInfo(UsageReader.storedBytes(stored), stored.getObjects(), stored.getObjects()));
         });
         Usage total = usage.ofTenant(account);
-        return new DataUsageInfo(call.received(), total.objects(), total.bytes(), byBucket.size(), byBucket);
+        return new DataUsageInfo(
+                call.received(), total.getObjects(), UsageReader.storedBytes(total), byBucket.size(), byBucket);
     }
 
     private static Drive drive(NodeView node, DriveView drive, boolean available, int index, int shards) {

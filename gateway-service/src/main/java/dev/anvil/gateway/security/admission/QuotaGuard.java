@@ -3,14 +3,14 @@ package dev.anvil.gateway.security.admission;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Ticker;
+import dev.anvil.admin.v1.Usage;
 import dev.anvil.catalogue.bucket.Bucket;
-import dev.anvil.gateway.backend.catalogue.Usage;
-import dev.anvil.gateway.backend.catalogue.UsageSource;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.Quota;
 import dev.anvil.model.TenantId;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.status.QuotaProtoConverter;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -26,11 +26,11 @@ public final class QuotaGuard {
     private static final Duration MAX_AGE = Duration.ofSeconds(1);
     private static final int MAX_ENTRIES = 5_000;
 
-    private final UsageSource source;
+    private final UsageReader source;
     private final Cache<BucketName, EstimatedUsage> buckets;
     private final Cache<TenantId, EstimatedUsage> tenants;
 
-    public QuotaGuard(UsageSource source, Ticker ticker) {
+    public QuotaGuard(UsageReader source, Ticker ticker) {
         this.source = source;
         this.buckets = newCache(ticker);
         this.tenants = newCache(ticker);
@@ -106,8 +106,8 @@ public final class QuotaGuard {
 
         EstimatedUsage(Usage usage) {
             this.queried = usage;
-            this.objects = usage.objects();
-            this.bytes = usage.bytesForQuota();
+            this.objects = usage.getObjects();
+            this.bytes = QuotaProtoConverter.usedBytes(usage);
             this.confirmedBytes = bytes;
         }
 
@@ -137,7 +137,7 @@ public final class QuotaGuard {
 
         private String describe(long maxBytes, long used, long requested) {
             return maxBytes + " bytes (used: " + used + ", requested: " + requested + "). Snapshots and branches use "
-                    + queried.snapshotBytes() + " of these bytes, and metadata uses " + queried.metadataBytes();
+                    + queried.getSnapshotBytes() + " of these bytes, and metadata uses " + queried.getMetadataBytes();
         }
     }
 }

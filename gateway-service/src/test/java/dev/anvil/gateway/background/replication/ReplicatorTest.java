@@ -5,24 +5,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import dev.anvil.admin.v1.ReplicationTarget;
 import dev.anvil.catalogue.bucket.Bucket;
-import dev.anvil.catalogue.queue.ReplicationTarget;
-import dev.anvil.catalogue.queue.UnreplicatedVersion;
+import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.gateway.memory.MemoryGateway;
-import dev.anvil.model.BucketId;
+import dev.anvil.metadata.v1.LeaseVersionsResponse;
+import dev.anvil.metadata.v1.ReplicationCatalogueGrpc;
+import dev.anvil.metadata.v1.ReplicationOutcome;
+import dev.anvil.metadata.v1.ReportReplicationResponse;
+import dev.anvil.metadata.v1.UnreplicatedVersion;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.ObjectKey;
 import dev.anvil.model.VersionId;
 import dev.anvil.runtime.tls.TrustedAuthorities;
+import dev.anvil.testkit.FakeChannel;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import java.net.URI;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.apache.hc.client5.http.SystemDefaultDnsResolver;
@@ -47,42 +47,32 @@ class ReplicatorTest {
     }
 
     /** Contains one version of a bucket whose other store does not answer. */
-    private static final class Queue implements ReplicationQueue {
+    private static final class Queue {
         private final CountDownLatch paused = new CountDownLatch(1);
         private final List<String> requests = new ArrayList<>();
-        private final UnreplicatedVersion version;
+        private final FakeChannel channel = new FakeChannel();
 
         Queue(UnreplicatedVersion version) {
-            this.version = version;
-        }
-
-        @Override
-        public List<UnreplicatedVersion> lease(int limit, Duration lease, Duration wait, Set<String> busyEndpoints) {
-            requests.add(limit + " without " + busyEndpoints);
-            return List.of(version);
-        }
-
-        @Override
-        public void extend(Collection<UnreplicatedVersion> versions, Duration lease) {}
-
-        @Override
-        public Optional<UnreplicatedVersion> complete(UnreplicatedVersion done, Duration lease) {
-            return Optional.empty();
-        }
-
-        @Override
-        public void fail(UnreplicatedVersion failed, String error) {}
-
-        @Override
-        public void pause(UnreplicatedVersion failed, String error) {
-            paused.countDown();
-        }
-
-        @Override
-        public NamedReplicationTarget bucket(BucketId id, long replication) {
-            return new NamedReplicationTarget(
-                    "photos",
-                    new ReplicationTarget(URI.create("http://127.0.0.1:1"), "copies", "eu", "key", "secret", true));
+            ReplicationTarget target = ReplicationTarget.newBuilder()
+                    .setSourceBucket("photos")
+                    .setEndpoint("http://127.0.0.1:1")
+                    .setBucket("copies")
+                    .setRegion("eu")
+                    .setAccessKey("key")
+                    .setSecretKey("secret")
+                    .setSameVersionIds(true)
+                    .build();
+            channel.on(ReplicationCatalogueGrpc.getGetReplicationTargetMethod(), _ -> target);
+            channel.on(ReplicationCatalogueGrpc.getLeaseVersionsMethod(), request -> {
+                requests.add(request.getLimit() + " without " + request.getBusyEndpointsList());
+                return LeaseVersionsResponse.newBuilder().addVersions(version).build();
+            });
+            channel.on(ReplicationCatalogueGrpc.getReportReplicationMethod(), report -> {
+                if (report.getOutcome() == ReplicationOutcome.REPLICATION_OUTCOME_TARGET_UNAVAILABLE) {
+                    paused.countDown();
+                }
+                return ReportReplicationResponse.getDefaultInstance();
+            });
         }
     }
 
@@ -97,20 +87,13 @@ class ReplicatorTest {
             ObjectKey key = new ObjectKey("cat.jpg");
             VersionId version =
                     gateway.objects.lookUp(bucket.id(), key, null, null).version();
-            Queue queue = new Queue(new UnreplicatedVersion(
-                    bucket.id(),
-                    key,
-                    1,
-                    version,
-                    false,
-                    false,
-                    false,
-                    1,
-                    gateway.clock.instant(),
-                    0,
-                    "http://127.0.0.1:1"));
+            Queue queue = new Queue(UnreplicatedVersion.newBuilder()
+                    .setBucketId(IdBytesConverter.of(bucket.id()))
+                    .setKey(key.value())
+                    .setVersionId(version.value())
+                    .build());
             Replicator replicator = new Replicator(
-                    queue,
+                    queue.channel,
                     clients,
                     new VersionCopier(
                             gateway.objects, (found, range) -> gateway.reader.open(found, null, range), gateway.clock),
@@ -130,20 +113,10 @@ class ReplicatorTest {
 
     @Test
     void storeThatDoesNotAnswerOccupiesOnlyItsOwnPlaces() {
-        UnreplicatedVersion version = new UnreplicatedVersion(
-                BucketId.create(),
-                new ObjectKey("a"),
-                1,
-                new VersionId("null"),
-                false,
-                false,
-                false,
-                1,
-                Instant.EPOCH,
-                1,
-                "silent");
+        UnreplicatedVersion version =
+                UnreplicatedVersion.newBuilder().setEndpoint("silent").build();
         Queue queue = new Queue(version);
-        ReplicationPlaces places = new ReplicationPlaces(queue, 2);
+        ReplicationPlaces places = new ReplicationPlaces(ReplicationCatalogueGrpc.newBlockingStub(queue.channel), 2);
         places.lease(16, Duration.ZERO, true);
         places.lease(16, Duration.ZERO, true);
         places.release(version);

@@ -14,8 +14,9 @@ import dev.anvil.catalogue.attribute.ObjectAttributes;
 import dev.anvil.catalogue.attribute.Protection;
 import dev.anvil.catalogue.attribute.StoredHttpHeader;
 import dev.anvil.catalogue.attribute.Tag;
+import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.catalogue.queue.ReplicationTarget;
-import dev.anvil.catalogue.queue.UnreplicatedVersion;
+import dev.anvil.metadata.v1.UnreplicatedVersion;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ETag;
 import dev.anvil.model.ObjectBlobOffsets;
@@ -189,7 +190,12 @@ class VersionCopierTest {
         ReplicationTarget target =
                 new ReplicationTarget(URI.create("http://other"), "copies", "eu", "key", "secret", sameVersionIds);
         copier.copy(
-                new UnreplicatedVersion(BucketId.create(), KEY, 1, id, existing, false, false, 1, NOW, 0, ""),
+                UnreplicatedVersion.newBuilder()
+                        .setBucketId(IdBytesConverter.of(BucketId.create()))
+                        .setKey(KEY.value())
+                        .setVersionId(id.value())
+                        .setExisting(existing)
+                        .build(),
                 new NamedReplicationTarget("photos", target),
                 store);
     }

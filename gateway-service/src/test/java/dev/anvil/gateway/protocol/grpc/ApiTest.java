@@ -20,6 +20,7 @@ import dev.anvil.admin.v1.SettingAdminGrpc;
 import dev.anvil.admin.v1.TenantAdminGrpc;
 import dev.anvil.admin.v1.TrafficAdminGrpc;
 import dev.anvil.admin.v1.UpdateRegionRequest;
+import dev.anvil.admin.v1.Usage;
 import dev.anvil.api.v1.AuthServiceGrpc;
 import dev.anvil.api.v1.BeginUploadRequest;
 import dev.anvil.api.v1.BucketServiceGrpc;
@@ -52,7 +53,6 @@ import dev.anvil.api.v1.Range;
 import dev.anvil.api.v1.RequestServiceGrpc;
 import dev.anvil.api.v1.UploadedPart;
 import dev.anvil.gateway.backend.catalogue.Credential;
-import dev.anvil.gateway.backend.catalogue.Usage;
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.memory.Reply;
 import dev.anvil.gateway.security.admission.Admission;
@@ -189,7 +189,8 @@ final class ApiTest {
     @Test
     void describesABucketWithThePermissionsOfTheCaller() {
         createBucket("photos");
-        gateway.usage.everywhere = new Usage(3, 5_000);
+        gateway.metadata.usage =
+                Usage.newBuilder().setObjects(3).setBytes(5_000).build();
         DescribeBucketResponse found = allowed(BucketServiceGrpc.newBlockingStub(channel))
                 .describeBucket(DescribeBucketRequest.newBuilder()
                         .setBucketName("photos")

@@ -3,6 +3,7 @@ package dev.anvil.gateway.protocol.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.anvil.admin.v1.Usage;
 import dev.anvil.api.v1.AuthServiceGrpc;
 import dev.anvil.api.v1.BeginUploadRequest;
 import dev.anvil.api.v1.CompleteUploadRequest;
@@ -15,7 +16,6 @@ import dev.anvil.api.v1.ObjectServiceGrpc;
 import dev.anvil.api.v1.PutObjectRequest;
 import dev.anvil.api.v1.PutObjectResponse;
 import dev.anvil.catalogue.bucket.Bucket;
-import dev.anvil.gateway.backend.catalogue.Usage;
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.memory.Reply;
 import dev.anvil.gateway.protocol.s3.ServiceFailureConverter;
@@ -119,7 +119,7 @@ final class SameRulesTest {
     @ParameterizedTest
     @EnumSource
     void quotaRefusesAWrite(Write way) throws Exception {
-        gateway.usage.everywhere = new Usage(3, 0);
+        gateway.metadata.usage = Usage.newBuilder().setObjects(3).setBytes(0).build();
         gateway.buckets.limit(new BucketName("photos"), new Bucket.Quotas(new Quota(null, 3L), Quota.NONE));
 
         assertRefused(way, "QuotaExceeded");

@@ -8,12 +8,13 @@ import dev.anvil.gateway.backend.catalogue.IamUser;
 import dev.anvil.gateway.backend.catalogue.PrincipalPolicies;
 import dev.anvil.gateway.memory.MemoryBuckets;
 import dev.anvil.gateway.memory.MemoryGateway;
-import dev.anvil.gateway.memory.MemoryUsage;
+import dev.anvil.gateway.memory.MemoryMetadata;
 import dev.anvil.gateway.protocol.query.AwsQueryApi;
 import dev.anvil.gateway.protocol.query.AwsQueryException;
 import dev.anvil.gateway.protocol.query.AwsQueryRequest;
 import dev.anvil.gateway.protocol.s3.RequestOrigin;
 import dev.anvil.gateway.protocol.s3.S3Response;
+import dev.anvil.gateway.security.admission.UsageReader;
 import dev.anvil.model.AdminRole;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
@@ -117,7 +118,10 @@ class MinioAdminOperationsTest {
                 _ -> Optional.of(credential),
                 cipher,
                 new AdminInfoOperation(
-                        () -> cluster, new MemoryBuckets(InstantSource.system()), new MemoryUsage(), REGION));
+                        () -> cluster,
+                        new MemoryBuckets(InstantSource.system()),
+                        new UsageReader(new MemoryMetadata().channel),
+                        REGION));
     }
 
     private static String call(MinioAdminApi api, Credential credential, String operation, String query, byte[] body)

@@ -4,15 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anvil.admin.v1.Usage;
 import dev.anvil.catalogue.bucket.Bucket;
-import dev.anvil.gateway.backend.catalogue.Usage;
-import dev.anvil.gateway.backend.catalogue.UsageSource;
+import dev.anvil.metadata.v1.UsageCatalogueGrpc;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.Quota;
 import dev.anvil.model.RegionName;
 import dev.anvil.model.TenantId;
 import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.testkit.FakeChannel;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -22,25 +23,23 @@ import org.junit.jupiter.api.Test;
 class QuotaGuardTest {
     private final AtomicLong now = new AtomicLong();
     private final Counted source = new Counted();
-    private final QuotaGuard guard = new QuotaGuard(source, now::get);
+    private final QuotaGuard guard = new QuotaGuard(source.reader, now::get);
 
-    private static final class Counted implements UsageSource {
-        private Usage usage = new Usage(0, 0);
+    private static final class Counted {
+        private Usage usage = Usage.getDefaultInstance();
         private int questions;
         private boolean unavailable;
 
-        @Override
-        public Usage ofBucket(BucketName bucket) {
+        private final UsageReader reader = new UsageReader(new FakeChannel()
+                .on(UsageCatalogueGrpc.getGetBucketUsageMethod(), _ -> answer())
+                .on(UsageCatalogueGrpc.getGetTenantUsageMethod(), _ -> answer()));
+
+        private Usage answer() {
             questions++;
             if (unavailable) {
                 throw ServiceFailure.unavailable("unavailable", new IllegalStateException());
             }
             return usage;
-        }
-
-        @Override
-        public Usage ofTenant(TenantId tenant) {
-            return ofBucket(new BucketName("any"));
         }
     }
 
@@ -75,7 +74,7 @@ class QuotaGuardTest {
     @Test
     void estimatesUsageBetweenQueries() {
         Bucket bucket = bucket(bytes(100), Quota.NONE);
-        source.usage = new Usage(1, 40);
+        source.usage = Usage.newBuilder().setObjects(1).setBytes(40).build();
         guard.admit(bucket, 1, 60);
         assertThatThrownBy(() -> guard.admit(bucket, 1, 1))
                 .isInstanceOfSatisfying(
@@ -99,7 +98,7 @@ class QuotaGuardTest {
 
     @Test
     void aHugeDeclaredLengthDoesNotOverflowTheEstimate() {
-        source.usage = new Usage(1, 40);
+        source.usage = Usage.newBuilder().setObjects(1).setBytes(40).build();
 
         assertThatThrownBy(() -> guard.admit(bucket(bytes(100), Quota.NONE), 1, Long.MAX_VALUE))
                 .hasMessageContaining("used: 40");
@@ -108,16 +107,16 @@ class QuotaGuardTest {
     @Test
     void noticesFreedSpaceAfterASecond() {
         Bucket bucket = bucket(objects(1), Quota.NONE);
-        source.usage = new Usage(1, 10);
+        source.usage = Usage.newBuilder().setObjects(1).setBytes(10).build();
         assertThatThrownBy(() -> guard.admit(bucket, 1, 1)).hasMessageContaining("1 objects (used: 1)");
-        source.usage = new Usage(0, 0);
+        source.usage = Usage.getDefaultInstance();
         now.addAndGet(Duration.ofSeconds(2).toNanos());
         assertThatCode(() -> guard.admit(bucket, 1, 1)).doesNotThrowAnyException();
     }
 
     @Test
     void tenantQuotaCoversAllBuckets() {
-        source.usage = new Usage(5, 50);
+        source.usage = Usage.newBuilder().setObjects(5).setBytes(50).build();
         assertThatThrownBy(() -> guard.admit(bucket(Quota.NONE, bytes(50)), 1, 1))
                 .hasMessageContaining("the tenant of the bucket");
     }

@@ -1,19 +1,27 @@
 package dev.anvil.gateway.protocol.s3.bucket;
 
+import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callOnce;
 import static dev.anvil.gateway.protocol.s3.S3OperationHandler.onBucket;
 
-import dev.anvil.catalogue.queue.ReplicationRules;
-import dev.anvil.gateway.backend.catalogue.ReplicationRuleCatalogue;
+import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.gateway.protocol.s3.S3Operation;
 import dev.anvil.gateway.protocol.s3.S3OperationHandler;
 import dev.anvil.gateway.protocol.s3.S3OperationProvider;
 import dev.anvil.gateway.protocol.s3.S3Request;
 import dev.anvil.gateway.protocol.s3.S3Response;
+import dev.anvil.metadata.v1.GetReplicationRulesRequest;
+import dev.anvil.metadata.v1.PutReplicationRulesRequest;
+import dev.anvil.metadata.v1.ReplicationCatalogueGrpc;
+import dev.anvil.metadata.v1.ReplicationCatalogueGrpc.ReplicationCatalogueBlockingStub;
+import dev.anvil.metadata.v1.ReplicationRules;
+import dev.anvil.runtime.credential.AuditActorContext;
 import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import dev.anvil.s3.xml.XmlElement;
 import dev.anvil.s3.xml.XmlReader;
 import dev.anvil.s3.xml.XmlWriter;
+import io.grpc.Channel;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -32,12 +40,15 @@ final class BucketReplicationOperations implements S3OperationProvider {
     private static final int MAX_ID_CHARACTERS = 255;
     private static final int MAX_ARN_CHARACTERS = 2_048;
 
-    private final BucketSettingStore settings;
-    private final ReplicationRuleCatalogue catalogue;
+    /** Starting a replication waits for the running commits, and stopping one deletes its queue. */
+    private static final Duration CHANGE_WAIT = Duration.ofSeconds(40);
 
-    BucketReplicationOperations(BucketSettingStore settings, ReplicationRuleCatalogue catalogue) {
+    private final BucketSettingStore settings;
+    private final ReplicationCatalogueBlockingStub catalogue;
+
+    BucketReplicationOperations(BucketSettingStore settings, Channel metadata) {
         this.settings = settings;
-        this.catalogue = catalogue;
+        this.catalogue = ReplicationCatalogueGrpc.newBlockingStub(metadata);
     }
 
     @Override
@@ -49,31 +60,46 @@ final class BucketReplicationOperations implements S3OperationProvider {
     }
 
     private S3Response get(S3Request.OfBucket request) {
-        ReplicationRules rules =
-                request.bucket().id().at() == null ? catalogue.get(request.bucket()) : ReplicationRules.NONE;
-        if (rules.rules().isEmpty()) {
+        GetReplicationRulesRequest query = GetReplicationRulesRequest.newBuilder()
+                .setBucketId(IdBytesConverter.of(request.bucket().id()))
+                .build();
+        ReplicationRules rules = request.bucket().id().at() == null
+                ? callOnce(() -> catalogue.getReplicationRules(query))
+                : ReplicationRules.getDefaultInstance();
+        if (rules.getRulesList().isEmpty()) {
             throw new S3ErrorException(S3ErrorCode.REPLICATION_CONFIGURATION_NOT_FOUND)
                     .with("BucketName", request.bucket().name().value());
         }
         return S3Response.ok().xml(xml -> {
-            xml.openRoot(ROOT).element("Role", rules.role());
-            rules.rules().forEach(rule -> xml.fragment(rule.xml()));
+            xml.openRoot(ROOT).element("Role", rules.getRole());
+            rules.getRulesList().forEach(rule -> xml.fragment(rule.getXml()));
             xml.close();
         });
     }
 
     private S3Response put(S3Request.OfBucket request) {
         ReplicationRules rules = XmlReader.parse(settings.body(request), ROOT, BucketReplicationOperations::rules);
-        catalogue.put(request.bucket(), rules, request.context().caller().description());
+        store(request, rules);
         return S3Response.ok();
     }
 
     private S3Response delete(S3Request.OfBucket request) {
-        catalogue.put(
-                request.bucket(),
-                ReplicationRules.NONE,
-                request.context().caller().description());
+        store(request, ReplicationRules.getDefaultInstance());
         return S3Response.noContent();
+    }
+
+    /** The catalogue refuses targets that do not belong to the owner of the bucket. */
+    private void store(S3Request.OfBucket request, ReplicationRules rules) {
+        PutReplicationRulesRequest change = PutReplicationRulesRequest.newBuilder()
+                .setBucket(request.bucket().name().value())
+                .setBucketId(IdBytesConverter.of(request.bucket().id()))
+                .setRules(rules)
+                .build();
+        String caller = request.context().caller().description();
+        var _ = callOnce(
+                catalogue.withInterceptors(AuditActorContext.clientInterceptor(caller)),
+                CHANGE_WAIT,
+                stub -> stub.putReplicationRules(change));
     }
 
     private static ReplicationRules rules(XmlElement document) {
@@ -89,7 +115,10 @@ final class BucketReplicationOperations implements S3OperationProvider {
         if (rules.isEmpty()) {
             throw XmlReader.malformed();
         }
-        return new ReplicationRules(shortText(document, "Role", MAX_ARN_CHARACTERS), rules);
+        return ReplicationRules.newBuilder()
+                .setRole(shortText(document, "Role", MAX_ARN_CHARACTERS))
+                .addAllRules(rules)
+                .build();
     }
 
     private static ReplicationRules.Rule rule(XmlElement rule) {
@@ -111,8 +140,14 @@ final class BucketReplicationOperations implements S3OperationProvider {
         // The copy reads all elements, also unknown ones.
         rule.requireAllRead();
         String document = XmlWriter.document(xml -> copy(rule, xml));
-        return new ReplicationRules.Rule(
-                target, enabled, priority, prefix, deleteMarkers, document.substring(document.indexOf("<Rule>")));
+        return ReplicationRules.Rule.newBuilder()
+                .setTarget(target)
+                .setEnabled(enabled)
+                .setPriority(priority)
+                .setPrefix(prefix)
+                .setDeleteMarkers(deleteMarkers)
+                .setXml(document.substring(document.indexOf("<Rule>")))
+                .build();
     }
 
     private static String prefix(XmlElement filter) {

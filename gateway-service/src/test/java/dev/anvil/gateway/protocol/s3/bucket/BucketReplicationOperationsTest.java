@@ -3,11 +3,12 @@ package dev.anvil.gateway.protocol.s3.bucket;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.catalogue.bucket.Bucket;
-import dev.anvil.catalogue.queue.ReplicationRules;
-import dev.anvil.gateway.backend.catalogue.ReplicationRuleCatalogue;
+import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.memory.Reply;
+import dev.anvil.metadata.v1.ReplicationRules;
 import dev.anvil.model.BucketName;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,10 +39,12 @@ class BucketReplicationOperationsTest {
 
         assertThat(gateway.send("GET", "/photos?replication").text()).contains("<Role>any</Role>" + rule(elements));
         Bucket bucket = gateway.buckets.find(new BucketName("photos")).orElseThrow();
-        ReplicationRules.Rule stored =
-                gateway.part(ReplicationRuleCatalogue.class).get(bucket).rules().getFirst();
-        assertThat(stored.prefix()).isEqualTo(prefix);
-        assertThat(stored.deleteMarkers()).isEqualTo(deleteMarkers);
+        ReplicationRules.Rule stored = Objects.requireNonNull(
+                        gateway.metadata.replicationRules.get(IdBytesConverter.of(bucket.id())))
+                .getRulesList()
+                .getFirst();
+        assertThat(stored.getPrefix()).isEqualTo(prefix);
+        assertThat(stored.getDeleteMarkers()).isEqualTo(deleteMarkers);
 
         gateway.send("DELETE", "/photos?replication");
         assertThat(gateway.send("GET", "/photos?replication").status()).isEqualTo(404);

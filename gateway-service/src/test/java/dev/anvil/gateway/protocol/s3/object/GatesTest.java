@@ -2,8 +2,8 @@ package dev.anvil.gateway.protocol.s3.object;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.admin.v1.Usage;
 import dev.anvil.catalogue.bucket.Bucket;
-import dev.anvil.gateway.backend.catalogue.Usage;
 import dev.anvil.gateway.memory.MemoryGateway;
 import dev.anvil.gateway.memory.Reply;
 import dev.anvil.model.BucketName;
@@ -24,7 +24,7 @@ final class GatesTest {
     @BeforeEach
     void createBucket() {
         gateway.send("PUT", "/photos");
-        gateway.usage.everywhere = new Usage(3, 95);
+        gateway.metadata.usage = Usage.newBuilder().setObjects(3).setBytes(95).build();
         gateway.buckets.limit(new BucketName("photos"), new Bucket.Quotas(new Quota(100L, null), Quota.NONE));
     }
 
@@ -37,7 +37,13 @@ final class GatesTest {
     void quotaCountsSnapshotsAndMetadataButNoOtherHistory() {
         gateway.send("PUT", "/kept");
         gateway.buckets.limit(new BucketName("kept"), new Bucket.Quotas(new Quota(100L, null), Quota.NONE));
-        gateway.usage.everywhere = new Usage(1, 10, 5_000, 80, 5);
+        gateway.metadata.usage = Usage.newBuilder()
+                .setObjects(1)
+                .setBytes(10)
+                .setHistoryBytes(5_000)
+                .setSnapshotBytes(80)
+                .setMetadataBytes(5)
+                .build();
 
         assertThat(gateway.send("PUT", "/kept/a", "123456").text())
                 .contains("Snapshots and branches use 80 of these bytes, and metadata uses 5");
