@@ -23,7 +23,7 @@ public final class InstanceContext extends AnnotationConfigApplicationContext {
                 });
     }
 
-    /** Adds objects that exist before the context as beans. Spring does not close them. */
+    /** Adds existing objects as beans, one of each class. Spring stops those that have a life cycle. */
     public void provide(Object... objects) {
         for (Object object : objects) {
             getBeanFactory().registerSingleton(object.getClass().getName(), object);

@@ -79,7 +79,7 @@ final class AotContextGenerator extends ContextAotProcessor {
                 Optional.empty());
         InstanceLogFile log = InstanceLogFile.to(settings.folder().log(), settings.logFormat(), settings.logLevel());
         ServiceConfiguration services = new InstanceLifecycle(settings, launch)
-                .wire(settings, secrets, log)
+                .wire(settings, secrets, log, _ -> {})
                 .getBean(ServiceConfiguration.class);
         Map<String, String> console = RunningConsole.variables(settings, secrets, Map.of());
 

@@ -40,11 +40,10 @@ import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** The parts of an instance besides its services, in the order of their start, and its background tasks. */
+/** The parts of an instance besides its databases and services, in the order of their start, and its tasks. */
 @Configuration(proxyBeanMethods = false)
 final class InstanceConfiguration {
     /** The context does not scan, so a class with beans must be listed here. */
@@ -76,15 +75,6 @@ final class InstanceConfiguration {
         this.services = services;
         this.progress = progress;
         this.folder = settings.folder();
-    }
-
-    /** PostgreSQL starts at the same time as the services that do not need it. */
-    @Bean
-    InstancePart<InstanceDatabases> databases(NodeNetwork network, ReadyFiles readyFiles) {
-        DriveFolders drives = new DriveFolders(folder, settings.drives().folders());
-        Callable<InstanceDatabases> start = () ->
-                DatabaseWiring.start(settings, secrets, network, progress, drives::requireUnused, readyFiles::update);
-        return new InstancePart<>(StartPhase.DATABASES, "PostgreSQL", start).concurrently();
     }
 
     @Bean

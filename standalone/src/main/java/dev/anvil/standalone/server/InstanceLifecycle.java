@@ -5,6 +5,7 @@ import dev.anvil.model.EphemeralMode;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.postgres.database.InstanceDatabases;
 import dev.anvil.postgres.database.LocalCatalogue;
+import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.memory.MemoryBudget;
 import dev.anvil.runtime.memory.SoftHeapLimit;
 import dev.anvil.runtime.setting.UnknownSetting;
@@ -30,7 +31,9 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -91,7 +94,7 @@ public final class InstanceLifecycle {
             drives.create();
             folder.remember(settings.drives());
         }
-        wire(settings, secrets, log).startParts();
+        wire(settings, secrets, log, InstancePart::start).startParts();
         new CountDownLatch(1).await();
     }
 
@@ -136,22 +139,42 @@ public final class InstanceLifecycle {
                 dumps.newest().map(Path::toString).orElse("none"));
     }
 
-    /** Creates the beans without starting any. This does not block, so a signal can wait for it. */
-    synchronized InstanceContext wire(UpSettings settings, Secrets secrets, InstanceLogFile log) throws IOException {
+    /**
+     * Creates the beans. This does not block, so a signal can wait for it.
+     *
+     * @param startDatabases is called first, because most services wait for the databases, which need no other bean
+     */
+    synchronized InstanceContext wire(
+            UpSettings settings, Secrets secrets, InstanceLogFile log, Consumer<InstancePart<?>> startDatabases)
+            throws IOException {
         if (stopping) {
             throw InstanceContext.stoppedEarly();
         }
+        // Whatever can refuse the start is created here, because Spring would wrap its message.
+        NodeNetwork network = NodeNetwork.of(settings, secrets);
+        MemoryBudget memory = MemoryBudget.ofThisProcess();
+        BackgroundTask dumpLimit = dumps.limit();
+        InstancePart<InstanceDatabases> databases = databases(settings, secrets, network);
+        startDatabases.accept(databases);
+
         InstanceContext wired = new InstanceContext();
         ClassMetadataCache classes = new ClassMetadataCache();
         classes.useIn(wired);
-        // Whatever can refuse the start is created here, because Spring would wrap its message.
-        wired.provide(NodeNetwork.of(settings, secrets), MemoryBudget.ofThisProcess(), dumps.limit());
+        wired.provide(network, memory, dumpLimit, databases);
         wired.provide(settings, secrets, launch, log, progress, readyFiles, classes);
         InstanceConfiguration.COMPONENTS.forEach(wired::register);
         ServiceConfiguration.COMPONENTS.forEach(wired::register);
         wired.refresh();
         context = wired;
         return wired;
+    }
+
+    /** PostgreSQL starts at the same time as the services that do not need it. */
+    private InstancePart<InstanceDatabases> databases(UpSettings settings, Secrets secrets, NodeNetwork network) {
+        DriveFolders drives = new DriveFolders(folder, settings.drives().folders());
+        Callable<InstanceDatabases> start = () ->
+                DatabaseWiring.start(settings, secrets, network, progress, drives::requireUnused, readyFiles::update);
+        return new InstancePart<>(StartPhase.DATABASES, "PostgreSQL", start).concurrently();
     }
 
     private synchronized void stop() {

@@ -107,6 +107,19 @@ final class InstanceContextTest {
     }
 
     @Test
+    void partThatStartedBeforeTheContextIsStoppedWithIt() {
+        InstancePart<AutoCloseable> early =
+                new InstancePart<AutoCloseable>(StartPhase.DATABASES, "early", () -> () -> events.add("stop"));
+        early.start();
+        context.provide(early);
+        context.refresh();
+
+        context.close();
+
+        assertThat(events).containsExactly("stop");
+    }
+
+    @Test
     void taskIsOneBeanThatRunsWhileTheInstanceIsReady() throws Exception {
         BackgroundTask task = BackgroundTask.every(Duration.ofHours(1), "example", () -> {});
         context.registerBean(BackgroundTask.class, () -> task);
