@@ -5,7 +5,7 @@ import dev.anvil.postgres.DatabaseOptions;
 import dev.anvil.postgres.DatabaseSecrets;
 import dev.anvil.postgres.drive.ReplicatedPostgres;
 import dev.anvil.postgres.drive.RestoreMarker;
-import dev.anvil.postgres.member.SinglePrimary;
+import dev.anvil.postgres.member.CatalogueNodeStart.SinglePrimary;
 import dev.anvil.postgres.server.LocalServer;
 import dev.anvil.runtime.background.BackgroundTask;
 import java.io.IOException;

@@ -386,7 +386,7 @@ public final class CatalogueRecovery implements AutoCloseable {
         tools.start(
                 REPLAY_TIMEOUT,
                 Stream.concat(
-                                StandbyServer.ownSettings(server).stream(),
+                                DriveServer.ownSettings(server).stream(),
                                 Stream.of("hot_standby=off", "restore_command=false", "synchronous_commit=local"))
                         .toArray(String[]::new));
         while (true) {

@@ -9,6 +9,7 @@ import dev.anvil.model.FailureMessage;
 import dev.anvil.postgres.DatabaseOptions;
 import dev.anvil.postgres.DatabaseSecrets;
 import dev.anvil.postgres.DatabaseUrls;
+import dev.anvil.postgres.server.ControlSession;
 import dev.anvil.postgres.server.EmbeddedPostgres;
 import dev.anvil.postgres.server.LocalServer;
 import dev.anvil.postgres.server.PostgresFolder;
@@ -76,7 +77,7 @@ public final class ReplicatedPostgres implements AutoCloseable {
     private final BackgroundTask task = new BackgroundTask("catalogue-standbys", this::runRound);
 
     // The following fields are guarded by this.
-    private @Nullable PrimarySession session;
+    private @Nullable ControlSession session;
     private StandbySettings settings;
     private String address = "";
     private long reportedFreeBytes;
@@ -332,7 +333,7 @@ public final class ReplicatedPostgres implements AutoCloseable {
                 && (complete || waited.compareTo(MAX_WAIT_FOR_NEEDED_COPY) > 0);
     }
 
-    private boolean isRecorded(StandbyDrive.Standby standby) {
+    private boolean isRecorded(StandbyDrive.Copy standby) {
         return records.recorded().standbys().contains(standby.name());
     }
 
@@ -389,24 +390,24 @@ public final class ReplicatedPostgres implements AutoCloseable {
         }
     }
 
-    private void supervise(RecoveryRecord record, PrimarySession primarySession)
+    private void supervise(RecoveryRecord record, ControlSession primarySession)
             throws IOException, InterruptedException {
         if (starting
                 && !primarySession.allSlots().containsAll(records.recorded().standbys())) {
             // The slots of recorded standbys are never dropped, so this is not the data from which they were copied.
             throw olderThanCopies(options.folder());
         }
-        Map<String, PrimarySession.Progress> reported = observe(primarySession);
+        Map<String, ControlSession.Progress> reported = observe(primarySession);
         drives.maintain(record, primarySession, primary, startPosition, now());
         Quorum wanted = Quorum.of(drives.expected().stream()
                 .filter(standby ->
                         (standby.server().isActive() && standby.health().isCaughtUp())
                                 || (setting.standbys().contains(standby.name())
                                         && standby.health().isWorthWaitingFor(now())))
-                .map(StandbyDrive.Standby::name)
+                .map(StandbyDrive.Copy::name)
                 .collect(Collectors.toSet()));
         if (starting
-                && drives.all().stream().anyMatch(standby -> standby.server().state() == StandbyServer.State.AHEAD)) {
+                && drives.all().stream().anyMatch(standby -> standby.server().state() == DriveServer.State.AHEAD)) {
             // Later starts must be refused too, even if the drive with this copy is away.
             records.forget();
             throw olderThanCopies(options.folder());
@@ -430,21 +431,21 @@ public final class ReplicatedPostgres implements AutoCloseable {
         }
     }
 
-    private Map<String, PrimarySession.Progress> observe(PrimarySession primarySession) {
-        Map<String, PrimarySession.Progress> reported = primarySession.standbys();
-        for (StandbyDrive.Standby standby : drives.all()) {
+    private Map<String, ControlSession.Progress> observe(ControlSession primarySession) {
+        Map<String, ControlSession.Progress> reported = primarySession.standbys();
+        for (StandbyDrive.Copy standby : drives.all()) {
             standby.health().observe(Optional.ofNullable(reported.get(standby.name())), earlierPosition, now());
             // A replay after a crash may take minutes. The start waits for it, but commits of clients do not.
-            boolean preparing = standby.server().isActive() && standby.server().state() != StandbyServer.State.RUNNING;
+            boolean preparing = standby.server().isActive() && standby.server().state() != DriveServer.State.RUNNING;
             if (preparing && (starting || !setting.standbys().contains(standby.name()))) {
                 standby.health().excuse(now());
             }
         }
-        earlierPosition = primarySession.position();
+        earlierPosition = primarySession.flushed();
         return reported;
     }
 
-    private void take(QuorumStep next, PrimarySession primarySession) throws IOException, InterruptedException {
+    private void take(QuorumStep next, ControlSession primarySession) throws IOException, InterruptedException {
         if (!next.equals(step)) {
             step = next;
             stepSince = now();
@@ -466,10 +467,10 @@ public final class ReplicatedPostgres implements AutoCloseable {
         needed.addAll(records.proposed().orElse(Quorum.NONE).standbys());
         needed.addAll(setting.standbys());
         drives.active().forEach(standby -> needed.add(standby.name()));
-        primarySession.dropSlotsExcept(needed);
+        primarySession.dropSlotsExcept(StandbyName.PREFIX, needed);
     }
 
-    private void configure(Quorum quorum, PrimarySession primarySession) throws IOException, InterruptedException {
+    private void configure(Quorum quorum, ControlSession primarySession) throws IOException, InterruptedException {
         if (!quorum.equals(setting)) {
             LOG.atLevel(quorum.confirmations() < setting.confirmations() ? Level.WARN : Level.INFO)
                     .log(
@@ -481,17 +482,28 @@ public final class ReplicatedPostgres implements AutoCloseable {
             commitsWait &= quorum.confirmations() > 0;
         }
         writeSettings();
-        if (primarySession.hasApplied(quorum)) {
+        if (hasApplied(quorum, primarySession)) {
             if (!commitsWait && quorum.confirmations() > 0) {
                 primarySession.checkpoint();
                 commitsWait = true;
             }
-            settingPosition = OptionalLong.of(primarySession.position());
+            settingPosition = OptionalLong.of(primarySession.flushed());
         } else if (isOverdue()) {
             throw new ClientFailure("PostgreSQL does not apply the value of synchronous_standby_names that the copies"
                     + " of the catalogue need: remove your own value, or correct the error that postgres.log in "
                     + options.folder().postgres() + " shows");
         }
+    }
+
+    /**
+     * Returns whether each further commit waits for this quorum. The processes of the server read a changed setting one
+     * after the other.
+     */
+    private static boolean hasApplied(Quorum quorum, ControlSession primarySession) {
+        return primarySession.synchronousNames().equals(quorum.setting())
+                && primarySession.standbys().entrySet().stream()
+                        .allMatch(standby -> standby.getValue().inQuorum()
+                                == quorum.standbys().contains(standby.getKey()));
     }
 
     private static ClientFailure tooFewDrives(DataFolder folder, Witnesses witnesses, String event) {
@@ -557,12 +569,12 @@ public final class ReplicatedPostgres implements AutoCloseable {
         return new StandbySettings(setting.setting(), location.toString(), !setting.isReachedBy(withSpace));
     }
 
-    private PrimarySession session() throws SQLException {
-        PrimarySession open = session;
+    private ControlSession session() throws SQLException {
+        ControlSession open = session;
         if (open == null) {
-            open = new PrimarySession(primary);
+            open = new ControlSession(primary);
             session = open;
-            earlierPosition = open.position();
+            earlierPosition = open.flushed();
             if (startPosition == 0) {
                 startPosition = earlierPosition;
             }
@@ -572,7 +584,7 @@ public final class ReplicatedPostgres implements AutoCloseable {
     }
 
     private void closeSession() {
-        try (PrimarySession _ = session) {
+        try (ControlSession _ = session) {
             session = null;
         } catch (SQLException e) {
             LOG.debug("The session with PostgreSQL had ended already", e);

@@ -1,5 +1,6 @@
 package dev.anvil.postgres.drive;
 
+import dev.anvil.postgres.server.StandbyHealth;
 import io.github.resilience4j.core.IntervalFunction;
 import java.time.Duration;
 import java.util.Optional;
@@ -20,14 +21,14 @@ final class StandbyDrive {
     private static final long HYSTERESIS_BYTES = 32L << 20;
 
     /** @param place the drive as it was when the server started */
-    record Standby(StandbyServer server, StandbyHealth health, DriveInspector.Findings place, Duration since) {
+    record Copy(DriveServer server, StandbyHealth health, DriveInspector.Findings place, Duration since) {
         String name() {
             return server.name();
         }
     }
 
     private final DriveInspector inspector;
-    private Optional<Standby> standby = Optional.empty();
+    private Optional<Copy> standby = Optional.empty();
     private boolean givenUp;
     private boolean lowOnSpace;
     private int failures;
@@ -42,11 +43,11 @@ final class StandbyDrive {
     }
 
     /** Returns the last standby of this process, which may have ended. */
-    Optional<Standby> last() {
+    Optional<Copy> last() {
         return standby;
     }
 
-    Optional<Standby> active() {
+    Optional<Copy> active() {
         return standby.filter(found -> found.server().isActive());
     }
 
@@ -68,8 +69,8 @@ final class StandbyDrive {
         return givenUp;
     }
 
-    void use(StandbyServer server, DriveInspector.Findings place, Duration now) {
-        standby = Optional.of(new Standby(server, new StandbyHealth(now), place, now));
+    void use(DriveServer server, DriveInspector.Findings place, Duration now) {
+        standby = Optional.of(new Copy(server, new StandbyHealth(now), place, now));
         givenUp = false;
     }
 
@@ -81,24 +82,24 @@ final class StandbyDrive {
         if (standby.isEmpty() || givenUp) {
             return;
         }
-        Standby current = standby.get();
+        Copy current = standby.get();
         boolean present = inspector
                 .findings()
                 .filter(found -> found.driveId().equals(current.place().driveId()))
                 .isPresent();
-        StandbyServer.State state = current.server().state();
+        DriveServer.State state = current.server().state();
         if (!present) {
             // Its open files would still accept writes after the disk was unmounted.
             current.server().stop();
         } else if (!current.server().isActive()) {
             if (current.server().hasEnded()
-                    && (current.server().state() != StandbyServer.State.ENDED
+                    && (current.server().state() != DriveServer.State.ENDED
                             || !current.health().hasWorked())) {
                 giveUp("it has failed", now);
             }
         } else if (!slots.contains(current.name())) {
             giveUp("the primary no longer has the log that it needs", now);
-        } else if (state == StandbyServer.State.RUNNING
+        } else if (state == DriveServer.State.RUNNING
                 ? current.health().isStuck(now)
                 : inspector.hangsFor(StandbyHealth.MAX_SILENCE)) {
             giveUp("it makes no progress", now);
@@ -106,7 +107,7 @@ final class StandbyDrive {
     }
 
     void giveUp(String reason, Duration now) {
-        Standby current = standby.orElseThrow();
+        Copy current = standby.orElseThrow();
         LOG.warn("A copy of the catalogue is given up: {}: {}", current.place().realFolder(), reason);
         current.server().stop();
         givenUp = true;

@@ -4,9 +4,11 @@ import dev.anvil.datafolder.PostgresProcesses;
 import dev.anvil.model.Disk;
 import dev.anvil.postgres.DatabaseOptions;
 import dev.anvil.postgres.DatabaseSecrets;
+import dev.anvil.postgres.server.ControlSession;
 import dev.anvil.postgres.server.LocalServer;
 import dev.anvil.postgres.server.PostgresFolder;
 import dev.anvil.postgres.server.PostgresTools;
+import dev.anvil.postgres.server.StandbyHealth;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -174,17 +176,17 @@ final class StandbyDrives {
                 driveIdsByDisk(), options.inNetwork() || onOtherDisks().count() < usable.size());
     }
 
-    List<StandbyDrive.Standby> active() {
+    List<StandbyDrive.Copy> active() {
         return drives.stream().flatMap(drive -> drive.active().stream()).toList();
     }
 
     /** Returns the last standby of each drive, also those that have ended. */
-    List<StandbyDrive.Standby> all() {
+    List<StandbyDrive.Copy> all() {
         return drives.stream().flatMap(drive -> drive.last().stream()).toList();
     }
 
     /** Returns the standbys that run, and those that will be started again when their thread has ended. */
-    List<StandbyDrive.Standby> expected() {
+    List<StandbyDrive.Copy> expected() {
         return drives.stream()
                 .filter(drive ->
                         !drive.isGivenUp() && drive.inspector().findings().isPresent())
@@ -197,7 +199,7 @@ final class StandbyDrives {
         return drives.stream()
                 .filter(StandbyDrive::isLowOnSpace)
                 .flatMap(drive -> drive.last().stream())
-                .map(StandbyDrive.Standby::name)
+                .map(StandbyDrive.Copy::name)
                 .collect(Collectors.toSet());
     }
 
@@ -207,7 +209,7 @@ final class StandbyDrives {
      * @param startPosition the end of the primary's log at its start, beyond which no older copy can reach
      */
     void maintain(
-            RecoveryRecord record, PrimarySession session, LocalServer primary, long startPosition, Duration now) {
+            RecoveryRecord record, ControlSession session, LocalServer primary, long startPosition, Duration now) {
         Set<String> slots = session.slots();
         // A drive that becomes free after its check must wait for the next one, which may give up its standby.
         List<Usable> free = onOtherDisks()
@@ -222,8 +224,8 @@ final class StandbyDrives {
                     .standby()
                     .filter(name -> name.generation() == record.generation() && slots.contains(name.toString()));
             if (copy.isPresent() && !place.drive().isGivenUp() && needsStandbyOn(place)) {
-                long maxPosition = place.drive().last().isPresent() ? session.position() : startPosition;
-                start(place, copy.get(), new StandbyServer.Origin.Existing(maxPosition), session, primary, now);
+                long maxPosition = place.drive().last().isPresent() ? session.flushed() : startPosition;
+                start(place, copy.get(), new DriveServer.Origin.Existing(maxPosition), session, primary, now);
             }
         }
         for (Usable place : free) {
@@ -231,13 +233,7 @@ final class StandbyDrives {
                     && place.drive().isFree()
                     && !place.drive().isPaused(now)
                     && place.findings().freeBytes() > neededBytes(session, now)) {
-                start(
-                        place,
-                        createSlot(record, session),
-                        new StandbyServer.Origin.NewCopy(false),
-                        session,
-                        primary,
-                        now);
+                start(place, createSlot(record, session), new DriveServer.Origin.NewCopy(false), session, primary, now);
             }
         }
         if (active().stream().filter(standby -> standby.health().isCaughtUp()).count() > Quorum.MAX_STANDBYS) {
@@ -252,7 +248,7 @@ final class StandbyDrives {
      * Unused copies stay until a current one exists. If they leave no room for that, one of them must give way. The
      * others stay until its successor is complete.
      */
-    void replaceUnusedCopy(RecoveryRecord record, PrimarySession session, LocalServer primary, Duration now) {
+    void replaceUnusedCopy(RecoveryRecord record, ControlSession session, LocalServer primary, Duration now) {
         // After a failure, the same drive is tried again, instead of giving up the next copy too.
         if (onOtherDisks().map(Usable::drive).anyMatch(drive -> !drive.isFree() || drive.isPaused(now))) {
             return;
@@ -264,13 +260,13 @@ final class StandbyDrives {
                 .ifPresent(place -> start(
                         place,
                         createSlot(record, session),
-                        new StandbyServer.Origin.NewCopy(true),
+                        new DriveServer.Origin.NewCopy(true),
                         session,
                         primary,
                         now));
     }
 
-    private static StandbyName createSlot(RecoveryRecord record, PrimarySession session) {
+    private static StandbyName createSlot(RecoveryRecord record, ControlSession session) {
         StandbyName name = StandbyName.create(record.generation());
         session.createSlot(name.toString());
         return name;
@@ -278,7 +274,7 @@ final class StandbyDrives {
 
     /** A standby that is low on space continues until another one has taken over. */
     private boolean needsStandbyOn(Usable place) {
-        List<StandbyDrive.Standby> active = active();
+        List<StandbyDrive.Copy> active = active();
         Set<String> lowOnSpace = lowOnSpace();
         return active.size() <= Quorum.MAX_STANDBYS
                 && active.stream()
@@ -288,7 +284,7 @@ final class StandbyDrives {
                 && active.stream().noneMatch(standby -> standby.place().disk().overlaps(place.disk()));
     }
 
-    private long neededBytes(PrimarySession session, Duration now) {
+    private long neededBytes(ControlSession session, Duration now) {
         if (now.compareTo(nextSizeCheck) >= 0) {
             databaseBytes = session.databaseBytes();
             nextSizeCheck = now.plus(SIZE_INTERVAL);
@@ -299,14 +295,14 @@ final class StandbyDrives {
     private void start(
             Usable place,
             StandbyName name,
-            StandbyServer.Origin origin,
-            PrimarySession session,
+            DriveServer.Origin origin,
+            ControlSession session,
             LocalServer primary,
             Duration now) {
         PostgresTools tools = toolsFor(place.findings().realFolder());
         place.drive()
                 .use(
-                        new StandbyServer(
+                        new DriveServer(
                                 name, tools, primaryTools.folder(), primary, session.inheritedSettings(), origin),
                         place.findings(),
                         now);
@@ -314,7 +310,7 @@ final class StandbyDrives {
 
     void stop() throws InterruptedException {
         all().forEach(standby -> standby.server().stop());
-        for (StandbyDrive.Standby standby : all()) {
+        for (StandbyDrive.Copy standby : all()) {
             standby.server().awaitStop();
         }
         for (StandbyDrive drive : drives) {

@@ -11,6 +11,7 @@ import dev.anvil.failover.raft.RaftNetwork;
 import dev.anvil.model.DurableFile;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.postgres.DatabaseUrls;
+import dev.anvil.postgres.member.CatalogueNodeStart.SinglePrimary;
 import dev.anvil.postgres.member.rpc.CatalogueMovedException;
 import dev.anvil.postgres.member.rpc.Enrolment;
 import dev.anvil.postgres.member.rpc.FailoverClient;

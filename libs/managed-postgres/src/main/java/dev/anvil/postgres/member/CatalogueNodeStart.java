@@ -11,6 +11,7 @@ import dev.anvil.postgres.member.rpc.Enrolment;
 import dev.anvil.postgres.member.rpc.FailoverClient;
 import dev.anvil.postgres.member.rpc.FailoverGrpcService;
 import dev.anvil.postgres.server.EmbeddedPostgres;
+import dev.anvil.postgres.server.LocalServer;
 import dev.anvil.postgres.server.MemberPostgres;
 import dev.anvil.postgres.server.PostgresFolder;
 import dev.anvil.runtime.log.StartupWaitLog;
@@ -28,6 +29,14 @@ import java.util.Optional;
 /** Finds out whether a node has the only catalogue, is one of its members, or has to ask other nodes for it. */
 public final class CatalogueNodeStart {
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
+
+    /** The server of a cluster with fewer than three nodes, which has its standbys on the drives. */
+    public interface SinglePrimary {
+        LocalServer address();
+
+        /** Stops the server and its standbys for good, and tells the drives that their copies are no longer current. */
+        void retire() throws IOException, InterruptedException;
+    }
 
     /** Starts the included PostgreSQL as on a single machine. */
     public interface SingleStart {

@@ -50,7 +50,7 @@ final class MemberLocation {
             if (!roster.isPrimary(node.id())) {
                 Optional<MemberStatus> status = failover.statusOf(node.id());
                 members.addObject()
-                        .put("slot", MemberSession.slot(node.id()))
+                        .put("slot", MemberServer.slot(node.id()))
                         .put("host", node.name())
                         .put("address", node.address())
                         .put("learner", !roster.isMember(node.id()))

@@ -5,12 +5,14 @@ import dev.anvil.failover.FailoverStep;
 import dev.anvil.failover.LogPosition;
 import dev.anvil.failover.Roster;
 import dev.anvil.model.DurableFile;
-import dev.anvil.postgres.server.BaseBackup;
-import dev.anvil.postgres.server.EmbeddedPostgres;
+import dev.anvil.postgres.member.CatalogueNodeStart.SinglePrimary;
+import dev.anvil.postgres.server.ControlSession;
 import dev.anvil.postgres.server.LocalServer;
 import dev.anvil.postgres.server.MemberPostgres;
 import dev.anvil.postgres.server.PostgresFolder;
 import dev.anvil.postgres.server.PostgresTools;
+import dev.anvil.postgres.server.Standby;
+import dev.anvil.postgres.server.StandbyHealth;
 import dev.anvil.postgres.server.StandbySettings;
 import java.io.IOException;
 import java.nio.file.FileStore;
@@ -19,21 +21,20 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.util.FileSystemUtils;
 
 /** Takes the steps that concern the PostgreSQL server of this node. One thread does so, unless a method says more. */
 final class MemberServer {
     private static final Logger LOG = LoggerFactory.getLogger(MemberServer.class);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
-    private static final Duration REPLAY_TIMEOUT = Duration.ofHours(1);
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(200);
     private static final Duration PROBE_INTERVAL = Duration.ofSeconds(2);
     private static final Duration HANDOVER_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration TIME_FOR_DELAYED_REQUESTS = Duration.ofSeconds(1);
@@ -46,8 +47,10 @@ final class MemberServer {
      */
     private static final String CONFIRMING = "member";
 
-    /** The kept log lets a standby that was behind follow a new primary, which had no slot for it. */
-    private static final String DISCONNECTED = "wal_keep_size = 128MB\nwal_receiver_status_interval = 1s\n";
+    private static final String SLOT_PREFIX = "member_";
+
+    /** Standbys have the quorum too, so that the first commit after a promotion waits. */
+    private static final StandbySettings BEFORE_PROMOTION = new StandbySettings(quorumOf(1), "", false);
 
     record Progress(long endOfLog, Map<String, Long> standbys) {}
 
@@ -60,10 +63,10 @@ final class MemberServer {
 
     private @Nullable MemberPostgres postgres;
     private volatile LocalServer address;
-    private @Nullable MemberSession session;
-    private StandbySettings settings = ofStandby(DISCONNECTED);
+    private @Nullable ControlSession session;
+    private StandbySettings settings = BEFORE_PROMOTION;
     private boolean promoted;
-    private long replayed;
+    private StandbyHealth health = new StandbyHealth(now());
     private long probedNanos = System.nanoTime();
     private List<String> slots = List.of();
 
@@ -117,12 +120,11 @@ final class MemberServer {
         if (postgres == null || folder.process().isEmpty()) {
             kill();
             TimelineFiles.of(folder).deleteSkippedAtEnd();
-            settings = ofStandby(DISCONNECTED);
+            settings = BEFORE_PROMOTION;
             address = LocalServer.onFreePort(password);
             postgres = new MemberPostgres(tools, address.port(), settings);
         }
-        configure(ofStandby(DISCONNECTED));
-        await(session()::waitsForLog, "the replay of the log");
+        standby().awaitEndOfLog(session());
         return new LogPosition(address.timeline(), session().received());
     }
 
@@ -148,21 +150,15 @@ final class MemberServer {
     void copy(int upstreamPort, boolean mayDeleteFirst) throws IOException, SQLException, InterruptedException {
         // The old data must confirm nothing, because its log is not a part of the primary's.
         kill();
-        FileSystemUtils.deleteRecursively(folder.unfinished());
         LocalServer primary = new LocalServer(upstreamPort, password);
-        requireRoom(primary, mayDeleteFirst);
-        try {
-            PostgresFolder.createPrivate(folder.unfinished());
-            BaseBackup.copy(primary, folder.unfinished());
-            tools.finishData();
-        } finally {
-            FileSystemUtils.deleteRecursively(folder.unfinished());
-        }
+        Standby.copy(primary, tools, () -> requireRoom(primary, mayDeleteFirst), Map.of());
+        // The log of the former data may have been longer.
+        health = new StandbyHealth(now());
     }
 
     private void requireRoom(LocalServer primary, boolean mayDeleteData) throws IOException, SQLException {
         long needed;
-        try (MemberSession onPrimary = new MemberSession(primary)) {
+        try (ControlSession onPrimary = new ControlSession(primary)) {
             needed = onPrimary.databaseBytes() + HEADROOM_BYTES;
         }
         FileStore disk = Files.getFileStore(folder.root());
@@ -177,33 +173,22 @@ final class MemberServer {
     /** Returns whether the standby makes progress. The primary writes to its log every few seconds. */
     boolean follow(String id, boolean confirms, int upstreamPort)
             throws IOException, SQLException, InterruptedException {
-        configure(ofStandby(DISCONNECTED
-                + """
-                primary_conninfo = 'host=%s port=%d user=%s sslmode=disable require_auth=scram-sha-256 application_name=%s'
-                primary_slot_name = '%s'
-                wal_retrieve_retry_interval = 200ms
-                """.formatted(
-                                EmbeddedPostgres.LOCALHOST,
-                                upstreamPort,
-                                EmbeddedPostgres.USER,
-                                confirms ? CONFIRMING : "learner",
-                                MemberSession.slot(id))));
-        long before = replayed;
-        replayed = session().replayed();
-        return replayed > before;
+        standby()
+                .follow(new Standby.Upstream(
+                        upstreamPort, slot(id), confirms ? CONFIRMING : "learner", RETRY_INTERVAL));
+        return health.observe(session().received(), session().replayed(), now());
     }
 
     /** Returns where the new timeline leaves the earlier ones. */
     List<LogPosition> promote(int timeline, Roster roster) throws IOException, SQLException, InterruptedException {
         promoted = true;
         TimelineFiles.of(folder).skipTo(timeline);
-        session().beginPromotion();
-        await(session()::isPrimary, "the promotion");
+        standby().promote(session());
         int actual = address.timeline();
         if (actual != timeline) {
             throw new IOException("PostgreSQL has chosen timeline " + actual + " instead of " + timeline);
         }
-        session().keepLogFor(standbysOf(roster));
+        session().keepLogFor(SLOT_PREFIX, slotsOfStandbys(roster));
         session().writeToLog();
         return TimelineFiles.of(folder).forks(timeline);
     }
@@ -217,26 +202,42 @@ final class MemberServer {
                 throw new IOException(
                         "synchronous_standby_names is overridden in " + folder.data() + ": remove your value");
             }
-            configure(new StandbySettings(quorumOf(step.confirmations()), location, false, DISCONNECTED));
+            configure(new StandbySettings(quorumOf(step.confirmations()), location, false));
         }
-        List<String> standbys = standbysOf(step.roster());
+        List<String> standbys = slotsOfStandbys(step.roster());
         if (!settings.equals(before)
                 || System.nanoTime() - probedNanos > PROBE_INTERVAL.toNanos()
                 || !standbys.equals(slots)) {
-            session().keepLogFor(standbys);
+            session().keepLogFor(SLOT_PREFIX, standbys);
             slots = standbys;
             if (!standbys.isEmpty()) {
                 session().writeToLog();
             }
             probedNanos = System.nanoTime();
         }
-        return new Progress(session().flushed(), session().standbys());
+        return new Progress(session().flushed(), flushedByStandbys());
     }
 
-    private static List<String> standbysOf(Roster roster) {
+    /** Returns the durable position of each connected standby that has reported one, by its id. */
+    private Map<String, Long> flushedByStandbys() throws SQLException {
+        Map<String, Long> flushed = new HashMap<>();
+        session().standbys().forEach((slot, progress) -> {
+            if (slot.startsWith(SLOT_PREFIX) && progress.flushed() > 0) {
+                flushed.put(slot.substring(SLOT_PREFIX.length()), progress.flushed());
+            }
+        });
+        return flushed;
+    }
+
+    static String slot(String id) {
+        return SLOT_PREFIX + id;
+    }
+
+    private static List<String> slotsOfStandbys(Roster roster) {
         return roster.listed().stream()
                 .map(CatalogueMember::id)
                 .filter(id -> !roster.isPrimary(id))
+                .map(MemberServer::slot)
                 .toList();
     }
 
@@ -253,7 +254,7 @@ final class MemberServer {
         session().beginSegment();
         long end = session().flushed();
         long deadline = System.nanoTime() + HANDOVER_TIMEOUT.toNanos();
-        while (session().standbys().values().stream().anyMatch(flushed -> flushed < end)
+        while (flushedByStandbys().values().stream().anyMatch(flushed -> flushed < end)
                 && System.nanoTime() - deadline < 0) {
             Thread.sleep(POLL_INTERVAL);
         }
@@ -314,11 +315,6 @@ final class MemberServer {
         promoted = false;
     }
 
-    /** Standbys have the quorum too, so that the first commit after a promotion waits. */
-    private static StandbySettings ofStandby(String upstream) {
-        return new StandbySettings(quorumOf(1), "", false, upstream);
-    }
-
     private static String quorumOf(int confirmations) {
         return "ANY " + confirmations + " (" + CONFIRMING + ")";
     }
@@ -330,25 +326,23 @@ final class MemberServer {
         }
     }
 
-    private static void await(BooleanSupplier condition, String activity) throws IOException, InterruptedException {
-        long deadline = System.nanoTime() + REPLAY_TIMEOUT.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - deadline > 0) {
-                throw new IOException(activity + " did not end within " + REPLAY_TIMEOUT.toMinutes() + " minutes");
-            }
-            Thread.sleep(POLL_INTERVAL);
-        }
+    private Standby standby() {
+        return Objects.requireNonNull(postgres).standby();
     }
 
-    private MemberSession session() throws SQLException {
+    private static Duration now() {
+        return Duration.ofNanos(System.nanoTime());
+    }
+
+    private ControlSession session() throws SQLException {
         if (session == null) {
-            session = new MemberSession(address);
+            session = new ControlSession(address);
         }
         return session;
     }
 
     private void closeSession() {
-        try (MemberSession _ = session) {
+        try (ControlSession _ = session) {
             session = null;
         } catch (SQLException e) {
             LOG.debug("The session with PostgreSQL had ended already", e);

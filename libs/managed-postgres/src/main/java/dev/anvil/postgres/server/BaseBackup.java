@@ -53,7 +53,7 @@ public final class BaseBackup extends InputStream {
     }
 
     /** Copies the running server into a new folder, with the log that makes the copy consistent. */
-    public static void copy(LocalServer server, Path target) throws IOException, SQLException {
+    static void copy(LocalServer server, Path target) throws IOException, SQLException {
         run(server, "CHECKPOINT 'fast', WAL true", archive -> PostgresBinaries.unpackTar(archive, target));
     }
 

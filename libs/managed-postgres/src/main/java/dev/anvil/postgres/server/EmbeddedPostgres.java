@@ -20,7 +20,7 @@ import org.springframework.util.FileSystemUtils;
  * so that Ctrl-C does not stop it; it is stopped after the services.
  */
 public final class EmbeddedPostgres implements AutoCloseable {
-    public static final String USER = "anvil";
+    static final String USER = "anvil";
     static final String GLOBAL = "anvil_global";
     public static final String REGIONAL = "anvil_regional";
     public static final String LOCALHOST = "127.0.0.1";

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.springframework.util.FileSystemUtils;
 
@@ -13,16 +14,18 @@ import org.springframework.util.FileSystemUtils;
  * crash, because a former primary would show commits that no standby has confirmed.
  */
 public final class MemberPostgres {
-    private static final Duration START_TIMEOUT = Duration.ofHours(1);
     private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
 
     /** A primary with a nearly full disk accepts additions while it hands over, because SDKs do not retry 507. */
     private static final Duration TIME_FOR_HANDOVER = Duration.ofSeconds(10);
 
+    /** The kept log lets a standby that was behind follow a new primary, which had no slot for it. */
+    private static final String KEPT_LOG = "wal_keep_size = 128MB\n";
+
     private final PostgresTools tools;
     private final PrimarySettingsFile settings;
     private final SpaceMonitor space;
-    private final ProcessHandle process;
+    private final Standby standby;
 
     /** Returns when the server accepts connections. It may not have replayed its whole log by then. */
     public MemberPostgres(PostgresTools tools, int port, StandbySettings standbys)
@@ -33,16 +36,17 @@ public final class MemberPostgres {
         SpaceReserve reserve = new SpaceReserve(folder.reserve(), Files.getFileStore(folder.root())::getUsableSpace);
         reserve.prepareStart();
         DurableFile.write(folder.memberMark(), "");
-        DurableFile.write(folder.data().resolve("standby.signal"), "");
         // The slots of a former primary would keep its log for ever.
         Path slots = folder.data().resolve("pg_replslot");
         FileSystemUtils.deleteRecursively(slots);
         Files.createDirectory(slots);
         boolean full = SpaceMonitor.isFull(reserve);
         settings = new PrimarySettingsFile(tools, port, reserve, full, standbys);
-        settings.write();
-        tools.start(START_TIMEOUT, "port=" + port, "restart_after_crash=off");
-        process = folder.process().orElseThrow(() -> new IOException("PostgreSQL has ended, see " + folder.log()));
+        standby = new Standby(
+                tools,
+                lines -> settings.writeAsStandby(KEPT_LOG + lines),
+                Optional.empty(),
+                List.of("port=" + port, "restart_after_crash=off"));
         space = new SpaceMonitor(reserve, full, TIME_FOR_HANDOVER, settings::setFull);
         space.start();
     }
@@ -52,13 +56,17 @@ public final class MemberPostgres {
         settings.setStandbys(standbys);
     }
 
+    public Standby standby() {
+        return standby;
+    }
+
     public boolean isFull() {
         return space.isFull();
     }
 
     /** Does not touch the disk, which may hang. */
     public void kill() {
-        PostgresTools.kill(process);
+        PostgresTools.kill(standby.process());
         space.close();
     }
 
@@ -76,7 +84,7 @@ public final class MemberPostgres {
                         "--no-wait",
                         "-D",
                         tools.folder().data().toString());
-                boolean _ = PostgresTools.awaitEnd(process, limit);
+                boolean _ = PostgresTools.awaitEnd(standby.process(), limit);
             }
         } finally {
             kill();

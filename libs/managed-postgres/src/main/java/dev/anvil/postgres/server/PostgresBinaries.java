@@ -114,7 +114,7 @@ public final class PostgresBinaries {
     }
 
     /** Unpacks an archive of PostgreSQL: its programs, or a base backup. */
-    public static void unpackTar(InputStream archive, Path target) throws IOException {
+    static void unpackTar(InputStream archive, Path target) throws IOException {
         TarArchiveInputStream tar = new TarArchiveInputStream(archive);
         for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
             Path file = target.resolve(entry.getName()).normalize();

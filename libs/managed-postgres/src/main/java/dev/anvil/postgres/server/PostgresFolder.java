@@ -27,7 +27,7 @@ public record PostgresFolder(Path root, Path log) {
         return root.resolve("port");
     }
 
-    public Path processFile() {
+    Path processFile() {
         return data().resolve("postmaster.pid");
     }
 

@@ -80,7 +80,7 @@ public final class PostgresTools {
         control(limit, command.toArray(String[]::new));
     }
 
-    public void reload() throws IOException, InterruptedException {
+    void reload() throws IOException, InterruptedException {
         control(TIMEOUT, "reload");
     }
 

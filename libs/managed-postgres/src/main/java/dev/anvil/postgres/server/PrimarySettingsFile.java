@@ -19,6 +19,7 @@ final class PrimarySettingsFile {
     private final SpaceReserve reserve;
     private boolean full;
     private StandbySettings standbys;
+    private String asStandby = "";
 
     PrimarySettingsFile(PostgresTools tools, int port, SpaceReserve reserve, boolean full, StandbySettings standbys) {
         this.tools = tools;
@@ -38,6 +39,12 @@ final class PrimarySettingsFile {
         standbys = settings;
         write();
         tools.reload();
+    }
+
+    /** Writes the file with further lines, for a server that can be a standby itself. */
+    synchronized void writeAsStandby(String lines) throws IOException {
+        asStandby = lines;
+        write();
     }
 
     synchronized void write() throws IOException {
@@ -62,6 +69,6 @@ final class PrimarySettingsFile {
                         Math.clamp(quarterOfFreeMegabytes, MIN_KEPT_LOG_MEGABYTES, MAX_KEPT_LOG_MEGABYTES),
                         standbys.location().replace("\\", "\\\\").replace("'", "''"),
                         full || standbys.full() ? "on" + SMALL_LOG : "off",
-                        standbys.asStandby()));
+                        asStandby));
     }
 }

@@ -307,7 +307,7 @@ class ReplicatedPostgresIT {
         assertThat(recover(List.of(damaged), KEY, true).doubt()).contains("every copy has damaged pages");
 
         start(drives, KEY);
-        Files.delete(standby(damaged).root().resolve(StandbyServer.VERIFIED_FILE));
+        Files.delete(standby(damaged).root().resolve(DriveServer.VERIFIED_FILE));
         await().atMost(LIMIT).until(() -> !recorded().standbys().contains(name));
         awaitThreeCopies();
     }

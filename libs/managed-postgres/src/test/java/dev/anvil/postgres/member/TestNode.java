@@ -8,6 +8,7 @@ import dev.anvil.model.redundancy.CatalogueServer;
 import dev.anvil.postgres.MemoryNodeSettings;
 import dev.anvil.postgres.TestDrives;
 import dev.anvil.postgres.TestSecrets;
+import dev.anvil.postgres.member.CatalogueNodeStart.SinglePrimary;
 import dev.anvil.postgres.member.rpc.FailoverGrpcService;
 import dev.anvil.postgres.server.EmbeddedPostgres;
 import dev.anvil.postgres.server.LocalServer;

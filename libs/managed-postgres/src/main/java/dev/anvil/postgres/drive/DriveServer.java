@@ -3,38 +3,37 @@ package dev.anvil.postgres.drive;
 import dev.anvil.model.DurableFile;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.postgres.server.BaseBackup;
+import dev.anvil.postgres.server.ControlSession;
 import dev.anvil.postgres.server.EmbeddedPostgres;
 import dev.anvil.postgres.server.LocalServer;
 import dev.anvil.postgres.server.PostgresFolder;
 import dev.anvil.postgres.server.PostgresTools;
+import dev.anvil.postgres.server.Standby;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.util.FileSystemUtils;
 
 /**
- * One run of a standby: it is copied if it is new, started, and checked until it ends. All of this happens on a thread
- * of its own, because its disk may hang.
+ * One run of the {@link Standby} on a drive: it is copied if it is new, started, and checked until it ends. All of this
+ * happens on a thread of its own, because its disk may hang.
  */
-final class StandbyServer {
-    static final String SIGNAL_FILE = "standby.signal";
+final class DriveServer {
 
     /** Its time is that of the last verification of all pages. */
     static final String VERIFIED_FILE = "verified";
 
-    private static final Logger LOG = LoggerFactory.getLogger(StandbyServer.class);
-    private static final Duration START_TIMEOUT = Duration.ofMinutes(10);
+    private static final Logger LOG = LoggerFactory.getLogger(DriveServer.class);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(500);
     private static final Duration VERIFY_INTERVAL = Duration.ofDays(7);
     private static final int VERIFY_KIBIBYTES_PER_SECOND = 16 << 10;
@@ -70,7 +69,7 @@ final class StandbyServer {
     private volatile boolean stopping;
     private volatile Optional<ProcessHandle> process = Optional.empty();
 
-    StandbyServer(
+    DriveServer(
             StandbyName name,
             PostgresTools tools,
             PostgresFolder primaryFolder,
@@ -113,16 +112,17 @@ final class StandbyServer {
             }
             state = State.STARTING;
             LocalServer server = LocalServer.onFreePort(primary.password());
-            start(server, origin instanceof Origin.NewCopy);
+            Standby.Upstream upstream = new Standby.Upstream(primary.port(), name(), name(), RETRY_INTERVAL);
+            Standby standby =
+                    start(server, origin instanceof Origin.NewCopy ? Optional.of(upstream) : Optional.empty());
             if (origin instanceof Origin.Existing(long maxPosition)) {
-                long end = endOfLog(server);
+                long end = endOfLog(standby, server);
                 if (end > maxPosition || LogComparison.differsBefore(end, folder, primaryFolder)) {
                     LOG.error("A copy of the catalogue is newer than its primary: {}", folder.root());
                     state = State.AHEAD;
                     return;
                 }
-                configure(true);
-                tools.reload();
+                standby.follow(upstream);
             }
             state = State.RUNNING;
             watch(server);
@@ -140,31 +140,24 @@ final class StandbyServer {
     private void copy(boolean inPlace) throws IOException, SQLException, InterruptedException {
         LOG.info("Creating a copy of the catalogue: {}", folder.root());
         var _ = tools.stop();
-        FileSystemUtils.deleteRecursively(folder.unfinished());
-        if (inPlace) {
-            // A damaged primary cannot be copied, and the earlier copy would be needed to recover from that.
-            BaseBackup.verify(primary, OptionalInt.empty());
-            LOG.warn("An outdated copy of the catalogue is deleted to make room for a new one: {}", folder.root());
-            tools.deleteData();
-        }
-        try {
-            PostgresFolder.createPrivate(folder.unfinished());
-            BaseBackup.copy(primary, folder.unfinished());
-            Files.writeString(folder.unfinished().resolve(StandbyName.FILE), name.toString());
-            tools.finishData();
-        } finally {
-            FileSystemUtils.deleteRecursively(folder.unfinished());
-        }
+        Standby.copy(primary, tools, inPlace ? this::deleteEarlierCopy : () -> {}, Map.of(StandbyName.FILE, name()));
         DurableFile.write(folder.root().resolve(VERIFIED_FILE), "");
     }
 
-    private void start(LocalServer server, boolean connected) throws IOException, InterruptedException {
+    private void deleteEarlierCopy() throws IOException, SQLException {
+        // A damaged primary cannot be copied, and the earlier copy would be needed to recover from that.
+        BaseBackup.verify(primary, OptionalInt.empty());
+        LOG.warn("An outdated copy of the catalogue is deleted to make room for a new one: {}", folder.root());
+        tools.deleteData();
+    }
+
+    private Standby start(LocalServer server, Optional<Standby.Upstream> upstream)
+            throws IOException, InterruptedException {
         var _ = tools.stop();
         PostgresConfigurationFiles.generate(folder);
-        DurableFile.write(folder.data().resolve(SIGNAL_FILE), "");
-        configure(connected);
-        tools.start(START_TIMEOUT, ownSettings(server).toArray(String[]::new));
-        process = folder.process();
+        Standby standby = new Standby(tools, this::writeSettings, upstream, ownSettings(server));
+        process = Optional.of(standby.process());
+        return standby;
     }
 
     /** Returns the settings in which a copy differs from the primary. */
@@ -178,35 +171,22 @@ final class StandbyServer {
                 "archive_mode=off");
     }
 
-    private void configure(boolean connected) throws IOException {
-        String connection = "host=%s port=%d user=%s sslmode=disable require_auth=scram-sha-256 application_name=%s"
-                .formatted(EmbeddedPostgres.LOCALHOST, primary.port(), EmbeddedPostgres.USER, name);
-        DurableFile.write(folder.settings(), """
+    private void writeSettings(String lines) throws IOException {
+        DurableFile.write(
+                folder.settings(), """
                 # Generated at every start of this standby.
-                %1$s
-                %4$s
-                primary_conninfo = '%2$s'
-                primary_slot_name = '%3$s'
-                wal_retrieve_retry_interval = 1s
-                wal_receiver_status_interval = 1s
-                log_line_prefix = '%%m [%%p] %3$s '
-                """.formatted(
-                        EmbeddedPostgres.COMMON_SETTINGS, connected ? connection : "", name, inheritedSettings));
+                %s
+                %s
+                log_line_prefix = '%%m [%%p] %s '
+                %s""".formatted(EmbeddedPostgres.COMMON_SETTINGS, inheritedSettings, name, lines));
     }
 
-    /** A standby accepts sessions before it has replayed its own log, and waits in this state when it has. */
-    private long endOfLog(LocalServer server) throws IOException, SQLException, InterruptedException {
-        long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
-        while (System.nanoTime() - deadline < 0) {
-            Optional<String> end = server.query("""
-                    select pg_last_wal_replay_lsn() - '0/0' from pg_stat_activity
-                    where backend_type = 'startup' and wait_event = 'RecoveryRetrieveRetryInterval'""");
-            if (end.isPresent()) {
-                return Long.parseLong(end.get());
-            }
-            Thread.sleep(POLL_INTERVAL);
+    private static long endOfLog(Standby standby, LocalServer server)
+            throws IOException, SQLException, InterruptedException {
+        try (ControlSession session = new ControlSession(server)) {
+            standby.awaitEndOfLog(session);
+            return session.replayed();
         }
-        throw new IOException("the replay of its log did not end within " + START_TIMEOUT.toMinutes() + " minutes");
     }
 
     private void watch(LocalServer server) throws IOException, SQLException, InterruptedException {
