@@ -18,6 +18,7 @@ import dev.anvil.gateway.background.finding.StoreFacts;
 import dev.anvil.metadata.v1.AlertCatalogueGrpc;
 import dev.anvil.metadata.v1.BlobCatalogueGrpc;
 import dev.anvil.metadata.v1.ListMassDeletionsRequest;
+import dev.anvil.metadata.v1.ListMassDeletionsResponse.Deletion;
 import dev.anvil.metadata.v1.ListSharedFindingsRequest;
 import dev.anvil.metadata.v1.RecentTrafficGrpc;
 import dev.anvil.metadata.v1.ShareFindingsRequest;
@@ -83,18 +84,9 @@ final class GrpcStoreFacts implements StoreFacts {
     }
 
     @Override
-    public List<StoreFacts.MassDeletion> massDeletions() {
+    public List<Deletion> massDeletions() {
         return callOnce(() -> alerts.listMassDeletions(ListMassDeletionsRequest.getDefaultInstance()))
-                .getDeletionsList()
-                .stream()
-                .map(each -> new StoreFacts.MassDeletion(
-                        each.getTenant(),
-                        each.getBucket(),
-                        each.getUndoAt(),
-                        each.getUndoUntil(),
-                        each.getObjects(),
-                        each.getAuthor()))
-                .toList();
+                .getDeletionsList();
     }
 
     @Override

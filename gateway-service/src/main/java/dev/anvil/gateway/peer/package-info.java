@@ -1,7 +1,6 @@
 /**
- * Clients of metadata-service and membership-service. Generated protobuf types are used in this package only: every
- * adapter implements a port with the gateway's own types. Each call has a deadline. Idempotent calls are repeated once
- * if the service could not be reached.
+ * The channel to the metadata service, the reports to it, and the clients that implement ports, such as those for
+ * buckets and credentials. For data that is only passed on, a feature calls the generated stub itself (ADR 51).
  */
 @NullMarked
 package dev.anvil.gateway.peer;

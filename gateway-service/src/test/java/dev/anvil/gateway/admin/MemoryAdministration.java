@@ -5,9 +5,9 @@ import dev.anvil.gateway.backend.cache.InvalidationListeners;
 import dev.anvil.gateway.backend.catalogue.IdentityCatalogue;
 import dev.anvil.gateway.backend.outbound.LocalAddressFilter;
 import dev.anvil.gateway.backend.setting.StoredSetting;
-import dev.anvil.gateway.backend.setting.StoredSettingCache;
 import dev.anvil.gateway.backend.setting.StoredSettingSchema;
 import dev.anvil.gateway.memory.MemoryGateway;
+import dev.anvil.gateway.memory.MemoryMetadata;
 import dev.anvil.gateway.peer.RegisteredMembership;
 import dev.anvil.gateway.protocol.iam.PolicySimulator;
 import dev.anvil.gateway.protocol.s3.bucket.BucketSettingsCheck;
@@ -78,7 +78,7 @@ public final class MemoryAdministration {
                         services.replicationAdmin(
                                 new ReplicationAdministration(backends, addresses, (target, _) -> target)),
                         services.settingAdmin(new SettingAdministration(
-                                backends, List.of(hook), new StoredSettingCache(List::of, () -> 0), addresses)),
+                                backends, List.of(hook), MemoryMetadata.settings(List::of, () -> 0), addresses)),
                         services.notificationAdmin(),
                         services.taskAdmin(lockedData),
                         services.healthAdmin(new HealthAdministration(redundancy, List::of, (_, _) -> List.of())),

@@ -6,8 +6,8 @@ import com.github.benmanes.caffeine.cache.Ticker;
 import dev.anvil.admin.v1.Setting;
 import dev.anvil.gateway.backend.outbound.LocalAddressFilter;
 import dev.anvil.gateway.backend.setting.StoredSetting;
-import dev.anvil.gateway.backend.setting.StoredSettingCache;
 import dev.anvil.gateway.backend.setting.StoredSettingSchema;
+import dev.anvil.gateway.memory.MemoryMetadata;
 import dev.anvil.gateway.protocol.grpc.MemoryApi;
 import dev.anvil.model.AdminRole;
 import java.util.List;
@@ -25,7 +25,7 @@ class SettingAdministrationTest {
             MemoryAdministration.backends(api.channel),
             List.of(new StoredSettingSchema<>(
                     "webhook", true, "", List.of("url", "token"), Set.of("token"), StoredSetting::id)),
-            new StoredSettingCache(List::of, Ticker.systemTicker()),
+            MemoryMetadata.settings(List::of, Ticker.systemTicker()),
             LocalAddressFilter.allowing(Set.of(), SystemDefaultDnsResolver.INSTANCE));
 
     @Test

@@ -24,7 +24,6 @@ import dev.anvil.gateway.backend.catalogue.Tenant;
 import dev.anvil.gateway.backend.catalogue.TenantSource;
 import dev.anvil.gateway.backend.cluster.PlacementViewSource;
 import dev.anvil.gateway.backend.setting.StoredSetting;
-import dev.anvil.gateway.backend.setting.StoredSettingCache;
 import dev.anvil.gateway.background.event.EventTargets;
 import dev.anvil.gateway.operation.body.BodyBufferPool;
 import dev.anvil.gateway.operation.body.HttpRequestBody;
@@ -192,7 +191,7 @@ public final class MemoryGateway implements AutoCloseable {
                 EventTargets.class,
                 () -> new EventTargets(
                         List.of(),
-                        new StoredSettingCache(
+                        MemoryMetadata.settings(
                                 () -> List.of(new StoredSetting("webhook/shop", Map.of("url", "https://example.com"))),
                                 () -> 0)));
         context.registerBean(Authorizer.class);

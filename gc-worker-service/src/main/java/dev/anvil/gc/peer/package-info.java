@@ -1,4 +1,7 @@
-/** Clients of the task queue, the catalogue and the drives. Generated protobuf types are used in this package only. */
+/**
+ * The channels to other services, and the clients for objects, blobs and drives. For data that is only passed on, a
+ * feature calls the generated stub itself (ADR 51).
+ */
 @NullMarked
 package dev.anvil.gc.peer;
 

@@ -1,6 +1,6 @@
 /**
- * The catalogue's model of objects, multipart uploads, blobs and tasks, and the ports through which services use it.
- * The metadata service stores these records, gateways and workers read them.
+ * The catalogue's model of objects, multipart uploads and blobs, and the ports through which services use it. The
+ * metadata service stores these records, gateways and workers read them.
  */
 @NullMarked
 package dev.anvil.catalogue;

@@ -2,8 +2,8 @@ package dev.anvil.metadata.replication;
 
 import dev.anvil.admin.v1.Replication;
 import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.catalogue.bucket.ReplicationTarget;
 import dev.anvil.catalogue.bucket.Versioning;
-import dev.anvil.catalogue.queue.ReplicationTarget;
 import dev.anvil.metadata.Page;
 import dev.anvil.metadata.bucket.BucketStore;
 import dev.anvil.metadata.database.Global;

@@ -1,7 +1,7 @@
 package dev.anvil.metadata.replication;
 
 import dev.anvil.admin.v1.TenantReplicationTarget;
-import dev.anvil.catalogue.queue.ReplicationTarget;
+import dev.anvil.catalogue.bucket.ReplicationTarget;
 import dev.anvil.metadata.Page;
 import dev.anvil.metadata.database.Global;
 import dev.anvil.metadata.database.GlobalComponent;

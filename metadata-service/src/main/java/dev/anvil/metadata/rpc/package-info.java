@@ -1,6 +1,6 @@
 /**
- * The gRPC services. Only this package uses generated protobuf types: each class converts a request to domain types,
- * calls the feature and converts the result. Refusals are passed on unchanged.
+ * The gRPC services. A method validates its request and calls a store, which builds the message from its rows. The
+ * stores for objects, blobs and buckets return records, which are converted here. Refusals are passed on unchanged.
  */
 @NullMarked
 package dev.anvil.metadata.rpc;

@@ -66,7 +66,6 @@ class LayersTest {
                 "dev.anvil.catalogue.lifecycle",
                 "dev.anvil.catalogue.listing",
                 "dev.anvil.catalogue.multipart",
-                "dev.anvil.catalogue.queue",
                 "dev.anvil.catalogue.redundancy",
                 "dev.anvil.storage.engine..",
                 "dev.anvil.membership.view..",

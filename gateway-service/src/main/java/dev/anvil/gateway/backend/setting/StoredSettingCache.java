@@ -1,9 +1,16 @@
 package dev.anvil.gateway.backend.setting;
 
+import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callWithRetries;
+
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import com.github.benmanes.caffeine.cache.Ticker;
+import dev.anvil.admin.v1.ListSettingsRequest;
+import dev.anvil.admin.v1.ListSettingsResponse;
+import dev.anvil.metadata.v1.SettingCatalogueGrpc;
+import dev.anvil.metadata.v1.SettingCatalogueGrpc.SettingCatalogueBlockingStub;
 import dev.anvil.runtime.failure.ServiceFailure;
+import io.grpc.Channel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,13 +31,13 @@ public final class StoredSettingCache {
     private static final Logger LOG = LoggerFactory.getLogger(StoredSettingCache.class);
     private static final String ALL = "all";
 
-    private final SettingSource source;
+    private final SettingCatalogueBlockingStub source;
     private final LoadingCache<String, List<StoredSetting>> cache;
     private volatile @Nullable List<StoredSetting> lastKnown;
     private volatile boolean reading;
 
-    public StoredSettingCache(SettingSource source, Ticker ticker) {
-        this.source = source;
+    public StoredSettingCache(Channel metadata, Ticker ticker) {
+        this.source = SettingCatalogueGrpc.newBlockingStub(metadata);
         this.cache =
                 Caffeine.newBuilder().expireAfterWrite(MAX_AGE).ticker(ticker).build(_ -> read());
     }
@@ -44,7 +51,11 @@ public final class StoredSettingCache {
     private List<StoredSetting> read() {
         reading = true;
         try {
-            List<StoredSetting> current = source.readAll();
+            ListSettingsResponse stored =
+                    callWithRetries(() -> source.listSettings(ListSettingsRequest.getDefaultInstance()));
+            List<StoredSetting> current = stored.getSettingsList().stream()
+                    .map(setting -> new StoredSetting(setting.getName(), setting.getFieldsMap()))
+                    .toList();
             lastKnown = current;
             return current;
         } catch (ServiceFailure e) {

@@ -41,7 +41,6 @@ public final class EventRecordWriter {
                 .put("awsRegion", region.value())
                 .put("eventTime", ProtoTimestamps.instant(event.getTime()).toString())
                 .put("eventName", name);
-
         entry.putObject("userIdentity")
                 .put("principalId", event.getAuthor().getName())
                 .put("accountId", event.getAuthor().getAccountId());

@@ -10,6 +10,7 @@ import dev.anvil.admin.v1.EventTargetStatus;
 import dev.anvil.admin.v1.TaskState;
 import dev.anvil.admin.v1.TaskType;
 import dev.anvil.gateway.backend.catalogue.CatalogueAvailability;
+import dev.anvil.metadata.v1.ListMassDeletionsResponse.Deletion;
 import dev.anvil.model.Author;
 import dev.anvil.model.EphemeralMode;
 import dev.anvil.model.finding.Finding;
@@ -243,23 +244,24 @@ public final class FindingCollector {
         }
     }
 
-    private static Finding of(StoreFacts.MassDeletion deletion) {
-        Author author = Author.parse(deletion.author());
+    private static Finding of(Deletion deletion) {
+        Author author = Author.parse(deletion.getAuthor());
         return new Finding(
                 Kind.MASS_DELETION,
-                deletion.bucket(),
+                deletion.getBucket(),
                 Severity.WARN,
-                count(deletion.objects(), "object", "objects") + " in " + deletion.bucket()
+                count(deletion.getObjects(), "object", "objects") + " in " + deletion.getBucket()
                         + " were deleted or overwritten",
-                "That is unusual for this bucket of the tenant " + deletion.tenant()
+                "That is unusual for this bucket of the tenant " + deletion.getTenant()
                         + (author == null ? "" : ", and was done by " + author.name())
-                        + ". To undo it, run `anvil undo " + deletion.bucket()
-                        + (author == null ? "" : " --by " + author.id()) + " --since " + deletion.undoAt()
-                        + (deletion.undoUntil().isEmpty()
+                        + ". To undo it, run `anvil undo " + deletion.getBucket()
+                        + (author == null ? "" : " --by " + author.id()) + " --since " + deletion.getUndoAt()
+                        + (deletion.getUndoUntil().isEmpty()
                                 ? " --keep-new`."
-                                : " --until " + deletion.undoUntil()
-                                        + " --keep-new`. If it has continued since, `anvil history " + deletion.bucket()
+                                : " --until " + deletion.getUndoUntil()
+                                        + " --keep-new`. If it has continued since, `anvil history "
+                                        + deletion.getBucket()
                                         + "` prints the later end."),
-                "/buckets/" + deletion.bucket());
+                "/buckets/" + deletion.getBucket());
     }
 }

@@ -3,6 +3,7 @@ package dev.anvil.gateway.background.finding;
 import dev.anvil.admin.v1.ClusterView;
 import dev.anvil.admin.v1.CountTasksResponse;
 import dev.anvil.admin.v1.EventTargetStatus;
+import dev.anvil.metadata.v1.ListMassDeletionsResponse.Deletion;
 import dev.anvil.model.finding.Finding;
 import dev.anvil.status.DrainDelays;
 import dev.anvil.status.TrafficStatistics;
@@ -11,8 +12,6 @@ import java.util.List;
 
 /** What other services know about the region. Each method throws {@code ServiceFailure} if they do not answer. */
 public interface StoreFacts {
-    /** Has the arguments of its undo. The author is an id. Either it or {@code undoUntil} is empty. */
-    record MassDeletion(String tenant, String bucket, String undoAt, String undoUntil, long objects, String author) {}
 
     ClusterView cluster();
 
@@ -24,7 +23,7 @@ public interface StoreFacts {
 
     List<TrafficStatistics> traffic(Instant after);
 
-    List<MassDeletion> massDeletions();
+    List<Deletion> massDeletions();
 
     List<EventTargetStatus> eventTargets();
 

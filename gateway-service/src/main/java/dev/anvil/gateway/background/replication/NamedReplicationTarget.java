@@ -1,6 +1,6 @@
 package dev.anvil.gateway.background.replication;
 
-import dev.anvil.catalogue.queue.ReplicationTarget;
+import dev.anvil.catalogue.bucket.ReplicationTarget;
 import dev.anvil.metadata.v1.UnreplicatedVersion;
 
 /** The name of a replicated bucket, for the log, and the bucket to which its versions are copied. */

@@ -1,6 +1,6 @@
 package dev.anvil.gateway.background.replication;
 
-import dev.anvil.catalogue.queue.ReplicationTarget;
+import dev.anvil.catalogue.bucket.ReplicationTarget;
 import dev.anvil.gateway.backend.outbound.OutboundHttpClient;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.runtime.failure.ServiceFailure;

@@ -2,7 +2,7 @@ package dev.anvil.gateway.background.replication;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.anvil.catalogue.queue.ReplicationTarget;
+import dev.anvil.catalogue.bucket.ReplicationTarget;
 import dev.anvil.gateway.backend.outbound.OutboundHttpClient;
 import dev.anvil.runtime.tls.TrustedAuthorities;
 import java.time.Duration;

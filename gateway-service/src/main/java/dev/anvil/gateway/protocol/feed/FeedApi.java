@@ -10,6 +10,7 @@ import dev.anvil.api.v1.ReadEventsRequest;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.catalogue.feed.FeedCursor;
 import dev.anvil.catalogue.feed.Feeds;
+import dev.anvil.catalogue.peer.CatalogueCallExecutor;
 import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.gateway.protocol.grpc.ApiCaller;
 import dev.anvil.gateway.protocol.grpc.AuthorizingBucketLookup;
@@ -97,8 +98,10 @@ final class FeedApi {
         int limit = limit(request.getLimit());
         BucketId bucket = authorize(caller, request.getBucket(), request.getPrefix());
         String cursor = request.getCursor().isEmpty()
-                ? callWithRetries(() -> catalogue.findFeed(feedOf(bucket).build()))
-                        .getCursor()
+                ? CatalogueCallExecutor.find(
+                                () -> catalogue.findFeed(feedOf(bucket).build()))
+                        .map(EventPage::getCursor)
+                        .orElse("")
                 : cursor(request.getCursor());
         if (cursor.isEmpty()) {
             return EventPage.getDefaultInstance();

@@ -3,6 +3,7 @@ package dev.anvil.gateway.backend.setting;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anvil.gateway.memory.MemoryMetadata;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ class StoredSettingCacheTest {
     private int reads;
     private long nanos;
     private boolean unavailable;
-    private final StoredSettingCache settings = new StoredSettingCache(this::read, () -> nanos);
+    private final StoredSettingCache settings = MemoryMetadata.settings(this::read, () -> nanos);
     private final Supplier<List<String>> urls = settings.of(TYPE);
 
     private static StoredSetting hook(String id, String field, String value) {

@@ -3,10 +3,20 @@ package dev.anvil.gateway.background.alert;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anvil.gateway.backend.setting.StoredSetting;
+import dev.anvil.metadata.v1.AlertCatalogueGrpc;
+import dev.anvil.metadata.v1.LeaseReceiverRequest;
+import dev.anvil.metadata.v1.LeaseReceiverResponse;
+import dev.anvil.model.NodeId;
 import dev.anvil.model.finding.Finding;
 import dev.anvil.model.finding.Finding.Kind;
 import dev.anvil.model.finding.Finding.Severity;
 import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.runtime.membership.ClusterView;
+import dev.anvil.runtime.membership.NodeRole;
+import dev.anvil.runtime.membership.NodeState;
+import dev.anvil.runtime.membership.NodeView;
+import dev.anvil.runtime.setting.HostPort;
+import dev.anvil.testkit.FakeChannel;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -14,6 +24,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +37,7 @@ class AlertChannelTest {
     private static final Finding NODE = new Finding(Kind.NODE_DOWN, "n1", Severity.BAD, "node", "");
     private static final Finding DEGRADED = new Finding(Kind.OBJECTS_DEGRADED, Severity.WARN, "degraded", "");
 
+    private int startedGateways;
     private final List<Gateway> gateways = new ArrayList<>();
     private final List<AlertMessage> received = new ArrayList<>();
     private Instant now = Instant.parse("2030-01-01T00:00:00Z");
@@ -192,34 +204,39 @@ class AlertChannelTest {
                 .toList();
     }
 
-    private final class Gateway implements AlertLeases, AlertChannel.Observation, AlertChannel.Delivery {
+    private final class Gateway implements AlertChannel.Observation, AlertChannel.Delivery {
+        private final NodeId id = new NodeId(new UUID(0, ++startedGateways));
         private final AlertChannel channel;
         private boolean reachesReceiver = true;
 
         Gateway(String format) {
             StoredSetting setting =
                     new StoredSetting("alert/a", Map.of("url", "https://example.com", "format", format));
-            channel = new AlertChannel(AlertReceiver.TYPE.parse(setting), "eu", this, this, () -> now);
+            AlertLeases leases = new AlertLeases(
+                    new FakeChannel().on(AlertCatalogueGrpc.getLeaseReceiverMethod(), this::lease),
+                    () -> ClusterView.of(
+                            1, false, gateways.stream().map(Gateway::node).toList()),
+                    id);
+            channel = new AlertChannel(AlertReceiver.TYPE.parse(setting), "eu", leases, this, () -> now);
         }
 
-        @Override
-        public Optional<Told> lease(String receiver, Optional<Told> update) {
+        private LeaseReceiverResponse lease(LeaseReceiverRequest request) {
             if (!catalogueWorks) {
                 throw ServiceFailure.unavailable("no primary", new IOException());
             }
             if (equals(holder)) {
-                document = update.map(FindingJsonCodec::write).orElse(document);
+                document = request.getDocument().isEmpty() ? document : request.getDocument();
             } else if (!now.isAfter(renewed.plusSeconds(60))) {
-                return Optional.empty();
+                return LeaseReceiverResponse.getDefaultInstance();
             }
             holder = this;
             renewed = now;
-            return Optional.of(FindingJsonCodec.told(document));
+            return LeaseReceiverResponse.newBuilder().setDocument(document).build();
         }
 
-        @Override
-        public boolean reportsOutages() {
-            return equals(gateways.getFirst());
+        private NodeView node() {
+            return new NodeView(
+                    id, NodeRole.GATEWAY, new HostPort("localhost", 1), "", NodeState.UP, now, List.of(), false);
         }
 
         @Override

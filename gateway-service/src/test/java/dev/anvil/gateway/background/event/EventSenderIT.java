@@ -9,7 +9,7 @@ import dev.anvil.api.v1.Event.Cause;
 import dev.anvil.catalogue.feed.FeedCursor;
 import dev.anvil.gateway.backend.outbound.LocalAddressFilter;
 import dev.anvil.gateway.backend.setting.StoredSetting;
-import dev.anvil.gateway.backend.setting.StoredSettingCache;
+import dev.anvil.gateway.memory.MemoryMetadata;
 import dev.anvil.metadata.v1.DeliveryLease;
 import dev.anvil.metadata.v1.EventDelivery;
 import dev.anvil.metadata.v1.ReportDeliveryRequest;
@@ -226,7 +226,7 @@ class EventSenderIT {
         StoredSetting stored =
                 new StoredSetting("webhook/stored", Map.of("url", url.replace("//", "//user:password@")));
         EventTargets targets =
-                new EventTargets(settings.webhooks(), new StoredSettingCache(() -> List.of(stored), () -> 0));
+                new EventTargets(settings.webhooks(), MemoryMetadata.settings(() -> List.of(stored), () -> 0));
         try (Publishers publishers = new Publishers(
                         settings, LocalAddressFilter.allowing(allowedHosts, SystemDefaultDnsResolver.INSTANCE));
                 EventSender sender = new EventSender(

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.gateway.backend.setting.StoredSetting;
-import dev.anvil.gateway.backend.setting.StoredSettingCache;
+import dev.anvil.gateway.memory.MemoryMetadata;
 import dev.anvil.s3.error.S3ErrorException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -72,7 +72,7 @@ final class NotificationRulesTest {
     void refusesUnknownWebhooks() {
         EventTargets webhooks = new EventTargets(
                 List.of(),
-                new StoredSettingCache(
+                MemoryMetadata.settings(
                         () -> List.of(new StoredSetting("webhook/orders", Map.of("url", "https://example.com"))),
                         () -> 0));
         assertThatThrownBy(() -> webhooks.requireAll(parse(RULE))).isInstanceOf(S3ErrorException.class);

@@ -13,6 +13,7 @@ import dev.anvil.admin.v1.TaskCount;
 import dev.anvil.admin.v1.TaskState;
 import dev.anvil.admin.v1.TaskType;
 import dev.anvil.gateway.backend.catalogue.CatalogueAvailability;
+import dev.anvil.metadata.v1.ListMassDeletionsResponse.Deletion;
 import dev.anvil.model.DriveList;
 import dev.anvil.model.RedundancyScheme;
 import dev.anvil.model.finding.Finding;
@@ -47,7 +48,7 @@ class FindingCollectorTest implements StoreFacts, CatalogueAvailability {
     private final List<String> draining = new ArrayList<>();
     private List<Node> services = List.of(storage("up", "up", 50));
     private final List<TaskCount> tasks = new ArrayList<>();
-    private final List<StoreFacts.MassDeletion> deletions = new ArrayList<>();
+    private final List<Deletion> deletions = new ArrayList<>();
     private final List<TrafficStatistics> samples = new ArrayList<>();
     private final List<EventTargetStatus> targets = new ArrayList<>();
     private final List<Finding> own = new ArrayList<>();
@@ -74,7 +75,7 @@ class FindingCollectorTest implements StoreFacts, CatalogueAvailability {
                 .setState(TaskState.TASK_STATE_DEAD_LETTER)
                 .setCount(1)
                 .build());
-        deletions.add(new StoreFacts.MassDeletion("default", "photos", "THEN", "", 450, "1:job:KEY"));
+        deletions.add(deletion("", "1:job:KEY"));
         assertThat(kinds()).containsExactly(Kind.REDUNDANCY_UNKNOWN, Kind.MASS_DELETION, Kind.TASKS_FAILED);
         redundancy = RedundancyReport.unknown(null, "The store does not answer.");
         assertThat(kinds()).containsExactly(Kind.REDUNDANCY_UNKNOWN);
@@ -82,7 +83,7 @@ class FindingCollectorTest implements StoreFacts, CatalogueAvailability {
 
     @Test
     void theUndoOfAMassDeletionWithoutAnAuthorHasAnEnd() {
-        deletions.add(new StoreFacts.MassDeletion("default", "photos", "THEN", "END", 450, ""));
+        deletions.add(deletion("END", ""));
         assertThat(collector.collect())
                 .map(Finding::text)
                 .anyMatch(text -> text.contains("`anvil undo photos --since THEN --until END --keep-new`"));
@@ -211,7 +212,7 @@ class FindingCollectorTest implements StoreFacts, CatalogueAvailability {
 
     @Test
     void aMutedProblemIsANoticeUntilTheMuteEnds() {
-        deletions.add(new StoreFacts.MassDeletion("default", "photos", "THEN", "", 450, "1:job:KEY"));
+        deletions.add(deletion("", "1:job:KEY"));
         mutes.add(new Mute(Kind.MASS_DELETION, now.plusSeconds(1)));
         assertThat(collector.collect()).hasSize(1).noneMatch(Finding::isProblem);
         now = now.plusSeconds(1);
@@ -340,7 +341,7 @@ class FindingCollectorTest implements StoreFacts, CatalogueAvailability {
     }
 
     @Override
-    public List<StoreFacts.MassDeletion> massDeletions() {
+    public List<Deletion> massDeletions() {
         return deletions;
     }
 
@@ -367,5 +368,16 @@ class FindingCollectorTest implements StoreFacts, CatalogueAvailability {
     @Override
     public boolean isFull() {
         return false;
+    }
+
+    private static Deletion deletion(String undoUntil, String author) {
+        return Deletion.newBuilder()
+                .setTenant("default")
+                .setBucket("photos")
+                .setUndoAt("THEN")
+                .setUndoUntil(undoUntil)
+                .setObjects(450)
+                .setAuthor(author)
+                .build();
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.anvil.catalogue.queue.ReplicationTarget;
+import dev.anvil.catalogue.bucket.ReplicationTarget;
 import dev.anvil.gateway.backend.outbound.LocalAddressFilter;
 import dev.anvil.runtime.tls.TrustedAuthorities;
 import java.io.IOException;

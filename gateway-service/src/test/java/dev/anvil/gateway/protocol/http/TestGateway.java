@@ -13,6 +13,7 @@ import dev.anvil.gateway.backend.catalogue.RoleSource;
 import dev.anvil.gateway.backend.catalogue.TenantSource;
 import dev.anvil.gateway.backend.setting.StoredSettingCache;
 import dev.anvil.gateway.memory.KeptRequests;
+import dev.anvil.gateway.memory.MemoryMetadata;
 import dev.anvil.gateway.memory.MemoryRegions;
 import dev.anvil.gateway.memory.MemoryTenants;
 import dev.anvil.gateway.protocol.s3.Dispatcher;
@@ -164,7 +165,7 @@ final class TestGateway implements AutoCloseable {
         @Bean
         StoredSettingCache storedSettings(MemoryStore store) {
             AtomicLong nanos = new AtomicLong();
-            return new StoredSettingCache(
+            return MemoryMetadata.settings(
                     () -> List.copyOf(store.settings),
                     () -> nanos.addAndGet(Duration.ofMinutes(1).toNanos()));
         }

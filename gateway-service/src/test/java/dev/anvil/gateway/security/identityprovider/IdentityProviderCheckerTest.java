@@ -7,8 +7,8 @@ import dev.anvil.gateway.backend.catalogue.PrincipalPolicies;
 import dev.anvil.gateway.backend.catalogue.Role;
 import dev.anvil.gateway.backend.catalogue.RoleSource;
 import dev.anvil.gateway.backend.catalogue.Tenant;
-import dev.anvil.gateway.backend.setting.StoredSettingCache;
 import dev.anvil.gateway.memory.MemoryGateway;
+import dev.anvil.gateway.memory.MemoryMetadata;
 import dev.anvil.runtime.tls.TrustedAuthorities;
 import java.io.IOException;
 import java.time.Duration;
@@ -55,7 +55,7 @@ class IdentityProviderCheckerTest {
                 settings,
                 new SignInMethods(
                         settings,
-                        new StoredSettingCache(List::of, () -> 0),
+                        MemoryMetadata.settings(List::of, () -> 0),
                         ldap -> new LdapDirectory(
                                 ldap,
                                 authorities,

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.github.benmanes.caffeine.cache.Ticker;
 import dev.anvil.gateway.backend.outbound.LocalAddressFilter;
 import dev.anvil.gateway.backend.setting.StoredSetting;
-import dev.anvil.gateway.backend.setting.StoredSettingCache;
 import dev.anvil.gateway.backend.setting.StoredSettingSchema;
+import dev.anvil.gateway.memory.MemoryMetadata;
 import dev.anvil.runtime.tls.TrustedAuthorities;
 import java.util.HashMap;
 import java.util.List;
@@ -31,7 +31,7 @@ class SignInMethodsTest {
                 new LdapSettings(ldapUrl, new LdapSettings.Bind("uid={}", ""), anything, anything, "", ""));
         return new SignInMethods(
                 variables,
-                new StoredSettingCache(() -> List.of(stored), Ticker.systemTicker()),
+                MemoryMetadata.settings(() -> List.of(stored), Ticker.systemTicker()),
                 ldap -> new LdapDirectory(
                         ldap,
                         new TrustedAuthorities("CA", ""),

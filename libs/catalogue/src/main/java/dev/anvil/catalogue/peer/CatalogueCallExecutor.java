@@ -11,7 +11,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Executes calls and converts the status of a failed one to the {@code ServiceFailure} that it contains. */
+/**
+ * Executes calls of the generated stubs, and converts the status of a failed one to the {@code ServiceFailure} that it
+ * contains. Unless a call states how long the service waits, it has the channel's deadline of ten seconds.
+ */
 public final class CatalogueCallExecutor {
     /** Shared by the process, because all calls go to the same catalogue. */
     private static final RetryBudget BUDGET = new RetryBudget();

@@ -1,6 +1,6 @@
 package dev.anvil.catalogue.peer;
 
-import dev.anvil.catalogue.queue.ReplicationTarget;
+import dev.anvil.catalogue.bucket.ReplicationTarget;
 import java.net.URI;
 
 /** Converts the targets of replications, whose record validates the endpoint and hides the secret. */

@@ -1,4 +1,4 @@
-package dev.anvil.catalogue.queue;
+package dev.anvil.catalogue.bucket;
 
 import java.net.URI;
 
