@@ -1,5 +1,6 @@
 package dev.anvil.gateway.admin;
 
+import dev.anvil.catalogue.peer.StampCache;
 import dev.anvil.gateway.backend.outbound.LocalAddressFilter;
 import dev.anvil.gateway.background.alert.AlertSender;
 import dev.anvil.gateway.background.finding.FindingCollector;
@@ -9,6 +10,7 @@ import dev.anvil.gateway.peer.RegisteredMembership;
 import dev.anvil.gateway.protocol.iam.AdministratorIamExecutor;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.membership.MembershipLink;
+import io.grpc.Channel;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -21,8 +23,14 @@ class AdminConfiguration {
     }
 
     @Bean
-    StorageNodeClients storageNodeClients(MembershipLink membership, ServiceChannelFactory channels) {
-        return new StorageNodeClients(membership::current, channels::open);
+    StorageNodeClients storageNodeClients(ServiceChannelFactory channels) {
+        return new StorageNodeClients(channels::open);
+    }
+
+    @Bean
+    Verification verification(
+            Channel metadata, StampCache stamps, MembershipLink membership, ServiceChannelFactory channels) {
+        return new Verification(metadata, stamps, membership::current, channels::open);
     }
 
     @Bean

@@ -216,15 +216,11 @@ class AdminServices {
     }
 
     @Bean
-    BindableService verificationAdmin(DamagedBlobFinder damage, GarbageFinder garbage) {
+    BindableService verificationAdmin(Verification verification) {
         return new AdminServiceBuilder(VerificationAdminGrpc.getServiceDescriptor())
-                .view(
-                        VerificationAdminGrpc.getVerifyBlobsMethod(),
-                        request -> damage.findPage(request, backends.blobs()))
+                .view(VerificationAdminGrpc.getVerifyBlobsMethod(), verification::verifyBlobs)
                 .view(VerificationAdminGrpc.getFindObjectsOfBlobsMethod(), backends.blobs()::findObjectsOfBlobs)
-                .view(
-                        VerificationAdminGrpc.getVerifyDriveMethod(),
-                        request -> garbage.findPage(request, backends.blobs()))
+                .view(VerificationAdminGrpc.getVerifyDriveMethod(), verification::verifyDrive)
                 .build();
     }
 

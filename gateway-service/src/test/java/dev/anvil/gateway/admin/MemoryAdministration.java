@@ -1,5 +1,6 @@
 package dev.anvil.gateway.admin;
 
+import dev.anvil.catalogue.peer.StampCache;
 import dev.anvil.gateway.backend.cache.CredentialLookup;
 import dev.anvil.gateway.backend.cache.InvalidationListeners;
 import dev.anvil.gateway.backend.catalogue.IdentityCatalogue;
@@ -46,7 +47,7 @@ public final class MemoryAdministration {
         var listeners = new InvalidationListeners(List.of());
         var addresses = LocalAddressFilter.allowing(Set.of(), SystemDefaultDnsResolver.INSTANCE);
         var lockedData = new LockedDataGuard(backends, ClusterSecret.of("the secret of the cluster"), gateway.clock);
-        var storageNodes = new StorageNodeClients(() -> ClusterView.EMPTY, _ -> metadata);
+        var storageNodes = new StorageNodeClients(_ -> metadata);
         var invitations = new InvitationAdministration(backends, Optional.empty());
         var iam = new TenantIamClient(identities);
         var simulator = new PolicySimulator(gateway.part(Authorizer.class), gateway.buckets, gateway.clock);
@@ -86,8 +87,11 @@ public final class MemoryAdministration {
                                 new DrainAdministration(backends, lockedData, redundancy),
                                 new DriveAdministration(backends, storageNodes, lockedData, redundancy),
                                 invitations),
-                        services.verificationAdmin(
-                                new DamagedBlobFinder(storageNodes), new GarbageFinder(storageNodes)),
+                        services.verificationAdmin(new Verification(
+                                metadata,
+                                new StampCache(metadata, gateway.clock),
+                                () -> ClusterView.EMPTY,
+                                _ -> metadata)),
                         services.auditAdmin(),
                         services.trafficAdmin())
                 .map(BindableService::bindService)

@@ -1,6 +1,7 @@
 package dev.anvil.gc.audit;
 
 import dev.anvil.blob.ShardException;
+import dev.anvil.blob.ShardInspector;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
 import java.time.Duration;

@@ -2,7 +2,8 @@ package dev.anvil.gc.audit;
 
 import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callOnce;
 
-import dev.anvil.blob.ShardException;
+import dev.anvil.blob.PlacementComparison;
+import dev.anvil.blob.ShardInspector;
 import dev.anvil.catalogue.blob.BlobStatus;
 import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.catalogue.redundancy.DriveTopology;
@@ -15,19 +16,15 @@ import dev.anvil.metadata.v1.TakeAuditRangeRequest;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
-import dev.anvil.model.ShardId;
-import dev.anvil.model.ShardPlacement;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.membership.ClusterView;
 import io.grpc.Channel;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -119,15 +116,13 @@ final class PlacementAudit implements BackgroundTask.Work {
         AuditRange range = progress.range();
         List<BlobStatus.Live> page =
                 catalogue.liveBlobs(progress.after(), IdBytesConverter.blob(range.getLast()), settings.page());
-        Map<DriveId, List<ShardId>> byDrive = page.stream()
-                .flatMap(blob -> blob.layout().shards().values().stream())
-                .filter(shard -> readable.contains(shard.drive()))
-                .collect(Collectors.groupingBy(
-                        ShardPlacement::drive, Collectors.mapping(ShardPlacement::shard, Collectors.toList())));
-        boolean answered = progress.answered();
-        for (Map.Entry<DriveId, List<ShardId>> shards : byDrive.entrySet()) {
-            answered &= check(shards.getKey(), shards.getValue());
-        }
+        PlacementComparison comparison = PlacementComparison.of(
+                page.stream()
+                        .flatMap(blob -> blob.layout().shards().values().stream())
+                        .filter(shard -> readable.contains(shard.drive())),
+                inspector::missing);
+        report(comparison);
+        boolean answered = progress.answered() && comparison.silent().isEmpty();
         // The set outlasts a failure, because the catalogue calls a finding new only once.
         for (DriveId drive : incompleteDrives) {
             RequestAuditRequest request = RequestAuditRequest.newBuilder()
@@ -145,17 +140,14 @@ final class PlacementAudit implements BackgroundTask.Work {
         return Optional.empty();
     }
 
-    /** Returns whether the drive has answered. */
-    private boolean check(DriveId drive, List<ShardId> shards) {
-        try {
-            Set<ShardId> missing = inspector.missing(drive, shards);
-            if (!missing.isEmpty() && placements.noteBroken(drive, List.copyOf(missing), "audit") > 0) {
+    private void report(PlacementComparison comparison) {
+        comparison
+                .silent()
+                .forEach((drive, e) -> LOG.info("Cannot read the shards of drive {}: {}", drive, e.getMessage()));
+        comparison.missing().forEach((drive, shards) -> {
+            if (placements.noteBroken(drive, List.copyOf(shards), "audit") > 0) {
                 incompleteDrives.add(drive);
             }
-            return true;
-        } catch (ShardException e) {
-            LOG.info("Cannot read the shards of drive {}: {}", drive, e.getMessage());
-            return false;
-        }
+        });
     }
 }

@@ -1,5 +1,6 @@
 package dev.anvil.gc.audit;
 
+import dev.anvil.blob.ShardInspector;
 import dev.anvil.gc.blob.BlobCatalogue;
 import dev.anvil.gc.blob.DecommissionedDrives;
 import dev.anvil.gc.blob.LostDriveDetector;

@@ -8,6 +8,7 @@ import dev.anvil.blob.BufferPool;
 import dev.anvil.blob.CodingKernelSettingParser;
 import dev.anvil.blob.DrivesClient;
 import dev.anvil.blob.peer.DriveAddresses;
+import dev.anvil.blob.peer.GrpcDriveContentsClient;
 import dev.anvil.blob.peer.GrpcDrivesClient;
 import dev.anvil.catalogue.peer.GrpcObjectCatalogue;
 import dev.anvil.catalogue.peer.GrpcUploadCatalogue;
@@ -46,6 +47,8 @@ class WorkerPeerConfiguration {
     private static final Logger LOG = LoggerFactory.getLogger(WorkerPeerConfiguration.class);
     /** Deletions must not rely on an outdated epoch. Without a recent one the worker does nothing. */
     private static final Duration MAX_STAMP_AGE = Duration.ofSeconds(1);
+
+    private static final Duration DRIVE_DEADLINE = Duration.ofSeconds(30);
 
     /** The id of this worker, new for each process because workers keep no state. */
     @Bean
@@ -106,7 +109,8 @@ class WorkerPeerConfiguration {
     @Bean
     GrpcDriveContentsClient driveContents(
             ServiceChannelFactory channels, DriveAddresses addresses, StampCache catalogueStamp) {
-        return new GrpcDriveContentsClient(channels, addresses, () -> catalogueStamp.notOlderThan(MAX_STAMP_AGE));
+        return new GrpcDriveContentsClient(
+                channels::open, addresses, () -> catalogueStamp.notOlderThan(MAX_STAMP_AGE), DRIVE_DEADLINE);
     }
 
     @Bean

@@ -1,5 +1,6 @@
 package dev.anvil.gc.sweep;
 
+import dev.anvil.blob.DriveContentsClient;
 import dev.anvil.blob.DrivesClient;
 import dev.anvil.blob.ShardDeletionReason;
 import dev.anvil.gc.blob.BlobCatalogue;
@@ -13,7 +14,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Gatherers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
@@ -36,9 +36,6 @@ public final class GarbageSweep {
 
     /** Bounds the memory. If there is more garbage, the drive is listed again from there. */
     private static final int MAX_GARBAGE_PAGES = 10;
-
-    /** The number of ranges of a page that the catalogue checks at the same time. */
-    private static final int CONCURRENT_RANGES = 4;
 
     /** The most shards that the catalogue checks, or a drive deletes, in one call. */
     private static final int SHARDS_PER_CALL = 1_000;
@@ -107,16 +104,12 @@ public final class GarbageSweep {
         while (more && (toTheEnd || findings.garbage.size() < maxGarbage())) {
             lease.requireHeld();
             DriveContentsClient.Page page = contents.list(drive, after, settings.page());
-            List<ShardId> garbage = page.shards().stream()
-                    .gather(Gatherers.windowFixed(SHARDS_PER_CALL))
-                    .gather(Gatherers.mapConcurrent(CONCURRENT_RANGES, range -> garbageAmong(drive, range)))
-                    .flatMap(List::stream)
-                    .toList();
+            List<ShardId> garbage = page.unneeded(range -> catalogue.garbage(drive, range));
             findings.old += createdBefore(oldBefore, page.shards());
             findings.oldGarbage += createdBefore(oldBefore, garbage);
             garbage.stream().limit(maxGarbage() - findings.garbage.size()).forEach(findings.garbage::add);
             more = page.more();
-            after = page.shards().isEmpty() ? after : Optional.of(page.shards().getLast());
+            after = page.last();
             Thread.sleep(settings.pause());
         }
         return findings;

@@ -2,6 +2,7 @@ package dev.anvil.gc.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.blob.ShardInspector;
 import dev.anvil.model.BlobId;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;

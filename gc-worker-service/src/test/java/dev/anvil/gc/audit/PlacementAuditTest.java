@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardFailure;
+import dev.anvil.blob.ShardInspector;
 import dev.anvil.catalogue.peer.IdBytesConverter;
 import dev.anvil.gc.blob.FakeCatalogue;
 import dev.anvil.metadata.v1.AuditRange;

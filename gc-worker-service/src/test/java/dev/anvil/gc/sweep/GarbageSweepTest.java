@@ -3,6 +3,7 @@ package dev.anvil.gc.sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anvil.blob.DriveContentsClient;
 import dev.anvil.blob.ShardDeletionReason;
 import dev.anvil.gc.blob.FakeCatalogue;
 import dev.anvil.gc.blob.FakeDrives;
@@ -15,9 +16,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import org.junit.jupiter.api.Test;
 
 class GarbageSweepTest {
@@ -148,7 +151,9 @@ class GarbageSweepTest {
         List<ShardId> all = drives.on(requested).stream()
                 .filter(shard -> after.isEmpty() || shard.compareTo(after.get()) > 0)
                 .toList();
-        return new DriveContentsClient.Page(all.stream().limit(limit).toList(), all.size() > limit);
+        SequencedMap<ShardId, Long> lengths = new LinkedHashMap<>();
+        all.stream().limit(limit).forEach(shard -> lengths.put(shard, 1L));
+        return new DriveContentsClient.Page(lengths, all.size() > limit);
     }
 
     private List<ShardId> referred(int count) {

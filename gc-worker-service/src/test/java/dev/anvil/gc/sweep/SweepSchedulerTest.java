@@ -2,6 +2,7 @@ package dev.anvil.gc.sweep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.blob.DriveContentsClient;
 import dev.anvil.gc.blob.FakeCatalogue;
 import dev.anvil.gc.blob.FakeDrives;
 import dev.anvil.model.DriveId;
@@ -9,6 +10,7 @@ import dev.anvil.testkit.Seed;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -32,7 +34,7 @@ class SweepSchedulerTest {
                         if (failing) {
                             throw new IllegalStateException("unavailable");
                         }
-                        return new DriveContentsClient.Page(List.of(), false);
+                        return new DriveContentsClient.Page(new LinkedHashMap<>(), false);
                     },
                     drives,
                     new SweepSettings(DAY, 10, Duration.ZERO, 0.01, 1_000),

@@ -22,7 +22,7 @@ final class IdProtoConverter {
         return UuidBytes.of(shard.value());
     }
 
-    /** Returns empty if the request has no stamp, like those of a verification. */
+    /** Returns empty if the request has no stamp, like the listings of a verification. */
     static Optional<CatalogueStamp> stamp(dev.anvil.storage.v1.CatalogueStamp message) {
         if (message.getCatalogueId().isEmpty()) {
             return Optional.empty();

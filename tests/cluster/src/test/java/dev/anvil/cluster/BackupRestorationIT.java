@@ -64,6 +64,8 @@ class BackupRestorationIT {
                 put(s3, "before");
                 put(s3, "deleted-later");
                 dump(server, dumps);
+                // Simulates several months. The drives learn the new epoch when the deleted blobs are reclaimed.
+                server.execute("anvil_regional", "update catalogue set epoch = epoch + 1000000");
                 put(s3, "after");
                 SIZES.forEach(size -> s3.deleteObject(b -> b.bucket(BUCKET).key("deleted-later-" + size)));
                 // A deleted blob is no longer counted, but keeps its shards until the reclaim delay has passed.
@@ -72,8 +74,6 @@ class BackupRestorationIT {
                         Duration.ofSeconds(40),
                         () -> sum(verify(suite), "shards") == 3 * shardsOf(SIZES));
                 assertThat(counts(suite)).isEqualTo(new Counts(3L * SIZES.size(), 0, 0, 0));
-                // Simulates several months, and reports the new epoch to the drives.
-                server.execute("anvil_regional", "update catalogue set epoch = epoch + 1000000");
                 assertThat(verify(suite)).contains("\"fine\": true");
             }
         }

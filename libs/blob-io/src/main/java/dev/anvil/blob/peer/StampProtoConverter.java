@@ -5,10 +5,10 @@ import dev.anvil.runtime.message.UuidBytes;
 import java.util.Optional;
 
 /** Converts catalogue stamps to protobuf messages. */
-public final class StampProtoConverter {
+final class StampProtoConverter {
     private StampProtoConverter() {}
 
-    public static dev.anvil.storage.v1.CatalogueStamp message(CatalogueStamp stamp) {
+    static dev.anvil.storage.v1.CatalogueStamp message(CatalogueStamp stamp) {
         return dev.anvil.storage.v1.CatalogueStamp.newBuilder()
                 .setCatalogueId(UuidBytes.of(stamp.catalogue()))
                 .setEpoch(stamp.epoch())

@@ -1,71 +1,80 @@
-package dev.anvil.gc.peer;
+package dev.anvil.blob.peer;
 
+import com.google.protobuf.ByteString;
+import dev.anvil.blob.DriveContentsClient;
 import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardFailure;
-import dev.anvil.blob.peer.DriveAddresses;
-import dev.anvil.blob.peer.StampProtoConverter;
-import dev.anvil.catalogue.peer.IdBytesConverter;
-import dev.anvil.gc.audit.ShardInspector;
-import dev.anvil.gc.sweep.DriveContentsClient;
+import dev.anvil.blob.ShardInspector;
 import dev.anvil.model.CatalogueStamp;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
-import dev.anvil.runtime.channel.ServiceChannelFactory;
+import dev.anvil.runtime.message.UuidBytes;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.storage.v1.CheckShardsRequest;
 import dev.anvil.storage.v1.ListCorruptShardsRequest;
 import dev.anvil.storage.v1.ListCorruptShardsResponse;
 import dev.anvil.storage.v1.ListShardsRequest;
 import dev.anvil.storage.v1.ListShardsResponse;
-import dev.anvil.storage.v1.ShardEntry;
 import dev.anvil.storage.v1.ShardServiceGrpc;
 import dev.anvil.storage.v1.ShardServiceGrpc.ShardServiceFutureStub;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Asks the storage node that currently has the drive about its contents. */
-final class GrpcDriveContentsClient implements DriveContentsClient, ShardInspector, AutoCloseable {
+public final class GrpcDriveContentsClient implements DriveContentsClient, ShardInspector, AutoCloseable {
     private static final int MAX_CHECKED = 10_000;
-    private static final Duration DEADLINE = Duration.ofSeconds(30);
 
-    private final ServiceChannelFactory channels;
+    private final Function<HostPort, ManagedChannel> channels;
     private final DriveAddresses addresses;
     private final Supplier<CatalogueStamp> catalogue;
+    private final Duration deadline;
 
     /** One channel per storage node. */
     private final Map<HostPort, ManagedChannel> open = new ConcurrentHashMap<>();
 
-    GrpcDriveContentsClient(
-            ServiceChannelFactory channels, DriveAddresses addresses, Supplier<CatalogueStamp> catalogue) {
+    public GrpcDriveContentsClient(
+            Function<HostPort, ManagedChannel> channels,
+            DriveAddresses addresses,
+            Supplier<CatalogueStamp> catalogue,
+            Duration deadline) {
         this.channels = channels;
         this.addresses = addresses;
         this.catalogue = catalogue;
+        this.deadline = deadline;
     }
 
     @Override
     public Page list(DriveId drive, Optional<ShardId> after, int limit) {
+        return list(drive, after, limit, Optional.of(catalogue.get()));
+    }
+
+    /** Also lists a drive that is ahead of a restored catalogue. Nothing may be deleted because of the result. */
+    public Page listWithoutEpochCheck(DriveId drive, Optional<ShardId> after, int limit) {
+        return list(drive, after, limit, Optional.empty());
+    }
+
+    private Page list(DriveId drive, Optional<ShardId> after, int limit, Optional<CatalogueStamp> stamp) {
         ListShardsRequest.Builder request = ListShardsRequest.newBuilder()
                 .setDriveId(drive.toString())
                 .setLimit(limit)
-                .setCatalogue(StampProtoConverter.message(catalogue.get()));
-        after.ifPresent(shard -> request.setAfter(IdBytesConverter.of(shard)));
+                .setCatalogue(StampProtoConverter.message(stamp));
+        after.ifPresent(shard -> request.setAfter(UuidBytes.of(shard.value())));
         ListShardsResponse response = call(drive, "listed", node -> node.listShards(request.build()));
-        return new Page(
-                IdBytesConverter.shards(response.getShardsList().stream()
-                        .map(ShardEntry::getShardId)
-                        .toList()),
-                response.getMore());
+        SequencedMap<ShardId, Long> lengths = new LinkedHashMap<>();
+        response.getShardsList().forEach(entry -> lengths.put(shard(entry.getShardId()), entry.getLength()));
+        return new Page(lengths, response.getMore());
     }
 
     @Override
@@ -75,10 +84,13 @@ final class GrpcDriveContentsClient implements DriveContentsClient, ShardInspect
             CheckShardsRequest request = CheckShardsRequest.newBuilder()
                     .setDriveId(drive.toString())
                     .setCatalogue(StampProtoConverter.message(catalogue.get()))
-                    .addAllShardIds(IdBytesConverter.ofShards(
-                            shards.subList(from, Math.min(shards.size(), from + MAX_CHECKED))))
+                    .addAllShardIds(shards.stream()
+                            .skip(from)
+                            .limit(MAX_CHECKED)
+                            .map(shard -> UuidBytes.of(shard.value()))
+                            .toList())
                     .build();
-            missing.addAll(IdBytesConverter.shards(
+            missing.addAll(shards(
                     call(drive, "checked", node -> node.checkShards(request)).getMissingList()));
         }
         return missing;
@@ -91,7 +103,15 @@ final class GrpcDriveContentsClient implements DriveContentsClient, ShardInspect
                 .setDriveId(drive.toString())
                 .build();
         ListCorruptShardsResponse response = call(drive, "queried", node -> node.listCorruptShards(request));
-        return new Report(IdBytesConverter.shards(response.getShardIdsList()), response.getEpoch());
+        return new Report(shards(response.getShardIdsList()), response.getEpoch());
+    }
+
+    private static ShardId shard(ByteString id) {
+        return new ShardId(UuidBytes.toUuid(id));
+    }
+
+    private static List<ShardId> shards(List<ByteString> ids) {
+        return ids.stream().map(GrpcDriveContentsClient::shard).toList();
     }
 
     private <T> T call(DriveId drive, String action, Function<ShardServiceFutureStub, Future<T>> request) {
@@ -102,8 +122,8 @@ final class GrpcDriveContentsClient implements DriveContentsClient, ShardInspect
         try {
             return addresses.awaitWhileUp(
                     drive,
-                    request.apply(ShardServiceGrpc.newFutureStub(open.computeIfAbsent(node, channels::open))
-                            .withDeadlineAfter(DEADLINE.toMillis(), TimeUnit.MILLISECONDS)));
+                    request.apply(ShardServiceGrpc.newFutureStub(open.computeIfAbsent(node, channels))
+                            .withDeadlineAfter(deadline)));
         } catch (StatusRuntimeException e) {
             throw new ShardException(
                     ShardFailure.UNREACHABLE, "drive " + drive + " could not be " + action + ": " + e.getStatus(), e);

@@ -1,11 +1,11 @@
-package dev.anvil.gc.audit;
+package dev.anvil.blob;
 
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
 import java.util.List;
 import java.util.Set;
 
-/** Queries drives about shards. Throws {@link dev.anvil.blob.ShardException} if a drive does not answer. */
+/** Queries drives about shards. Throws {@link ShardException} if a drive does not answer. */
 public interface ShardInspector {
     /** Returns those of the shards that the drive lacks or has only in part. */
     Set<ShardId> missing(DriveId drive, List<ShardId> shards);
