@@ -72,7 +72,6 @@ class BrokersIT {
     @Test
     void kafkaReceivesEvents() throws Exception {
         KafkaBroker broker = new KafkaBroker(folder);
-        // Without TLS the client would exhaust the memory of the gateway.
         define("kafka", broker, command -> command.replace("/uploads", "/plain").replace("tls=true", "tls=false"));
         check("kafka", broker, "kafka/plain .*does not answer like Kafka", "plain");
     }

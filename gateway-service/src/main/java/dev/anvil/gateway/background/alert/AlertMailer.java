@@ -1,5 +1,6 @@
 package dev.anvil.gateway.background.alert;
 
+import dev.anvil.gateway.backend.outbound.LimitedSocket;
 import dev.anvil.model.io.LimitedInputStream;
 import dev.anvil.runtime.tls.TrustedAuthorities;
 import jakarta.mail.Authenticator;
@@ -46,7 +47,7 @@ final class AlertMailer {
     }
 
     void send(AlertMessage message, Duration timeout) throws IOException {
-        try (Socket socket = new LimitedSocket()) {
+        try (Socket socket = new LimitedSocket(MAX_RECEIVED_BYTES)) {
             FutureTask<Boolean> exchange = new FutureTask<>(() -> {
                 send(message, connect(socket));
                 return true;
@@ -122,16 +123,5 @@ final class AlertMailer {
                 return new PasswordAuthentication(receiver.user(), receiver.password());
             }
         });
-    }
-
-    /** The library would read an endless answer into memory. */
-    private static final class LimitedSocket extends Socket {
-        @Override
-        public InputStream getInputStream() throws IOException {
-            return new LimitedInputStream(
-                    super.getInputStream(),
-                    MAX_RECEIVED_BYTES,
-                    () -> new IllegalStateException("the answer of the server is too long"));
-        }
     }
 }

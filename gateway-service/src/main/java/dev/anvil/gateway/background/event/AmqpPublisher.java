@@ -36,6 +36,7 @@ final class AmqpPublisher implements Publisher {
         factory.setConnectionTimeout(TIMEOUT_MILLIS);
         factory.setChannelRpcTimeout(TIMEOUT_MILLIS);
         factory.setMaxInboundMessageBodySize(MAX_RETURNED_BYTES);
+        factory.setRequestedFrameMax(MAX_RETURNED_BYTES);
         factory.setAutomaticRecoveryEnabled(false);
         factory.setThreadFactory(Thread.ofPlatform().daemon().name("amqp").factory());
         if (broker.tls()) {

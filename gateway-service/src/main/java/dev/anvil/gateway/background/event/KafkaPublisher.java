@@ -1,5 +1,8 @@
 package dev.anvil.gateway.background.event;
 
+import java.net.UnknownHostException;
+import org.jspecify.annotations.Nullable;
+import org.apache.kafka.common.errors.TimeoutException;
 import dev.anvil.gateway.backend.outbound.LocalAddressFilter;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.runtime.setting.HostPort;
@@ -43,6 +46,9 @@ final class KafkaPublisher implements Publisher {
     private final KafkaProducer<String, String> producer;
     private final String topic;
 
+    /** The client reports only a timeout if the name of a broker is refused or does not exist. */
+    private volatile @Nullable UnknownHostException unusableBroker;
+
     KafkaPublisher(EventTarget.Kafka target, LocalAddressFilter addresses, TrustedAuthorities authorities)
             throws IOException, GeneralSecurityException {
         Broker broker = target.broker();
@@ -77,15 +83,20 @@ final class KafkaPublisher implements Publisher {
                             .formatted(login.getName(), quote(broker.user()), quote(broker.password())));
         }
         options.put(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG, protocol);
+        options.put(ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG, StringSerializer.class);
+        options.put(ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG, StringSerializer.class);
         this.topic = target.topic();
-        this.producer = new KafkaProducer<>(options, new StringSerializer(), new StringSerializer());
+        this.producer = KafkaProducers.create(new ProducerConfig(options), host -> {
+            try {
+                return addresses.resolve(host);
+            } catch (UnknownHostException e) {
+                unusableBroker = e;
+                throw e;
+            }
+        });
     }
 
-    /**
-     * Returns a server that speaks Kafka's protocol. The client would take the answer of any other, also of a broker
-     * that expects TLS, for the size of a buffer, and exhaust the memory of the process
-     * (<a href="https://issues.apache.org/jira/browse/KAFKA-4090">KAFKA-4090</a>).
-     */
+    /** Returns a server that speaks Kafka's protocol. For any other, the client would report only a timeout. */
     private static HostPort findServer(Broker broker, LocalAddressFilter addresses, TrustedAuthorities authorities)
             throws IOException {
         List<String> problems = new ArrayList<>();
@@ -136,6 +147,9 @@ final class KafkaPublisher implements Publisher {
             Throwable cause = e.getCause();
             if (cause instanceof RecordTooLargeException || cause instanceof InvalidRecordException) {
                 throw new Publisher.RefusedException(String.valueOf(cause.getMessage()));
+            }
+            if (cause instanceof TimeoutException && unusableBroker != null) {
+                throw new IOException("the cluster advertises a broker that cannot be used", unusableBroker);
             }
             throw new IOException(cause);
         }

@@ -1,5 +1,7 @@
 package dev.anvil.gateway.background.event;
 
+import io.nats.client.impl.SocketDataPort;
+import java.util.regex.Pattern;
 import dev.anvil.gateway.backend.outbound.LocalAddressFilter;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.tls.TrustedAuthorities;
@@ -36,7 +38,7 @@ final class NatsPublisher implements Publisher {
         Options.Builder options = Options.builder()
                 .connectionName("anvil")
                 .connectionTimeout(TIMEOUT)
-                .socketWriteTimeout(null)
+                .socketWriteTimeout(null).dataPortType(LimitedPort.class.getName())
                 .errorListener(failure)
                 .ignoreDiscoveredServers()
                 .noReconnect();
@@ -94,6 +96,35 @@ final class NatsPublisher implements Publisher {
             connection.close();
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /**
+     * The client would collect a line of any length, and allocate any size that a message announces. It creates this
+     * class by its name.
+     */
+    public static final class LimitedPort extends SocketDataPort {
+        private static final int MAX_LINE_BYTES = 64 << 10;
+
+        /** Announces 100,000 bytes or more. A publisher receives only short confirmations. */
+        private static final Pattern LARGE_MESSAGE = Pattern.compile("(?is)H?MSG.*\\s\\d{6,}+\\s");
+
+        private final StringBuilder line = new StringBuilder();
+
+        @Override
+        public int read(byte[] bytes, int offset, int length) throws IOException {
+            int count = super.read(bytes, offset, length);
+            for (int i = offset; i < offset + count; i++) {
+                boolean ends = bytes[i] == '\n' && !line.isEmpty() && line.charAt(line.length() - 1) == '\r';
+                line.append((char) Byte.toUnsignedInt(bytes[i]));
+                if (line.length() > MAX_LINE_BYTES || (ends && LARGE_MESSAGE.matcher(line).lookingAt())) {
+                    throw new IOException("the answer of the server is too long");
+                }
+                if (ends) {
+                    line.setLength(0);
+                }
+            }
+            return count;
         }
     }
 

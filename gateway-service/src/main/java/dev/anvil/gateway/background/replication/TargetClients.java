@@ -1,5 +1,15 @@
 package dev.anvil.gateway.background.replication;
 
+import java.io.InputStream;
+import java.util.Optional;
+import dev.anvil.model.io.LimitedInputStream;
+import software.amazon.awssdk.core.interceptor.Context;
+import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
+import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
+import software.amazon.awssdk.core.interceptor.SdkExecutionAttribute;
+import software.amazon.awssdk.core.exception.SdkClientException;
+import software.amazon.awssdk.http.Abortable;
+import software.amazon.awssdk.services.s3.model.GetObjectRequest;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.anvil.catalogue.bucket.ReplicationTarget;
@@ -56,7 +66,7 @@ final class TargetClients implements AutoCloseable {
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
                 // The queue repeats failed versions.
-                .overrideConfiguration(settings -> settings.retryStrategy(AwsRetryStrategy.doNotRetry()))
+                .overrideConfiguration(settings -> settings.retryStrategy(AwsRetryStrategy.doNotRetry()).addExecutionInterceptor(new DocumentLimit()))
                 .httpClient(http())
                 .build();
     }
@@ -81,6 +91,29 @@ final class TargetClients implements AutoCloseable {
     public synchronized void close() {
         if (http != null) {
             http.close();
+        }
+    }
+
+    /** The SDK parses documents in memory, whatever their size. Only the content of objects is streamed. */
+    private static final class DocumentLimit implements ExecutionInterceptor {
+        private static final int MAX_BYTES = 1 << 20;
+
+        /** A page has up to 1,000 keys, of 1,024 bytes before they are encoded. */
+        private static final int MAX_LISTING_BYTES = 8 << 20;
+
+        @Override
+        public Optional<InputStream> modifyHttpResponseContent(Context.ModifyHttpResponse context, ExecutionAttributes attributes) {
+            if (context.request() instanceof GetObjectRequest && context.httpResponse().isSuccessful()) {
+                return context.responseBody();
+            }
+            int limit = attributes.getAttribute(SdkExecutionAttribute.OPERATION_NAME).startsWith("List") ? MAX_LISTING_BYTES : MAX_BYTES;
+            return context.responseBody().map(body -> new LimitedInputStream(body, limit, () -> {
+                // Closing the stream would read the rest.
+                if (body instanceof Abortable connection) {
+                    connection.abort();
+                }
+                return SdkClientException.create("the answer of the store is longer than " + limit + " bytes");
+            }));
         }
     }
 }

@@ -123,14 +123,13 @@ public final class LdapDirectory {
         options.setConnectTimeoutMillis((int) TIMEOUT.toMillis());
         options.setResponseTimeoutMillis(TIMEOUT.toMillis());
         options.setUseSynchronousMode(true);
+        options.setMaxMessageSize(LdapSocketFactory.MAX_RECEIVED_BYTES);
         options.setFollowReferrals(false);
         options.setSSLSocketVerifier(new HostNameSSLSocketVerifier(true));
         URI url = URI.create(settings.url());
         boolean tls = url.getScheme().equals("ldaps");
         int port = url.getPort() >= 0 ? url.getPort() : tls ? 636 : 389;
-        LDAPConnection connection = tls
-                ? new LDAPConnection(authorities.context().getSocketFactory(), options)
-                : new LDAPConnection(options);
+        LDAPConnection connection = new LDAPConnection(new LdapSocketFactory(url.getHost(), tls ? authorities.context().getSocketFactory() : null, TIMEOUT), options);
         try {
             connection.connect(url.getHost(), names.resolve(url.getHost())[0], port, (int) TIMEOUT.toMillis());
         } catch (UnknownHostException e) {

@@ -1,5 +1,6 @@
 package dev.anvil.gateway.background.replication;
 
+import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -46,6 +47,22 @@ class TargetClientsTest {
     void stop() {
         clients.close();
         store.stop(0);
+    }
+
+    @Test
+    void largeDocumentsAreNotRead() {
+        store.createContext("/large", exchange -> {
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().write(("<a>" + " ".repeat(2 << 20) + "</a>").getBytes(StandardCharsets.UTF_8));
+            exchange.close();
+        });
+        URI endpoint = URI.create("http://127.0.0.1:" + store.getAddress().getPort());
+        S3Client client = clients.clientOf(new ReplicationTarget(endpoint, "large", "us-east-1", "id", "key", true));
+
+        assertThatThrownBy(() -> client.getBucketVersioning(request -> request.bucket("large")))
+                .hasStackTraceContaining("is longer than");
+        assertThat(client.getObjectAsBytes(request -> request.bucket("large").key("k")).asByteArray().length)
+                .isGreaterThan(2 << 20);
     }
 
     @ParameterizedTest
