@@ -66,6 +66,7 @@ final class DetachedProcessLauncher {
         // A file left by a killed start must not signal that this one is ready.
         Files.deleteIfExists(folder.pid());
         Files.deleteIfExists(folder.env());
+        Files.deleteIfExists(folder.nodeEnv());
         Files.deleteIfExists(folder.console());
         // The output contains a link that signs in to the console once.
         Path console = Files.createFile(
@@ -116,7 +117,7 @@ final class DetachedProcessLauncher {
         output.seek(output.getFilePointer() - bytes.length + length);
         String text = new String(bytes, 0, length, StandardCharsets.UTF_8);
         printed.append(text);
-        out.print(Files.exists(folder.env()) ? withSecrets(text, EnvFile.read(folder.env())) : text);
+        out.print(Files.exists(folder.env()) ? withSecrets(text, EnvFile.read(folder.nodeEnv())) : text);
         out.flush();
     }
 

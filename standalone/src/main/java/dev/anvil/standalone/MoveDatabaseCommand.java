@@ -130,7 +130,7 @@ final class MoveDatabaseCommand implements Callable<Integer> {
             throw new ClientFailure("no running instance in " + folder + ": start it with `"
                     + InvokedCommandName.asTyped() + " up --detach --data " + folder + "`");
         }
-        DatabaseUrls urls = DatabaseUrls.of(EnvFile.read(folder.env()).values())
+        DatabaseUrls urls = DatabaseUrls.of(EnvFile.read(folder.nodeEnv()).values())
                 .orElseThrow(() -> new ClientFailure(
                         "this node has no database: run the command on a node with the role metadata"));
         if (!new LocalCatalogue(folder).hasAddress(urls)) {

@@ -100,7 +100,7 @@ class DatabaseMoveIT {
                 writers.awaitProgress();
                 expected = writers.stop();
                 assertThat(contents(up)).isEqualTo(expected);
-                assertThat(up.variablesIn("anvil.env").get("REGIONAL_DATABASE_URL"))
+                assertThat(up.variablesIn("node.env").get("REGIONAL_DATABASE_URL"))
                         .isEqualTo(server + "/store_regional");
                 await(() -> Files.notExists(data.resolve("postgres/data/postmaster.pid")));
                 assertThat(move(up, server).output()).contains("already have a server of their own");

@@ -63,7 +63,7 @@ class DetachIT {
         assertThat(starter.status()).as(starter.output()).isZero();
         try {
             assertThat(starter.output()).contains("ready", "secret access key", "anvil down --data");
-            EnvFile instance = EnvFile.read(files.env());
+            EnvFile instance = EnvFile.read(files.nodeEnv());
             String secret = instance.get("AWS_SECRET_ACCESS_KEY").orElseThrow();
             assertThat(starter.output()).contains(secret);
             assertThat(files.console()).content().doesNotContain(secret);

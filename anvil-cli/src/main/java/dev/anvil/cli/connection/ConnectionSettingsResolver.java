@@ -124,9 +124,11 @@ final class ConnectionSettingsResolver {
     }
 
     private static Optional<EnvFile> readInstance(Path data) {
-        Path file = new DataFolder(data).env();
+        DataFolder folder = new DataFolder(data);
+        // Only the commands that need the cluster secret depend on the file of the node.
+        Path file = Files.isReadable(folder.nodeEnv()) ? folder.nodeEnv() : folder.env();
         try {
-            return Files.exists(file) ? Optional.of(EnvFile.read(file)) : Optional.empty();
+            return Files.exists(folder.env()) ? Optional.of(EnvFile.read(file)) : Optional.empty();
         } catch (IOException e) {
             throw new ClientFailure(file + " cannot be read: " + FailureMessage.of(e), e);
         }

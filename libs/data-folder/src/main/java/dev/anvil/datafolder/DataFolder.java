@@ -33,7 +33,12 @@ public record DataFolder(Path root) {
         return Path.of(environment.getOrDefault(VARIABLE, DEFAULT_PATH));
     }
 
-    /** Addresses, credentials and secrets of the running instance. Exists only while it is ready. */
+    /** The variables of {@link #env()}, the secrets and the database URLs. Exists only while the instance is ready. */
+    public Path nodeEnv() {
+        return root.resolve("node.env");
+    }
+
+    /** The addresses and the administrator's access key, for clients. Exists only while the instance is ready. */
     public Path env() {
         return root.resolve("anvil.env");
     }

@@ -1,6 +1,6 @@
 package dev.anvil.datafolder;
 
-/** The names in {@code anvil.env}, which contains everything that a client or a second node needs. */
+/** The names in {@code anvil.env}, which is for clients, and in {@code node.env}, which adds what a node needs. */
 public final class InstanceVariables {
     public static final String ENDPOINT = "ANVIL_ENDPOINT";
     /** The certificate authority of the endpoint; only in profiles and the environment. */

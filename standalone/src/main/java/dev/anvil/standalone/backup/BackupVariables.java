@@ -49,7 +49,7 @@ record BackupVariables(DataFolder folder, Map<String, String> variables) impleme
     /** The databases and secrets of the running instance are the right ones, whatever a shell has set. */
     BackupVariables ofRunningInstance() throws IOException {
         Map<String, String> all = new HashMap<>(variables);
-        all.putAll(WrappedKeys.of(variables).unwrap(EnvFile.valuesIn(folder.env())));
+        all.putAll(WrappedKeys.of(variables).unwrap(EnvFile.valuesIn(folder.nodeEnv())));
         return new BackupVariables(folder, all);
     }
 

@@ -70,7 +70,7 @@ final class RunningCluster implements AutoCloseable {
         }
         this.folder = folder;
         this.vault = WrappedKeys.of(RememberedOptions.read(folder).addTo(process));
-        this.environment = EnvFile.read(folder.env()).values();
+        this.environment = EnvFile.read(folder.nodeEnv()).values();
         this.services = ServiceAddresses.of(EnvFile.read(folder.services())).addresses();
         this.secret = new LiveSecret(state(SecretKind.CLUSTER_SECRET).values());
         Map<String, String> settings = RememberedOptions.read(folder).addTo(process);

@@ -74,6 +74,7 @@ final class ReadyFiles {
     void delete() throws IOException {
         Files.deleteIfExists(folder.pid());
         Files.deleteIfExists(folder.env());
+        Files.deleteIfExists(folder.nodeEnv());
         Files.deleteIfExists(folder.services());
         Files.deleteIfExists(folder.startedSettings());
     }
@@ -91,6 +92,7 @@ final class ReadyFiles {
         void write() throws IOException {
             DataFolder folder = settings.folder();
             services.write(folder.services());
+            nodeEnv().write(folder.nodeEnv());
             Path pid = folder.root().resolve(".anvil.pid.new");
             Files.writeString(pid, ProcessHandle.current().pid() + "\n");
             EnvFile env = env();
@@ -119,6 +121,12 @@ final class ReadyFiles {
             });
             variables.put(InstanceVariables.REGION, settings.region().value());
             variables.put(InstanceVariables.NODE_REGION, settings.region().value());
+            return new EnvFile(variables);
+        }
+
+        /** Clients must not get these: the cluster secret is the second factor for giving up locked data. */
+        private EnvFile nodeEnv() {
+            Map<String, String> variables = new LinkedHashMap<>(env().values());
             DatabaseUrls urls = databases.get();
             if (!urls.equals(DatabaseUrls.NONE)) {
                 variables.putAll(urls.variables());

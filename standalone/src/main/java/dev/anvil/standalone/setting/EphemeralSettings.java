@@ -23,7 +23,7 @@ public final class EphemeralSettings {
 
     /**
      * Refuses options that do not apply. Such variables are only ignored, because a shell may have them from the
-     * {@code anvil.env} of another instance.
+     * {@code node.env} of another instance.
      *
      * @param ignored receives the names of these variables
      */

@@ -48,7 +48,7 @@ class GrowingClusterIT {
         second.set("ANVIL_NODE_NAME", "second");
     }
 
-    /** Returns the settings that the operator copies: the lines of anvil.env and the address of the first node. */
+    /** Returns the settings that the operator copies: the lines of node.env and the address of the first node. */
     private static Map<String, String> shared(ClusterNode node) {
         Map<String, String> environment = new HashMap<>(node.env());
         environment.put("BOOTSTRAP_ADDRS", node.clusterAddress());
@@ -311,7 +311,7 @@ class GrowingClusterIT {
                     Duration.ofSeconds(30),
                     () -> read(log).contains("a different ANVIL_CLUSTER_SECRET"));
             assertThat(otherSecret.anvil("status").output()).contains("WARNING", "a different ANVIL_CLUSTER_SECRET");
-            assertThat(otherSecret.data().resolve("anvil.env")).doesNotExist();
+            assertThat(otherSecret.data().resolve("node.env")).doesNotExist();
             assertThat(first.view().getNodesList()).hasSize((int) before);
         }
     }

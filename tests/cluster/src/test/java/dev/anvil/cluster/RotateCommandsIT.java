@@ -282,6 +282,6 @@ class RotateCommandsIT {
     }
 
     private static Map<String, String> env(ClusterNode node) {
-        return node.variablesIn("anvil.env");
+        return node.variablesIn("node.env");
     }
 }

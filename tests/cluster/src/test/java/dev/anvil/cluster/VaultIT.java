@@ -67,7 +67,7 @@ class VaultIT {
                 put(s3, "later", "aws:kms");
                 run("vault write -f transit/keys/anvil/rotate");
                 run(documented("anvil rotate"));
-                for (String file : List.of("secrets.env", "anvil.env")) {
+                for (String file : List.of("secrets.env", "node.env")) {
                     assertThat(up.variablesIn(file).get(KEY)).startsWith("vault:v2:");
                     assertThat(Files.readString(data.resolve(file))).doesNotContain(clearKey);
                 }

@@ -79,7 +79,7 @@ public final class Instance implements Suite {
         } catch (AssertionError e) {
             throw new AssertionError(e.getMessage() + "\nIts log:\n" + log(), e);
         }
-        env = variablesIn("anvil.env");
+        env = variablesIn("node.env");
         return this;
     }
 
@@ -120,7 +120,7 @@ public final class Instance implements Suite {
         return read("anvil.log");
     }
 
-    /** Returns the variables of {@code anvil.env} at the time when the instance became ready. */
+    /** Returns the variables of {@code node.env} at the time when the instance became ready. */
     @Override
     public Map<String, String> env() {
         return env;

@@ -11,7 +11,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3Configuration;
 import software.amazon.awssdk.services.s3.presigner.S3Presigner;
 
-/** A running suite as seen by its clients, with the values of {@code anvil.env}. */
+/** A running suite as seen by its clients, with the values of {@code node.env}. */
 public interface Suite extends AutoCloseable {
     Map<String, String> env();
 
@@ -24,7 +24,7 @@ public interface Suite extends AutoCloseable {
     default String value(String name) {
         String value = env().get(name);
         if (value == null) {
-            throw new AssertionError("anvil.env has no " + name + ", only " + env().keySet());
+            throw new AssertionError("node.env has no " + name + ", only " + env().keySet());
         }
         return value;
     }

@@ -165,10 +165,10 @@ public final class Backups {
     }
 
     private DatabaseUrls runningDatabases() {
-        return DatabaseUrls.of(variables).orElseThrow(() -> new ClientFailure(folder.env() + " is missing"));
+        return DatabaseUrls.of(variables).orElseThrow(() -> new ClientFailure(folder.nodeEnv() + " is missing"));
     }
 
-    /** Returns empty for the included PostgreSQL. A shell may still have its URLs from an earlier anvil.env. */
+    /** Returns empty for the included PostgreSQL. A shell may still have its URLs from an earlier node.env. */
     private Optional<DatabaseUrls> externalDatabases() throws IOException {
         Optional<DatabaseUrls> urls = DatabaseUrls.of(variables);
         if (urls.isPresent()

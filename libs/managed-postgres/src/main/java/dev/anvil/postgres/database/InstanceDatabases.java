@@ -252,7 +252,7 @@ public final class InstanceDatabases implements PrimaryWait, AutoCloseable {
                 && !new LocalCatalogue(options.folder()).exists();
     }
 
-    /** Returns whether the URLs are from the anvil.env of this folder, of which any part may be lost. */
+    /** Returns whether the URLs are from the node.env of this folder, of which any part may be lost. */
     private static boolean wereIncluded(DatabaseUrls urls, DataFolder folder) throws IOException {
         return new LocalCatalogue(folder).hasAddress(urls)
                 || (EmbeddedPostgres.looksIncluded(urls)
@@ -263,7 +263,7 @@ public final class InstanceDatabases implements PrimaryWait, AutoCloseable {
                                         .isPresent()));
     }
 
-    /** A shell can still have the variables of an earlier anvil.env, also after the old data was deleted. */
+    /** A shell can still have the variables of an earlier node.env, also after the old data was deleted. */
     private static boolean areIncluded(DatabaseUrls urls, DatabaseOptions options, String password) throws IOException {
         DataFolder folder = options.folder();
         return Files.exists(folder.databases())

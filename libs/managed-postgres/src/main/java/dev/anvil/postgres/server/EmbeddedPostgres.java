@@ -136,7 +136,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
         return urls.global().matches("postgres://" + USER + ":[0-9a-f]{64}@" + LOCALHOST + ":[0-9]+/" + GLOBAL);
     }
 
-    /** Returns whether the URLs belong to the server in this folder, which is the case if anvil.env was sourced. */
+    /** Returns whether the URLs belong to the server in this folder, which is the case if node.env was sourced. */
     public static boolean isOwn(Path root, String password, DatabaseUrls urls) throws IOException {
         Path file = new PostgresFolder(root).port();
         return Files.exists(file)
