@@ -326,7 +326,7 @@ class ApplyIT {
                 .putSetting(PutSettingRequest.newBuilder()
                         .setSetting(Setting.newBuilder()
                                 .setName("webhook/uploads")
-                                .putAllFields(Map.of("url", "http://127.0.0.1:1/")))
+                                .putAllFields(Map.of("url", "http://127.0.0.1:1/", "tenants", "*")))
                         .build());
     }
 

@@ -1,5 +1,7 @@
 package dev.anvil.gateway.background.event;
 
+import dev.anvil.catalogue.bucket.Bucket;
+import dev.anvil.gateway.backend.cache.BucketLookup;
 import dev.anvil.gateway.backend.outbound.LocalAddressFilter;
 import dev.anvil.gateway.backend.setting.StoredSettingCache;
 import dev.anvil.gateway.backend.setting.StoredSettingSchema;
@@ -46,8 +48,19 @@ class EventConfiguration {
 
     @Bean
     EventSender eventSender(
-            Channel metadata, Publishers publishers, EventTargets targets, RegionName region, MeterRegistry meters) {
-        return new EventSender(metadata, new EventRecordWriter(region), targets, publishers, meters);
+            Channel metadata,
+            Publishers publishers,
+            EventTargets targets,
+            BucketLookup buckets,
+            RegionName region,
+            MeterRegistry meters) {
+        return new EventSender(
+                metadata,
+                new EventRecordWriter(region),
+                targets,
+                name -> buckets.find(name).map(Bucket::tenantName),
+                publishers,
+                meters);
     }
 
     @Bean

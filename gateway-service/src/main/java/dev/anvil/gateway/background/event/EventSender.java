@@ -9,6 +9,7 @@ import dev.anvil.metadata.v1.LeaseDeliveryRequest;
 import dev.anvil.metadata.v1.ReportDeliveryRequest;
 import dev.anvil.metadata.v1.SubscriptionCatalogueGrpc;
 import dev.anvil.metadata.v1.SubscriptionCatalogueGrpc.SubscriptionCatalogueBlockingStub;
+import dev.anvil.model.BucketName;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.background.LeasedQueueConsumer;
 import io.grpc.Channel;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +39,7 @@ final class EventSender implements BackgroundTask.Work, AutoCloseable {
     private final SubscriptionCatalogueBlockingStub subscriptions;
     private final EventRecordWriter records;
     private final EventTargets targets;
+    private final Function<BucketName, Optional<String>> tenantOfBucket;
     private final Publishers publishers;
     private final MeterRegistry meters;
     private final LeasedQueueConsumer<EventDelivery> consumer;
@@ -51,11 +54,13 @@ final class EventSender implements BackgroundTask.Work, AutoCloseable {
             Channel metadata,
             EventRecordWriter records,
             EventTargets targets,
+            Function<BucketName, Optional<String>> tenantOfBucket,
             Publishers publishers,
             MeterRegistry meters) {
         this.subscriptions = SubscriptionCatalogueGrpc.newBlockingStub(metadata);
         this.records = records;
         this.targets = targets;
+        this.tenantOfBucket = tenantOfBucket;
         this.publishers = publishers;
         this.meters = meters;
         this.consumer = new LeasedQueueConsumer<>(
@@ -110,6 +115,7 @@ final class EventSender implements BackgroundTask.Work, AutoCloseable {
                         delivery,
                         (event, rule) -> publish(
                                 target.orElseThrow(() -> new IOException("the target is not defined")),
+                                delivery.getBucket(),
                                 message(delivery, event, rule)))
                 .run();
         if (report.getProblem().isEmpty() && delivery.getFailures() > 0 && failing.remove(id)) {
@@ -128,12 +134,14 @@ final class EventSender implements BackgroundTask.Work, AutoCloseable {
                 records.write(delivery.getBucket(), event, rule.id(), rule.nameOf(event), delivery.getSequencerBase()));
     }
 
-    private void publish(EventTarget target, Publisher.Message message) throws IOException, InterruptedException {
+    private void publish(EventTarget target, String bucket, Publisher.Message message)
+            throws IOException, InterruptedException {
         if (closed) {
             throw new InterruptedException("the gateway is stopping");
         }
         String outcome = "failed";
         try {
+            requireOpen(target, bucket);
             publishers.publish(target, message);
             outcome = "done";
             sent.increment();
@@ -143,6 +151,17 @@ final class EventSender implements BackgroundTask.Work, AutoCloseable {
         } finally {
             meters.counter("anvil.events.sent", "target", target.id(), "outcome", outcome)
                     .increment();
+        }
+    }
+
+    /** The tenant may have lost the target since it subscribed. A deleted bucket still sends its last events. */
+    private void requireOpen(EventTarget target, String bucket) throws Publisher.RefusedException {
+        Optional<String> tenant = Optional.of(bucket)
+                .filter(BucketName::isValid)
+                .map(BucketName::new)
+                .flatMap(tenantOfBucket);
+        if (tenant.isPresent() && !target.isOpenTo(tenant.get())) {
+            throw new Publisher.RefusedException("the tenants of the target do not include " + tenant.get());
         }
     }
 

@@ -30,7 +30,8 @@ record EventSettings(
     record Webhook(
             @DefaultValue("") String name,
             @DefaultValue("") String url,
-            @DefaultValue("") String token) implements EventTarget {
+            @DefaultValue("") String token,
+ @DefaultValue("") String tenants) implements EventTarget {
         Webhook {
             throwIf(
                     !name.matches("[A-Za-z0-9_-]{1,64}"),

@@ -1,5 +1,6 @@
 package dev.anvil.gateway.background.event;
 
+import java.util.stream.Stream;
 import static dev.anvil.runtime.setting.InvalidSettingException.throwIf;
 
 import dev.anvil.gateway.backend.setting.StoredSettingSchema;
@@ -12,14 +13,24 @@ sealed interface EventTarget permits EventSettings.Webhook, EventTarget.Kafka, E
     /** Returns the name of the setting, such as {@code kafka/orders}. */
     String id();
 
+    /** Returns names with commas between them, or {@code *}. A blank text means the first administrator's tenant. */
+    String tenants();
+
+    /** Returns whether the tenant may send events, which the target receives with the operator's credentials. */
+    default boolean isOpenTo(String tenant) {
+        return Stream.of((tenants().isBlank() ? "default" : tenants()).split(",", -1))
+                .map(String::strip)
+                .anyMatch(name -> name.equals("*") || name.equals(tenant));
+    }
+
     /** A topic of Kafka. The mechanism is that of SASL, and is used if there is a user. */
-    record Kafka(String id, Broker broker, String topic, String mechanism) implements EventTarget {
+    record Kafka(String id, String tenants, Broker broker, String topic, String mechanism) implements EventTarget {
         static final String PLAIN = "PLAIN";
         static final StoredSettingSchema<Kafka> TYPE = Broker.schema(
                 "kafka",
                 List.of("topic", "mechanism"),
                 setting -> new Kafka(
-                        setting.name(),
+                        setting.name(), setting.field("tenants"),
                         Broker.of(setting),
                         setting.field("topic"),
                         setting.fields().getOrDefault("mechanism", PLAIN).toUpperCase(Locale.ROOT)));
@@ -39,12 +50,12 @@ sealed interface EventTarget permits EventSettings.Webhook, EventTarget.Kafka, E
     }
 
     /** A subject that a stream of NATS JetStream stores. */
-    record Nats(String id, Broker broker, String subject, String token) implements EventTarget {
+    record Nats(String id, String tenants, Broker broker, String subject, String token) implements EventTarget {
         static final StoredSettingSchema<Nats> TYPE = Broker.schema(
                 "nats",
                 List.of("subject", "token"),
                 setting ->
-                        new Nats(setting.name(), Broker.of(setting), setting.field("subject"), setting.field("token")));
+                        new Nats(setting.name(), setting.field("tenants"), Broker.of(setting), setting.field("subject"), setting.field("token")));
 
         public Nats {
             throwIf(
@@ -67,7 +78,7 @@ sealed interface EventTarget permits EventSettings.Webhook, EventTarget.Kafka, E
     }
 
     /** An exchange of AMQP 0-9-1. The one without a name routes to the queue that the routing key names. */
-    record Amqp(String id, Broker broker, String virtualHost, String exchange, String routingKey)
+    record Amqp(String id, String tenants, Broker broker, String virtualHost, String exchange, String routingKey)
             implements EventTarget {
         private static final String NAME = "[ -~]{0,255}";
         private static final String NAME_ADVICE = "give at most 255 printable ASCII characters";
@@ -76,7 +87,7 @@ sealed interface EventTarget permits EventSettings.Webhook, EventTarget.Kafka, E
                 "amqp",
                 List.of("exchange", "routing-key", "vhost"),
                 setting -> new Amqp(
-                        setting.name(),
+                        setting.name(), setting.field("tenants"),
                         Broker.of(setting),
                         setting.fields().getOrDefault("vhost", "/"),
                         setting.field("exchange"),

@@ -16,9 +16,9 @@ public final class EventTargets {
             "webhook",
             true,
             "ANVIL_EVENTS_WEBHOOKS_n_",
-            List.of("url", "token"),
+            List.of("url", "token", "tenants"),
             Set.of("token"),
-            setting -> new Webhook(setting.id(), setting.field("url"), setting.field("token")));
+            setting -> new Webhook(setting.id(), setting.field("url"), setting.field("token"), setting.field("tenants")));
 
     private final List<Supplier<? extends List<? extends EventTarget>>> sources;
 
@@ -43,14 +43,14 @@ public final class EventTargets {
         return sources.stream().flatMap(source -> source.get().stream());
     }
 
-    /** Refuses new rules whose events could not be sent. */
-    public void requireAll(NotificationRules rules) {
+    /** Refuses new rules whose events could not be sent. A tenant learns nothing about the targets of others. */
+    public void requireAll(NotificationRules rules, String tenant) {
         rules.requireWithinLimits();
         for (NotificationRule rule : rules.rules()) {
-            if (find(rule.target()).isEmpty()) {
-                List<String> arns = stream().map(EventTargets::arn).distinct().toList();
+            if (find(rule.target()).filter(target -> target.isOpenTo(tenant)).isEmpty()) {
+                List<String> arns = stream().filter(target -> target.isOpenTo(tenant)).map(EventTargets::arn).distinct().toList();
                 throw S3ErrorException.invalidArgument(
-                        "Unable to validate the following destination configurations. The targets of this store are: "
+                        "Unable to validate the following destination configurations. The targets of this tenant are: "
                                 + (arns.isEmpty() ? "none" : String.join(", ", arns)),
                         rule.arn());
             }

@@ -27,6 +27,7 @@ import java.net.InetSocketAddress;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -52,6 +53,7 @@ class EventSenderIT {
     private final Map<String, Integer> statusByKey = new ConcurrentHashMap<>();
     private final Set<String> allowedHosts = new HashSet<>();
     private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    private String tenant = "default";
 
     EventSenderIT() throws IOException {
         server.createContext("/", exchange -> {
@@ -69,6 +71,17 @@ class EventSenderIT {
     @AfterEach
     void stop() {
         server.stop(0);
+    }
+
+    @Test
+    void eventsOfATenantThatHasLostTheTargetAreRefused() throws Exception {
+        tenant = "stranger";
+
+        assertThat(send("first", 0, RULE, puts("a")).getSettledList())
+                .singleElement()
+                .asString()
+                .contains("do not include stranger");
+        assertThat(received).isEmpty();
     }
 
     @Test
@@ -222,7 +235,7 @@ class EventSenderIT {
                     return ReportDeliveryResponse.getDefaultInstance();
                 });
         String url = "http://127.0.0.1:" + server.getAddress().getPort();
-        EventSettings settings = new EventSettings(List.of(new EventSettings.Webhook("first", url, "token")), "");
+        EventSettings settings = new EventSettings(List.of(new EventSettings.Webhook("first", url, "token", "")), "");
         StoredSetting stored =
                 new StoredSetting("webhook/stored", Map.of("url", url.replace("//", "//user:password@")));
         EventTargets targets =
@@ -233,6 +246,7 @@ class EventSenderIT {
                         catalogue,
                         new EventRecordWriter(new RegionName("us-east-1")),
                         targets,
+                        _ -> Optional.of(tenant),
                         publishers,
                         new SimpleMeterRegistry())) {
             sender.run();

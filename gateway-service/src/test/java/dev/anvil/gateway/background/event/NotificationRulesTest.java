@@ -75,7 +75,7 @@ final class NotificationRulesTest {
                 MemoryMetadata.settings(
                         () -> List.of(new StoredSetting("webhook/orders", Map.of("url", "https://example.com"))),
                         () -> 0));
-        assertThatThrownBy(() -> webhooks.requireAll(parse(RULE))).isInstanceOf(S3ErrorException.class);
+        assertThatThrownBy(() -> webhooks.requireAll(parse(RULE), "default")).isInstanceOf(S3ErrorException.class);
     }
 
     @Test

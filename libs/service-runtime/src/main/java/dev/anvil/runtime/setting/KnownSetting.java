@@ -203,6 +203,8 @@ public enum KnownSetting {
     ANVIL_EVENTS_WEBHOOKS_0_URL(GATEWAY, "G U", SHARED_SECRET, "", "The URL of the webhook"),
     ANVIL_EVENTS_WEBHOOKS_0_TOKEN(GATEWAY, "G U", SHARED_SECRET, "", """
             Is sent to the webhook as `Authorization: Bearer TOKEN`"""),
+    ANVIL_EVENTS_WEBHOOKS_0_TENANTS(GATEWAY, "G U", SHARED, "", """
+            The tenants that may use the webhook, separated by commas, or `*`. If it is not set, only `default` may"""),
     ANVIL_ALLOWED_LOCAL_HOSTS(GATEWAY, "G U", SHARED, "", """
             Hosts with a [local address](security.md#addresses-that-are-set-through-the-api) that administrators
             may use for webhooks, replication, regions and sign-in, separated by commas"""),

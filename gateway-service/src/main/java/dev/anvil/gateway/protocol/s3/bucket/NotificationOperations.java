@@ -43,7 +43,7 @@ final class NotificationOperations implements S3OperationProvider {
 
     private S3Response put(S3Request.OfBucket request) {
         NotificationRules rules = NotificationRules.parse(settings.body(request));
-        targets.requireAll(rules);
+        targets.requireAll(rules, request.bucket().tenantName());
         if (rules.rules().isEmpty()) {
             settings.remove(request, BucketSetting.NOTIFICATION);
         } else {
