@@ -44,7 +44,7 @@ class WatchersIT {
 
     @ParameterizedTest
     @CsvSource({
-        "revoked-watcher, user revoke revoked-watcher --read revoked-watcher/own/",
+        "revoked-watcher, user revoke revoked-watcher --manage revoked-watcher/own/",
         "disabled-watcher, user update disabled-watcher --disable",
         "reset-watcher, user reset-secret reset-watcher"
     })
@@ -61,7 +61,7 @@ class WatchersIT {
                             name,
                             "--secret-key",
                             user.secret(),
-                            "--read",
+                            "--manage",
                             name + "/own/")
                     .succeeded();
             var request = ReadEventsRequest.newBuilder().setBucket(name);

@@ -15,6 +15,9 @@ public final class LimitedSocket extends Socket {
 
     @Override
     public InputStream getInputStream() throws IOException {
-        return new LimitedInputStream(super.getInputStream(), maxReceivedBytes, () -> new IllegalStateException("the answer of the server is too long"));
+        return new LimitedInputStream(
+                super.getInputStream(),
+                maxReceivedBytes,
+                () -> new IllegalStateException("the answer of the server is too long"));
     }
 }

@@ -1,7 +1,6 @@
 package dev.anvil.gateway.background.alert;
 
 import dev.anvil.gateway.backend.outbound.LimitedSocket;
-import dev.anvil.model.io.LimitedInputStream;
 import dev.anvil.runtime.tls.TrustedAuthorities;
 import jakarta.mail.Authenticator;
 import jakarta.mail.Message;
@@ -10,7 +9,6 @@ import jakarta.mail.PasswordAuthentication;
 import jakarta.mail.Session;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

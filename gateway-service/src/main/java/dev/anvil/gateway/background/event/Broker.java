@@ -24,7 +24,8 @@ record Broker(List<HostPort> servers, boolean tls, String user, String password)
 
     /** Returns a type of settings that has the fields of this record besides its own. */
     static <T> StoredSettingSchema<T> schema(String name, List<String> ownFields, Function<StoredSetting, T> parser) {
-        List<String> fields = Stream.concat(Stream.of("servers", "tls", "user", "password", "tenants"), ownFields.stream())
+        List<String> fields = Stream.concat(
+                        Stream.of("servers", "tls", "user", "password", "tenants"), ownFields.stream())
                 .toList();
         return new StoredSettingSchema<>(name, true, "ANVIL_EVENTS_", fields, Set.of("password", "token"), parser);
     }

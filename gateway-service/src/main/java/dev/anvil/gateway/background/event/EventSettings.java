@@ -31,7 +31,8 @@ record EventSettings(
             @DefaultValue("") String name,
             @DefaultValue("") String url,
             @DefaultValue("") String token,
- @DefaultValue("") String tenants) implements EventTarget {
+            @DefaultValue("") String tenants)
+            implements EventTarget {
         Webhook {
             throwIf(
                     !name.matches("[A-Za-z0-9_-]{1,64}"),

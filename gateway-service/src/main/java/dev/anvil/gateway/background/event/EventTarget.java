@@ -1,12 +1,12 @@
 package dev.anvil.gateway.background.event;
 
-import java.util.stream.Stream;
 import static dev.anvil.runtime.setting.InvalidSettingException.throwIf;
 
 import dev.anvil.gateway.backend.setting.StoredSettingSchema;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The settings of a webhook or a message broker. They do not load the library of its client. */
 sealed interface EventTarget permits EventSettings.Webhook, EventTarget.Kafka, EventTarget.Nats, EventTarget.Amqp {
@@ -30,7 +30,8 @@ sealed interface EventTarget permits EventSettings.Webhook, EventTarget.Kafka, E
                 "kafka",
                 List.of("topic", "mechanism"),
                 setting -> new Kafka(
-                        setting.name(), setting.field("tenants"),
+                        setting.name(),
+                        setting.field("tenants"),
                         Broker.of(setting),
                         setting.field("topic"),
                         setting.fields().getOrDefault("mechanism", PLAIN).toUpperCase(Locale.ROOT)));
@@ -54,8 +55,12 @@ sealed interface EventTarget permits EventSettings.Webhook, EventTarget.Kafka, E
         static final StoredSettingSchema<Nats> TYPE = Broker.schema(
                 "nats",
                 List.of("subject", "token"),
-                setting ->
-                        new Nats(setting.name(), setting.field("tenants"), Broker.of(setting), setting.field("subject"), setting.field("token")));
+                setting -> new Nats(
+                        setting.name(),
+                        setting.field("tenants"),
+                        Broker.of(setting),
+                        setting.field("subject"),
+                        setting.field("token")));
 
         public Nats {
             throwIf(
@@ -87,7 +92,8 @@ sealed interface EventTarget permits EventSettings.Webhook, EventTarget.Kafka, E
                 "amqp",
                 List.of("exchange", "routing-key", "vhost"),
                 setting -> new Amqp(
-                        setting.name(), setting.field("tenants"),
+                        setting.name(),
+                        setting.field("tenants"),
                         Broker.of(setting),
                         setting.fields().getOrDefault("vhost", "/"),
                         setting.field("exchange"),

@@ -18,7 +18,8 @@ public final class EventTargets {
             "ANVIL_EVENTS_WEBHOOKS_n_",
             List.of("url", "token", "tenants"),
             Set.of("token"),
-            setting -> new Webhook(setting.id(), setting.field("url"), setting.field("token"), setting.field("tenants")));
+            setting ->
+                    new Webhook(setting.id(), setting.field("url"), setting.field("token"), setting.field("tenants")));
 
     private final List<Supplier<? extends List<? extends EventTarget>>> sources;
 
@@ -48,7 +49,11 @@ public final class EventTargets {
         rules.requireWithinLimits();
         for (NotificationRule rule : rules.rules()) {
             if (find(rule.target()).filter(target -> target.isOpenTo(tenant)).isEmpty()) {
-                List<String> arns = stream().filter(target -> target.isOpenTo(tenant)).map(EventTargets::arn).distinct().toList();
+                List<String> arns = stream()
+                        .filter(target -> target.isOpenTo(tenant))
+                        .map(EventTargets::arn)
+                        .distinct()
+                        .toList();
                 throw S3ErrorException.invalidArgument(
                         "Unable to validate the following destination configurations. The targets of this tenant are: "
                                 + (arns.isEmpty() ? "none" : String.join(", ", arns)),

@@ -1,15 +1,12 @@
 package dev.anvil.gateway.background.event;
 
+import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
-import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
-import java.util.List;
 import java.util.Map;
 import javax.security.auth.Subject;
-import org.springframework.aop.support.AopUtils;
 import org.apache.kafka.clients.ApiVersions;
 import org.apache.kafka.clients.BootstrapConfiguration;
 import org.apache.kafka.clients.ClientUtils;
@@ -37,6 +34,7 @@ import org.apache.kafka.common.security.authenticator.SaslClientAuthenticator;
 import org.apache.kafka.common.serialization.Serializer;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.internals.LogContext;
+import org.springframework.aop.support.AopUtils;
 
 /**
  * Creates producers that resolve every broker with a given resolver, and limit the size of its answers. Kafka has no
@@ -58,26 +56,51 @@ final class KafkaProducers {
                 config.getLong(ProducerConfig.RETRY_BACKOFF_MAX_MS_CONFIG),
                 config.getLong(ProducerConfig.METADATA_MAX_AGE_CONFIG),
                 config.getLong(ProducerConfig.METADATA_MAX_IDLE_CONFIG),
-                log, new ClusterResourceListeners());
+                log,
+                new ClusterResourceListeners());
         metadata.bootstrap(ClientUtils.parseAndValidateAddresses(
-                config.getList(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG), config.getString(ProducerConfig.CLIENT_DNS_LOOKUP_CONFIG)));
+                config.getList(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG),
+                config.getString(ProducerConfig.CLIENT_DNS_LOOKUP_CONFIG)));
         KafkaClient client = client(config, metadata, versions, names, log);
         try {
             Constructor<?> constructor = KafkaProducer.class.getDeclaredConstructor(
-                    ProducerConfig.class, Serializer.class, Serializer.class, ProducerMetadata.class,
-                    KafkaClient.class, ProducerInterceptors.class, ApiVersions.class, Time.class);
+                    ProducerConfig.class,
+                    Serializer.class,
+                    Serializer.class,
+                    ProducerMetadata.class,
+                    KafkaClient.class,
+                    ProducerInterceptors.class,
+                    ApiVersions.class,
+                    Time.class);
             constructor.setAccessible(true);
-            return (KafkaProducer<String, String>) constructor.newInstance(config, null, null, metadata, client, null, versions, Time.SYSTEM);
+            return (KafkaProducer<String, String>)
+                    constructor.newInstance(config, null, null, metadata, client, null, versions, Time.SYSTEM);
         } catch (ReflectiveOperationException e) {
             client.close();
             throw new IOException("the client of Kafka cannot be created", e);
         }
     }
 
-    private static KafkaClient client(ProducerConfig config, ProducerMetadata metadata, ApiVersions versions, HostResolver names, LogContext log) {
-        Selector selector = new Selector(MAX_RESPONSE_BYTES, config.getLong(ProducerConfig.CONNECTIONS_MAX_IDLE_MS_CONFIG),
-                new Metrics(), Time.SYSTEM, "producer", Map.of(), false, channels(config, log), log);
-        return new NetworkClient(null, metadata, selector,
+    private static KafkaClient client(
+            ProducerConfig config,
+            ProducerMetadata metadata,
+            ApiVersions versions,
+            HostResolver names,
+            LogContext log) {
+        Selector selector = new Selector(
+                MAX_RESPONSE_BYTES,
+                config.getLong(ProducerConfig.CONNECTIONS_MAX_IDLE_MS_CONFIG),
+                new Metrics(),
+                Time.SYSTEM,
+                "producer",
+                Map.of(),
+                false,
+                channels(config, log),
+                log);
+        return new NetworkClient(
+                null,
+                metadata,
+                selector,
                 config.getString(ProducerConfig.CLIENT_ID_CONFIG),
                 config.getInt(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION),
                 config.getLong(ProducerConfig.RECONNECT_BACKOFF_MS_CONFIG),
@@ -87,9 +110,18 @@ final class KafkaProducers {
                 config.getInt(ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG),
                 config.getLong(ProducerConfig.SOCKET_CONNECTION_SETUP_TIMEOUT_MS_CONFIG),
                 config.getLong(ProducerConfig.SOCKET_CONNECTION_SETUP_TIMEOUT_MAX_MS_CONFIG),
-                Time.SYSTEM, true, versions, null, log, names, null, Long.MAX_VALUE,
+                Time.SYSTEM,
+                true,
+                versions,
+                null,
+                log,
+                names,
+                null,
+                Long.MAX_VALUE,
                 // After a failure the gateway creates a new producer, which begins with the configured servers.
-                MetadataRecoveryStrategy.NONE, BootstrapConfiguration.DISABLED, false);
+                MetadataRecoveryStrategy.NONE,
+                BootstrapConfiguration.DISABLED,
+                false);
     }
 
     /** The limit of the selector does not apply during authentication. */
@@ -100,13 +132,33 @@ final class KafkaProducers {
         String mechanism = config.getString(SaslConfigs.SASL_MECHANISM);
         var logins = Map.of(mechanism, JaasContext.loadClientContext(config.values()));
         var protocol = SecurityProtocol.forName(config.getString(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG));
-        ChannelBuilder channels = new SaslChannelBuilder(ConnectionMode.CLIENT, logins, protocol, null, false, mechanism, null, null, null, Time.SYSTEM, log, null) {
-            @Override
-            protected SaslClientAuthenticator buildClientAuthenticator(Map<String, ?> options, AuthenticateCallbackHandler callbacks,
-                    String id, String host, String principal, TransportLayer transport, Subject subject) {
-                return super.buildClientAuthenticator(options, callbacks, id, host, principal, limited(transport), subject);
-            }
-        };
+        ChannelBuilder channels =
+                new SaslChannelBuilder(
+                        ConnectionMode.CLIENT,
+                        logins,
+                        protocol,
+                        null,
+                        false,
+                        mechanism,
+                        null,
+                        null,
+                        null,
+                        Time.SYSTEM,
+                        log,
+                        null) {
+                    @Override
+                    protected SaslClientAuthenticator buildClientAuthenticator(
+                            Map<String, ?> options,
+                            AuthenticateCallbackHandler callbacks,
+                            String id,
+                            String host,
+                            String principal,
+                            TransportLayer transport,
+                            Subject subject) {
+                        return super.buildClientAuthenticator(
+                                options, callbacks, id, host, principal, limited(transport), subject);
+                    }
+                };
         channels.configure(config.values());
         return channels;
     }
@@ -115,12 +167,15 @@ final class KafkaProducers {
     private static TransportLayer limited(TransportLayer transport) {
         InvocationHandler check = (_, method, arguments) -> {
             Object result = AopUtils.invokeJoinpointUsingReflection(transport, method, arguments);
-            if (method.getName().equals("read") && arguments[0] instanceof ByteBuffer size
-                    && size.capacity() == Integer.BYTES && size.getInt(0) > MAX_RESPONSE_BYTES) {
+            if (method.getName().equals("read")
+                    && arguments[0] instanceof ByteBuffer size
+                    && size.capacity() == Integer.BYTES
+                    && size.getInt(0) > MAX_RESPONSE_BYTES) {
                 throw new IOException("the answer of the broker is longer than " + MAX_RESPONSE_BYTES + " bytes");
             }
             return result;
         };
-        return (TransportLayer) Proxy.newProxyInstance(TransportLayer.class.getClassLoader(), new Class<?>[] {TransportLayer.class}, check);
+        return (TransportLayer) Proxy.newProxyInstance(
+                TransportLayer.class.getClassLoader(), new Class<?>[] {TransportLayer.class}, check);
     }
 }

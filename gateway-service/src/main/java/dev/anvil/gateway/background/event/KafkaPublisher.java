@@ -1,8 +1,5 @@
 package dev.anvil.gateway.background.event;
 
-import java.net.UnknownHostException;
-import org.jspecify.annotations.Nullable;
-import org.apache.kafka.common.errors.TimeoutException;
 import dev.anvil.gateway.backend.outbound.LocalAddressFilter;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.runtime.setting.HostPort;
@@ -11,6 +8,7 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.UnknownHostException;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -30,9 +28,11 @@ import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.config.SaslConfigs;
 import org.apache.kafka.common.config.SslConfigs;
 import org.apache.kafka.common.errors.RecordTooLargeException;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.security.plain.PlainLoginModule;
 import org.apache.kafka.common.security.scram.ScramLoginModule;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.jspecify.annotations.Nullable;
 
 /** Publishes to Kafka. The events of an object have the same key, and therefore the same partition. */
 final class KafkaPublisher implements Publisher {

@@ -1,7 +1,5 @@
 package dev.anvil.gateway.background.event;
 
-import io.nats.client.impl.SocketDataPort;
-import java.util.regex.Pattern;
 import dev.anvil.gateway.backend.outbound.LocalAddressFilter;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.tls.TrustedAuthorities;
@@ -12,11 +10,13 @@ import io.nats.client.JetStreamApiException;
 import io.nats.client.Nats;
 import io.nats.client.Options;
 import io.nats.client.PublishOptions;
+import io.nats.client.impl.SocketDataPort;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManager;
@@ -38,7 +38,8 @@ final class NatsPublisher implements Publisher {
         Options.Builder options = Options.builder()
                 .connectionName("anvil")
                 .connectionTimeout(TIMEOUT)
-                .socketWriteTimeout(null).dataPortType(LimitedPort.class.getName())
+                .socketWriteTimeout(null)
+                .dataPortType(LimitedPort.class.getName())
                 .errorListener(failure)
                 .ignoreDiscoveredServers()
                 .noReconnect();
@@ -117,7 +118,9 @@ final class NatsPublisher implements Publisher {
             for (int i = offset; i < offset + count; i++) {
                 boolean ends = bytes[i] == '\n' && !line.isEmpty() && line.charAt(line.length() - 1) == '\r';
                 line.append((char) Byte.toUnsignedInt(bytes[i]));
-                if (line.length() > MAX_LINE_BYTES || (ends && LARGE_MESSAGE.matcher(line).lookingAt())) {
+                if (line.length() > MAX_LINE_BYTES
+                        || (ends && LARGE_MESSAGE.matcher(line).lookingAt())) {
+                    socket.close();
                     throw new IOException("the answer of the server is too long");
                 }
                 if (ends) {

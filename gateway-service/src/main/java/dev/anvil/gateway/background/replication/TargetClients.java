@@ -1,21 +1,14 @@
 package dev.anvil.gateway.background.replication;
 
-import java.io.InputStream;
-import java.util.Optional;
-import dev.anvil.model.io.LimitedInputStream;
-import software.amazon.awssdk.core.interceptor.Context;
-import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
-import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
-import software.amazon.awssdk.core.interceptor.SdkExecutionAttribute;
-import software.amazon.awssdk.core.exception.SdkClientException;
-import software.amazon.awssdk.http.Abortable;
-import software.amazon.awssdk.services.s3.model.GetObjectRequest;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.anvil.catalogue.bucket.ReplicationTarget;
 import dev.anvil.gateway.backend.outbound.OutboundHttpClient;
+import dev.anvil.model.io.LimitedInputStream;
 import dev.anvil.runtime.tls.TrustedAuthorities;
+import java.io.InputStream;
 import java.time.Duration;
+import java.util.Optional;
 import org.apache.hc.client5.http.DnsResolver;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
@@ -23,10 +16,17 @@ import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
+import software.amazon.awssdk.core.exception.SdkClientException;
+import software.amazon.awssdk.core.interceptor.Context;
+import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
+import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
+import software.amazon.awssdk.core.interceptor.SdkExecutionAttribute;
+import software.amazon.awssdk.http.Abortable;
 import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.http.apache5.Apache5HttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.GetObjectRequest;
 
 /** S3 clients of other stores, which share their connections. Nothing is created before the first use. */
 final class TargetClients implements AutoCloseable {
@@ -66,7 +66,8 @@ final class TargetClients implements AutoCloseable {
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
                 // The queue repeats failed versions.
-                .overrideConfiguration(settings -> settings.retryStrategy(AwsRetryStrategy.doNotRetry()).addExecutionInterceptor(new DocumentLimit()))
+                .overrideConfiguration(settings -> settings.retryStrategy(AwsRetryStrategy.doNotRetry())
+                        .addExecutionInterceptor(new DocumentLimit()))
                 .httpClient(http())
                 .build();
     }
@@ -102,18 +103,25 @@ final class TargetClients implements AutoCloseable {
         private static final int MAX_LISTING_BYTES = 8 << 20;
 
         @Override
-        public Optional<InputStream> modifyHttpResponseContent(Context.ModifyHttpResponse context, ExecutionAttributes attributes) {
-            if (context.request() instanceof GetObjectRequest && context.httpResponse().isSuccessful()) {
+        public Optional<InputStream> modifyHttpResponseContent(
+                Context.ModifyHttpResponse context, ExecutionAttributes attributes) {
+            if (context.request() instanceof GetObjectRequest
+                    && context.httpResponse().isSuccessful()) {
                 return context.responseBody();
             }
-            int limit = attributes.getAttribute(SdkExecutionAttribute.OPERATION_NAME).startsWith("List") ? MAX_LISTING_BYTES : MAX_BYTES;
-            return context.responseBody().map(body -> new LimitedInputStream(body, limit, () -> {
-                // Closing the stream would read the rest.
-                if (body instanceof Abortable connection) {
-                    connection.abort();
-                }
-                return SdkClientException.create("the answer of the store is longer than " + limit + " bytes");
-            }));
+            int limit = attributes
+                            .getAttribute(SdkExecutionAttribute.OPERATION_NAME)
+                            .startsWith("List")
+                    ? MAX_LISTING_BYTES
+                    : MAX_BYTES;
+            return context.responseBody()
+                    .map(body -> new LimitedInputStream(body, limit, () -> {
+                        // Closing the stream would read the rest.
+                        if (body instanceof Abortable connection) {
+                            connection.abort();
+                        }
+                        return SdkClientException.create("the answer of the store is longer than " + limit + " bytes");
+                    }));
         }
     }
 }

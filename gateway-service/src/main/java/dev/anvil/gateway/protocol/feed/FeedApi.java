@@ -4,6 +4,7 @@ import static dev.anvil.catalogue.peer.CatalogueCallExecutor.callWithRetries;
 
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Timestamps;
+import dev.anvil.api.v1.Event;
 import dev.anvil.api.v1.EventPage;
 import dev.anvil.api.v1.ListEventsRequest;
 import dev.anvil.api.v1.ReadEventsRequest;
@@ -17,6 +18,7 @@ import dev.anvil.gateway.protocol.grpc.AuthorizingBucketLookup;
 import dev.anvil.gateway.security.admission.Suspension;
 import dev.anvil.gateway.security.admission.WatcherLimits;
 import dev.anvil.gateway.security.auth.Authorizer;
+import dev.anvil.gateway.security.auth.HistoryPermission;
 import dev.anvil.gateway.security.auth.Resource;
 import dev.anvil.gateway.security.auth.ShortAction;
 import dev.anvil.metadata.v1.FeedCatalogueGrpc;
@@ -38,6 +40,14 @@ import org.springframework.stereotype.Component;
 final class FeedApi {
     private static final int MAX_WAIT_SECONDS = 60;
 
+    /** How far back a reader can look. */
+    enum Reach {
+        /** The gateway keeps the cursor, so the reader sees only the keys that repeated listings would show. */
+        LIVE,
+        /** The reader chooses the start, and can learn the names of objects that were deleted long ago. */
+        PAST
+    }
+
     private final FeedCatalogueBlockingStub catalogue;
     private final SharedPolls polls;
     private final WatcherLimits limits;
@@ -58,19 +68,20 @@ final class FeedApi {
     }
 
     /** @param caller authenticates the request again each time, because its rights can end while it waits */
-    EventPage read(Supplier<ApiCaller> caller, Suspension suspension, ReadEventsRequest request) {
+    EventPage read(Supplier<ApiCaller> caller, Suspension suspension, ReadEventsRequest request, Reach reach) {
         int limit = limit(request.getLimit());
         Duration wait = Duration.ofSeconds(inRange("the wait in seconds", request.getWaitSeconds(), MAX_WAIT_SECONDS));
         String prefix = request.getPrefix();
         ApiCaller first = caller.get();
-        BucketId bucket = authorize(first, request.getBucket(), prefix);
+        Bucket atStart = authorize(first, request.getBucket(), prefix, reach);
+        BucketId bucket = atStart.id();
         String cursor = switch (request.getStartCase()) {
             case CURSOR -> cursor(request.getCursor());
             case SINCE -> open(feedOf(bucket).setSinceMicros(micros(request.getSince())));
             case START_NOT_SET -> open(feedOf(bucket));
         };
         if (wait.isZero()) {
-            return polls.readUncached(bucket, cursor, prefix, limit, Duration.ZERO);
+            return visiblePart(polls.readUncached(bucket, cursor, prefix, limit, Duration.ZERO), first, atStart, reach);
         }
         long deadline = System.nanoTime() + wait.toNanos();
         EventPage page = polls.read(bucket, cursor, prefix, limit);
@@ -82,11 +93,33 @@ final class FeedApi {
                 page = polls.read(bucket, page.getCursor(), prefix, limit);
             }
         }
-        if (!authorize(caller.get(), request.getBucket(), prefix).equals(bucket)) {
+        ApiCaller last = caller.get();
+        Bucket atEnd = authorize(last, request.getBucket(), prefix, reach);
+        if (!atEnd.id().equals(bucket)) {
             throw RefusalReason.CURSOR_EXPIRED.failure(
                     "bucket '" + request.getBucket() + "' was deleted and created again: list it again");
         }
-        return page;
+        return visiblePart(page, last, atEnd, reach);
+    }
+
+    /** Former keys and all authors belong to the history. */
+    private EventPage visiblePart(EventPage page, ApiCaller caller, Bucket bucket, Reach reach) {
+        if (mayReadHistory(caller, new Resource.OfAllKeys(bucket, ""))) {
+            return page;
+        }
+        EventPage.Builder visible = page.toBuilder().clearEvents();
+        for (Event event : page.getEventsList()) {
+            if (mayReadHistory(caller, new Resource.OfObject(bucket, new ObjectKey(event.getKey())))) {
+                visible.addEvents(event);
+            } else if (reach == Reach.LIVE) {
+                visible.addEvents(event.toBuilder().clearAuthor());
+            }
+        }
+        return visible.build();
+    }
+
+    private boolean mayReadHistory(ApiCaller caller, Resource keys) {
+        return caller.allows(authorizer, HistoryPermission.of(ShortAction.OBJECT_READ_HISTORY, keys));
     }
 
     private static boolean mayWaitUntil(long deadlineNanos) {
@@ -96,10 +129,10 @@ final class FeedApi {
     /** The page has no cursor if the feed is off. */
     EventPage list(ApiCaller caller, ListEventsRequest request) {
         int limit = limit(request.getLimit());
-        BucketId bucket = authorize(caller, request.getBucket(), request.getPrefix());
+        Bucket bucket = authorize(caller, request.getBucket(), request.getPrefix(), Reach.PAST);
         String cursor = request.getCursor().isEmpty()
                 ? CatalogueCallExecutor.find(
-                                () -> catalogue.findFeed(feedOf(bucket).build()))
+                                () -> catalogue.findFeed(feedOf(bucket.id()).build()))
                         .map(EventPage::getCursor)
                         .orElse("")
                 : cursor(request.getCursor());
@@ -107,13 +140,13 @@ final class FeedApi {
             return EventPage.getDefaultInstance();
         }
         ReadFeedRequest backwards = ReadFeedRequest.newBuilder()
-                .setBucketId(IdBytesConverter.of(bucket))
+                .setBucketId(IdBytesConverter.of(bucket.id()))
                 .setCursor(cursor)
                 .setPrefix(request.getPrefix())
                 .setLimit(limit)
                 .setBackwards(true)
                 .build();
-        return callWithRetries(() -> catalogue.readFeed(backwards));
+        return visiblePart(callWithRetries(() -> catalogue.readFeed(backwards)), caller, bucket, Reach.PAST);
     }
 
     private String open(OpenFeedRequest.Builder feed) {
@@ -125,13 +158,16 @@ final class FeedApi {
     }
 
     /** Decides as for a listing of the prefix without a delimiter, which shows the same keys. */
-    private BucketId authorize(ApiCaller caller, String name, String prefix) {
+    private Bucket authorize(ApiCaller caller, String name, String prefix, Reach reach) {
         if (!prefix.isEmpty()) {
             RequestArguments.read(prefix, ObjectKey::new);
         }
         Bucket bucket = buckets.findOwn(caller, name);
         caller.require(authorizer, ShortAction.OBJECT_LIST, new Resource.OfPrefix(bucket, prefix));
-        return bucket.id();
+        if (reach == Reach.PAST) {
+            caller.require(authorizer, HistoryPermission.toListPastFiltered(bucket, prefix));
+        }
+        return bucket;
     }
 
     /** Returns the spelling of the catalogue, because cursors are compared as texts. */

@@ -29,7 +29,8 @@ final class FeedGrpcService extends FeedServiceImplBase {
                     || !request.getSince().getUnknownFields().asMap().isEmpty()) {
                 throw RefusalReason.INVALID_ARGUMENT.failure("the request has fields that this release does not know");
             }
-            return feeds.read(ApiCaller::authenticateAgain, GrpcAdmissionInterceptor.suspension(), request);
+            return feeds.read(
+                    ApiCaller::authenticateAgain, GrpcAdmissionInterceptor.suspension(), request, FeedApi.Reach.PAST);
         });
     }
 

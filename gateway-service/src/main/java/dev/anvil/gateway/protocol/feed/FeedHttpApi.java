@@ -52,7 +52,7 @@ final class FeedHttpApi implements S3OperationProvider {
 
     private S3Response serve(S3Request.OfBucket request) {
         requireSigV4Header(request.context());
-        EventPage page = read(request, parse(request.context()));
+        EventPage page = read(request, parse(request.context()), FeedApi.Reach.PAST);
         return HistoryHttpApi.json(page).header("Cache-Control", "no-store");
     }
 
@@ -66,12 +66,12 @@ final class FeedHttpApi implements S3OperationProvider {
     }
 
     /** Reads with the caller, the bucket and the prefix of an HTTP request. */
-    EventPage read(S3Request.OfBucket request, ReadEventsRequest.Builder options) {
+    EventPage read(S3Request.OfBucket request, ReadEventsRequest.Builder options, FeedApi.Reach reach) {
         S3RequestContext context = request.context();
         options.setBucket(request.bucket().name().value())
                 .setPrefix(context.parameter("prefix").orElse(""));
         try {
-            return feeds.read(() -> authenticateAgain(context), context.suspension(), options.build());
+            return feeds.read(() -> authenticateAgain(context), context.suspension(), options.build(), reach);
         } catch (ServiceFailure e) {
             throw ServiceFailureConverter.translate(e);
         }

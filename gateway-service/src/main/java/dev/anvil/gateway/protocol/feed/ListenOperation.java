@@ -104,7 +104,7 @@ final class ListenOperation implements S3OperationProvider {
 
     /** Sends nothing before the request counts as a watcher, so that each refusal is an ordinary error response. */
     private String begin(S3Request.OfBucket request, OutputStream out) throws IOException {
-        EventPage page = feeds.read(request, ReadEventsRequest.newBuilder().setLimit(1));
+        EventPage page = feeds.read(request, ReadEventsRequest.newBuilder().setLimit(1), FeedApi.Reach.LIVE);
         request.context().suspension().suspend(limits);
         return send(request, page, out);
     }
@@ -119,7 +119,7 @@ final class ListenOperation implements S3OperationProvider {
             out.flush();
             suspension.resume();
             var options = ReadEventsRequest.newBuilder().setCursor(cursor).setWaitSeconds(PING_SECONDS);
-            return send(request, feeds.read(request, options), out);
+            return send(request, feeds.read(request, options, FeedApi.Reach.LIVE), out);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } finally {

@@ -70,7 +70,10 @@ final class ObjectSearch {
         String prefix = request.getPrefix().isEmpty()
                 ? ""
                 : RequestArguments.read(request.getPrefix(), ObjectKey::new).value();
-        caller.require(authorizer, HistoryApi.toList(bucket, prefix, readsHistory(request)));
+        caller.require(authorizer, HistoryApi.toList(bucket, prefix, false));
+        if (readsHistory(request)) {
+            caller.require(authorizer, HistoryPermission.toListPastFiltered(bucket, prefix));
+        }
         if (!request.getFilter().getUnknownFields().asMap().isEmpty()) {
             throw ServiceFailure.invalid("the filter has a condition of a later release: upgrade the server");
         }

@@ -51,8 +51,15 @@ public record HistoryPermission(RequiredPermission permission, Resource resource
         return needed;
     }
 
-    /** What a listing of the past needs in addition. */
+    /** What a listing of the past needs in addition. It names deleted objects, so a denial for any key applies. */
     public static List<HistoryPermission> toListPast(Bucket bucket, String prefix) {
+        List<HistoryPermission> needed = new ArrayList<>(toListPastFiltered(bucket, prefix));
+        needed.addAll(of(ShortAction.OBJECT_READ_HISTORY, new Resource.OfAllKeys(bucket, prefix)));
+        return needed;
+    }
+
+    /** For a listing of the past that leaves out the keys whose history the caller may not read. */
+    public static List<HistoryPermission> toListPastFiltered(Bucket bucket, String prefix) {
         List<HistoryPermission> needed =
                 new ArrayList<>(of(ShortAction.OBJECT_READ_HISTORY, new Resource.OfPrefixAsKey(bucket, prefix)));
         if (bucket.versioning().wasEnabled()) {

@@ -129,7 +129,9 @@ public final class LdapDirectory {
         URI url = URI.create(settings.url());
         boolean tls = url.getScheme().equals("ldaps");
         int port = url.getPort() >= 0 ? url.getPort() : tls ? 636 : 389;
-        LDAPConnection connection = new LDAPConnection(new LdapSocketFactory(url.getHost(), tls ? authorities.context().getSocketFactory() : null, TIMEOUT), options);
+        LDAPConnection connection = new LDAPConnection(
+                new LdapSocketFactory(url.getHost(), tls ? authorities.context().getSocketFactory() : null, TIMEOUT),
+                options);
         try {
             connection.connect(url.getHost(), names.resolve(url.getHost())[0], port, (int) TIMEOUT.toMillis());
         } catch (UnknownHostException e) {

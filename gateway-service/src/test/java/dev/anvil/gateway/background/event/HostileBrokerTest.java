@@ -1,8 +1,7 @@
 package dev.anvil.gateway.background.event;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import org.junit.jupiter.api.Test;
+
 import dev.anvil.gateway.backend.outbound.LocalAddressFilter;
 import dev.anvil.gateway.backend.setting.StoredSetting;
 import java.io.DataInputStream;
@@ -11,6 +10,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -22,18 +22,18 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.hc.client5.http.SystemDefaultDnsResolver;
-import java.net.UnknownHostException;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.requests.ApiVersionsResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.RequestUtils;
 import org.apache.kafka.common.requests.ResponseHeader;
-import org.apache.kafka.common.requests.ApiVersionsResponse;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A permitted broker can neither lead the gateway to a local address nor exhaust its memory. */
 final class HostileBrokerTest {
@@ -44,7 +44,8 @@ final class HostileBrokerTest {
     private final String servers = "127.0.0.1:" + broker.getLocalPort();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final CompletableFuture<String> advertisedHost = new CompletableFuture<>();
-    private final Publishers publishers = new Publishers(new EventSettings(List.of(), ""),
+    private final Publishers publishers = new Publishers(
+            new EventSettings(List.of(), ""),
             LocalAddressFilter.allowing(Set.of("127.0.0.1"), new SystemDefaultDnsResolver() {
                 @Override
                 public InetAddress[] resolve(String host) throws UnknownHostException {
@@ -91,7 +92,7 @@ final class HostileBrokerTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"MSG a 1 67108864\r\n", "hmsg\ta 1 12 67108864\r\n", "INFO "})
+    @ValueSource(strings = {"MSG a 1 67108864\r\n", "HMSG\ta 1 12 67108864\r\n", "INFO "})
     void natsClientHangsUpOnALargeAnswer(String start) {
         CompletableFuture<Boolean> answerWasRead = new CompletableFuture<>();
         serve(socket -> {
@@ -121,13 +122,17 @@ final class HostileBrokerTest {
         var versions = new ApiVersionsResponseData();
         versions.apiKeys().add(ApiVersionsResponse.toApiVersion(ApiKeys.METADATA));
         var metadata = new MetadataResponseData();
-        metadata.brokers().add(new MetadataResponseData.MetadataResponseBroker().setHost("localhost").setPort(1));
+        metadata.brokers()
+                .add(new MetadataResponseData.MetadataResponseBroker()
+                        .setHost("localhost")
+                        .setPort(1));
         DataOutputStream out = new DataOutputStream(socket.getOutputStream());
         while (true) {
             RequestHeader request = readRequest(socket);
             ResponseHeader header = request.toResponseHeader();
             ApiMessage body = request.apiKey() == ApiKeys.METADATA ? metadata : versions;
-            ByteBuffer answer = RequestUtils.serialize(header.data(), header.headerVersion(), body, request.apiVersion());
+            ByteBuffer answer =
+                    RequestUtils.serialize(header.data(), header.headerVersion(), body, request.apiVersion());
             byte[] bytes = new byte[answer.remaining()];
             answer.get(bytes);
             out.writeInt(bytes.length);
@@ -141,7 +146,8 @@ final class HostileBrokerTest {
     }
 
     private void publishToKafka(String user) {
-        publish(EventTarget.Kafka.TYPE.parse(new StoredSetting("kafka/a", Map.of("servers", servers, "topic", "t", "user", user, "password", user))));
+        publish(EventTarget.Kafka.TYPE.parse(new StoredSetting(
+                "kafka/a", Map.of("servers", servers, "topic", "t", "user", user, "password", user))));
     }
 
     private void publish(EventTarget target) {

@@ -1,6 +1,5 @@
 package dev.anvil.gateway.background.replication;
 
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,6 +19,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.apache.hc.client5.http.SystemDefaultDnsResolver;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -61,7 +61,9 @@ class TargetClientsTest {
 
         assertThatThrownBy(() -> client.getBucketVersioning(request -> request.bucket("large")))
                 .hasStackTraceContaining("is longer than");
-        assertThat(client.getObjectAsBytes(request -> request.bucket("large").key("k")).asByteArray().length)
+        assertThat(client.getObjectAsBytes(request -> request.bucket("large").key("k"))
+                        .asByteArray()
+                        .length)
                 .isGreaterThan(2 << 20);
     }
 

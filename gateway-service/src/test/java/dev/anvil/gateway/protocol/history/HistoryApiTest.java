@@ -156,6 +156,9 @@ class HistoryApiTest {
             s3:PutObject           | Undo               | false | bucket: 'photos' by: 'job'
             s3:PutObjectAcl        | Undo               | false | bucket: 'photos' by: 'job'
             s3:*                   | Undo               | true  | bucket: 'photos' by: 'job' prefix: 'open/'
+            s3:*                   | Undo               | false | bucket: 'photos' by: 'job' options {dry_run: true}
+            s3:GetObjectHistory    | Diff               | false | bucket: 'other' other_bucket: 'photos' other_at: 'a'
+            s3:GetObjectHistory    | ListBursts         | false | bucket: 'photos'
             s3:GetObjectHistory    | ListEdits          | false | bucket: 'photos' key: 'secret/a'
             s3:PutObjectAcl        | Undelete           | false | bucket: 'photos'
             s3:PutObjectAcl        | Restore            | true  | bucket: 'other' target_bucket: 'photos'

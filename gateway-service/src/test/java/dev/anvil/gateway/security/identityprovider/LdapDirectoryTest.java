@@ -1,37 +1,37 @@
 package dev.anvil.gateway.security.identityprovider;
 
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.io.File;
-import java.security.KeyStore;
-import java.util.function.Function;
-import com.unboundid.ldap.listener.SelfSignedCertificateGenerator;
-import com.unboundid.util.ssl.SSLUtil;
-import com.unboundid.util.ssl.KeyStoreKeyManager;
-import com.unboundid.util.ssl.cert.X509Certificate;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.unboundid.ldap.listener.InMemoryDirectoryServer;
 import com.unboundid.ldap.listener.InMemoryDirectoryServerConfig;
 import com.unboundid.ldap.listener.InMemoryListenerConfig;
+import com.unboundid.ldap.listener.SelfSignedCertificateGenerator;
 import com.unboundid.util.LDAPSDKException;
+import com.unboundid.util.ssl.KeyStoreKeyManager;
+import com.unboundid.util.ssl.SSLUtil;
+import com.unboundid.util.ssl.cert.X509Certificate;
 import dev.anvil.gateway.backend.outbound.LocalAddressFilter;
 import dev.anvil.gateway.security.identityprovider.LdapSignInException.Reason;
 import dev.anvil.model.AdminRole;
 import dev.anvil.runtime.tls.TrustedAuthorities;
+import java.io.File;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyStore;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import org.apache.hc.client5.http.DnsResolver;
 import org.apache.hc.client5.http.SystemDefaultDnsResolver;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -119,17 +119,25 @@ class LdapDirectoryTest {
         File keys = folder.resolve("keys").toFile();
         char[] pin = "secret-pin".toCharArray();
         SelfSignedCertificateGenerator.generateSelfSignedCertificate("test", keys, new String(pin), "PKCS12", "ldap");
-        byte[] certificate = KeyStore.getInstance(keys, pin).getCertificate("ldap").getEncoded();
+        byte[] certificate =
+                KeyStore.getInstance(keys, pin).getCertificate("ldap").getEncoded();
         Path authority = Files.writeString(folder.resolve("ca.pem"), new X509Certificate(certificate).toPEMString());
         var sockets = new SSLUtil(new KeyStoreKeyManager(keys, pin), null).createSSLServerSocketFactory();
         var config = new InMemoryDirectoryServerConfig(server.getConfig());
-        config.setListenerConfigs(InMemoryListenerConfig.createLDAPSConfig("ldaps", InetAddress.getLoopbackAddress(), 0, sockets, null));
+        config.setListenerConfigs(
+                InMemoryListenerConfig.createLDAPSConfig("ldaps", InetAddress.getLoopbackAddress(), 0, sockets, null));
         server.shutDown(true);
         server = new InMemoryDirectoryServer(config);
         server.startListening();
         LdapSettings plain = searching().settings();
-        LdapSettings settings = new LdapSettings("ldaps://127.0.0.1:" + server.getListenPort(), plain.bind(), plain.user(), plain.group(), ROLES, "");
-        Function<String, LdapDirectory> trusting = file -> new LdapDirectory(settings, new TrustedAuthorities("ANVIL_IDENTITY_CA", file), Set.of(), names, new PasswordAttemptLimit(nanos::get));
+        LdapSettings settings = new LdapSettings(
+                "ldaps://127.0.0.1:" + server.getListenPort(), plain.bind(), plain.user(), plain.group(), ROLES, "");
+        Function<String, LdapDirectory> trusting = file -> new LdapDirectory(
+                settings,
+                new TrustedAuthorities("ANVIL_IDENTITY_CA", file),
+                Set.of(),
+                names,
+                new PasswordAttemptLimit(nanos::get));
 
         assertThat(trusting.apply(authority.toString()).problem()).isEmpty();
         assertThat(trusting.apply("").problem()).isPresent();
@@ -138,9 +146,13 @@ class LdapDirectoryTest {
     @Test
     void answersOfASignInAreLimitedTogether() throws LDAPSDKException {
         for (String letter : List.of("a", "b", "c")) {
-            server.add("dn: cn=" + letter.repeat(400_000) + ",ou=groups,dc=example,dc=com", "objectClass: top", "member: uid=alice,ou=people,dc=example,dc=com");
+            server.add(
+                    "dn: cn=" + letter.repeat(400_000) + ",ou=groups,dc=example,dc=com",
+                    "objectClass: top",
+                    "member: uid=alice,ou=people,dc=example,dc=com");
         }
-        LdapDirectory directory = directory(new LdapSettings.Bind("cn=search", "search-secret"), "ou=groups,dc=example,dc=com", Set.of(HOST));
+        LdapDirectory directory = directory(
+                new LdapSettings.Bind("cn=search", "search-secret"), "ou=groups,dc=example,dc=com", Set.of(HOST));
 
         assertThatThrownBy(() -> directory.signIn("alice", "secret")).hasMessageContaining("not available");
     }

@@ -209,7 +209,8 @@ public final class BucketSettingsCheck {
             case ENCRYPTION -> encryption.checkFor(bucket, document.get());
             case OWNERSHIP -> new OwnershipValidator().checkFor(bucket, document.get());
             case NOTIFICATION ->
-                targets.requireAll(NotificationRules.parse(document.get().getBytes(StandardCharsets.UTF_8)), bucket.tenantName());
+                targets.requireAll(
+                        NotificationRules.parse(document.get().getBytes(StandardCharsets.UTF_8)), bucket.tenantName());
             case POLICY ->
                 require(
                         !access.publicAccessBlock().blockPublicPolicy()
