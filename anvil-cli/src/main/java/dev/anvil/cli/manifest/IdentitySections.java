@@ -183,7 +183,7 @@ final class IdentitySections {
                 source.at(KEYS).is("none") ? List.of() : source.at(KEYS).items();
         for (YamlValue key : keys) {
             plan.check(key, () -> {
-                String id = references.textOrReference(key.required("id"));
+                String id = references.keyId(key.required("id"), plan);
                 omitted.remove(id);
                 planKey(user, id, key, protection);
             });

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
@@ -45,6 +46,10 @@ final class ManifestPlan {
     private final List<ManifestProblem> problems = new ArrayList<>();
     private final List<Step> steps = new ArrayList<>();
 
+    /** The references by their values. The longest comes first, because it may contain another one. */
+    private final Map<String, String> hidden =
+            new TreeMap<>(Comparator.comparing(String::length).reversed().thenComparing(Comparator.naturalOrder()));
+
     ManifestPlan(boolean prune) {
         this.prune = prune;
     }
@@ -68,7 +73,22 @@ final class ManifestPlan {
     }
 
     List<ManifestProblem> problems() {
-        return problems;
+        return problems.stream()
+                .map(problem -> new ManifestProblem(problem.line(), redact(String.valueOf(problem.getMessage()))))
+                .toList();
+    }
+
+    /** Shows the reference instead of its value in changes and problems, also in those that the server reports. */
+    void hide(String value, String reference) {
+        hidden.put(value, reference);
+    }
+
+    private String redact(String text) {
+        String shown = text;
+        for (Map.Entry<String, String> entry : hidden.entrySet()) {
+            shown = shown.replace(entry.getKey(), entry.getValue());
+        }
+        return shown;
     }
 
     void checkEach(YamlValue map, BiConsumer<String, YamlValue> entry) {
@@ -128,7 +148,9 @@ final class ManifestPlan {
         List<String> details = new ArrayList<>();
         describeFields("", map(before), after, details);
         changes.add(new ManifestReport.Change(
-                before == null ? ManifestReport.Kind.CREATE : ManifestReport.Kind.UPDATE, subject, details));
+                before == null ? ManifestReport.Kind.CREATE : ManifestReport.Kind.UPDATE,
+                redact(subject),
+                details.stream().map(this::redact).toList()));
         return true;
     }
 
@@ -186,7 +208,7 @@ final class ManifestPlan {
             try {
                 step.work().run();
             } catch (StatusRuntimeException | ClientFailure e) {
-                throw step.source().problem(ErrorMessageFormatter.of(e));
+                throw step.source().problem(redact(ErrorMessageFormatter.of(e)));
             }
         }
     }

@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 /** Resolves what a manifest leaves to the site: secrets in variables and files, and the ids of accounts. */
 final class ManifestReferences {
     private static final int MAX_FILE_BYTES = 64 << 10;
+    private static final Pattern KEY_ID = Pattern.compile("[\\w+=,.:@~$/-]{1,128}");
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{account(?::([^}]*))?}");
     private static final Pattern ACCOUNT = Pattern.compile("(?<=^arn:aws:(?:iam|sts)::)[0-9]*(?=:)|^[0-9]{12}$");
 
@@ -31,8 +32,19 @@ final class ManifestReferences {
         this.accounts = accounts;
     }
 
-    String textOrReference(YamlValue value) {
-        return value.isText() ? value.text() : secret(value);
+    /** Reads the id of an access key. A reference may name any variable or file, so the plan hides its value. */
+    String keyId(YamlValue value, ManifestPlan plan) {
+        if (value.isText()) {
+            return value.text();
+        }
+        String id = secret(value);
+        String reference = PlainValues.toLine(value.plain());
+        // A message could shorten or escape other values, which would then not be recognized.
+        if (!KEY_ID.matcher(id).matches()) {
+            throw value.problem(reference + " does not contain the id of an access key");
+        }
+        plan.hide(id, reference);
+        return id;
     }
 
     /** No message contains the value. */

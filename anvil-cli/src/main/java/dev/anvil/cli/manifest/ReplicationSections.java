@@ -256,7 +256,7 @@ record ReplicationSections(
         return fields(
                 url(source.required("to"), name),
                 source.find("region").map(YamlValue::text).orElse(RegionName.DEFAULT.value()),
-                references.textOrReference(source.required("accessKey")),
+                references.keyId(source.required("accessKey"), plan),
                 source.find("prefixes").stream()
                         .flatMap(list -> list.items().stream())
                         .map(YamlValue::text)
