@@ -69,7 +69,7 @@ final class ObjectReadOperations implements S3OperationProvider {
         Bucket bucket = request.bucket();
         ByteSelection bytes = RequestedRange.bytes(context);
         ObjectVersion version = lookup.findToRead(request, withLayout ? bytes : null);
-        RequestedRange.requirePart(context, version);
+        RequestedRange.requirePart(context, version, number -> isEmptyPart(request, version, number));
         // Conditions refer to the entity tag, which must not be revealed without the key.
         ObjectGet.Content content = lookup.content(request, version);
         ReadPreconditions conditions = ReadPreconditions.of(context.headers());
@@ -79,6 +79,11 @@ final class ObjectReadOperations implements S3OperationProvider {
             case NOT_MODIFIED -> ObjectResponseHeaders.validators(S3Response.status(304), bucket, version);
             case FAILED -> throw conditions.error(result);
         };
+    }
+
+    private boolean isEmptyPart(S3Request.OfObject request, ObjectVersion version, int number) {
+        return lookup.parts(request, version, number - 1, 1).parts().stream()
+                .anyMatch(part -> part.number() == number && part.size() == 0);
     }
 
     private S3Response content(S3Request.OfObject request, ObjectVersion version, ObjectGet.Content content) {

@@ -1,7 +1,6 @@
 package dev.anvil.gateway.protocol.s3.object;
 
 import dev.anvil.catalogue.ObjectVersion;
-import dev.anvil.catalogue.PartLayout;
 import dev.anvil.catalogue.multipart.UploadCatalogue;
 import dev.anvil.gateway.operation.encryption.EncryptedRanges;
 import dev.anvil.gateway.protocol.s3.S3RequestContext;
@@ -14,6 +13,7 @@ import dev.anvil.s3.error.S3ErrorCode;
 import dev.anvil.s3.error.S3ErrorException;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.IntPredicate;
 
 /**
  * The requested bytes of an object: all, a range, or a part.
@@ -21,6 +21,7 @@ import java.util.OptionalInt;
  * @param part the number of the part; 0 if no part was requested
  */
 record RequestedRange(ByteRange range, boolean partial, int part) {
+    /** The requested part must have passed {@link #requirePart}. */
     static RequestedRange of(S3RequestContext context, ObjectVersion version) {
         OptionalInt part = number(context);
         Optional<String> field = context.header("range");
@@ -55,10 +56,20 @@ record RequestedRange(ByteRange range, boolean partial, int part) {
         return NumberParameter.of(context, "partNumber", 1, UploadCatalogue.MAX_PARTS);
     }
 
-    /** Throws if the requested part does not exist. Clients without the encryption key get this error, too. */
-    static void requirePart(S3RequestContext context, ObjectVersion version) {
+    /**
+     * Throws if the requested part does not exist. Clients without the encryption key get this error, too.
+     *
+     * @param isEmptyPart is asked about a number that the layout lacks, because an empty part has no blob
+     */
+    static void requirePart(S3RequestContext context, ObjectVersion version, IntPredicate isEmptyPart) {
         if (context.parameters().contains("partNumber")) {
-            of(context, version);
+            RequestedRange requested = of(context, version);
+            if (requested.part() > 0
+                    && version.isMultipart()
+                    && requested.range().isEmpty()
+                    && !isEmptyPart.test(requested.part())) {
+                throw noSuchPart();
+            }
         }
     }
 
@@ -70,11 +81,12 @@ record RequestedRange(ByteRange range, boolean partial, int part) {
             throw noSuchPart();
         }
         // The numbers are those of the upload and may have gaps.
-        PartLayout part = version.parts().stream()
+        return version.parts().stream()
                 .filter(candidate -> candidate.number() == number)
                 .findFirst()
-                .orElseThrow(RequestedRange::noSuchPart);
-        return new ByteRange(part.offset(), EncryptedRanges.contentLength(part.blob(), version.isEncrypted()));
+                .map(part ->
+                        new ByteRange(part.offset(), EncryptedRanges.contentLength(part.blob(), version.isEncrypted())))
+                .orElse(ByteRange.whole(0));
     }
 
     private static S3ErrorException noSuchPart() {
