@@ -100,7 +100,8 @@ enum BucketField {
                     case "suspended" -> "Suspended";
                     default -> "Enabled";
                 };
-            case POLICY -> value.isText() ? value.oneOf("public-read") : toJson(policyReader.apply(value));
+            case POLICY ->
+                value.isText() ? value.oneOf("public-read", "public-list") : toJson(policyReader.apply(value));
             case ACL, REQUEST_PAYMENT -> value.text();
             default ->
                 value.is("false")

@@ -26,6 +26,12 @@ public final class PublicReadPolicyEditor {
      * that allows anything to all users
      */
     public static @Nullable String change(@Nullable String document, BucketName bucket, boolean isPublic) {
+        return change(document, bucket, isPublic, true);
+    }
+
+    /** @param withListing false if the users of a public bucket can read only the objects whose keys they know */
+    public static @Nullable String change(
+            @Nullable String document, BucketName bucket, boolean isPublic, boolean withListing) {
         ObjectNode policy = document == null
                 ? JSON.createObjectNode().put("Version", "2012-10-17")
                 : (ObjectNode) JSON.readTree(document);
@@ -36,11 +42,12 @@ public final class PublicReadPolicyEditor {
             }
         }
         if (isPublic) {
+            String listing = withListing ? ",\"s3:ListBucket\"" : "";
             JSON.readTree("""
-                    [{"Effect":"Allow","Principal":{"AWS":["*"]},"Action":["s3:GetBucketLocation","s3:ListBucket"],\
+                    [{"Effect":"Allow","Principal":{"AWS":["*"]},"Action":["s3:GetBucketLocation"%2$s],\
                     "Resource":["arn:aws:s3:::%1$s"]},\
                     {"Effect":"Allow","Principal":{"AWS":["*"]},"Action":["s3:GetObject"],\
-                    "Resource":["arn:aws:s3:::%1$s/*"]}]""".formatted(bucket)).forEach(statements::add);
+                    "Resource":["arn:aws:s3:::%1$s/*"]}]""".formatted(bucket, listing)).forEach(statements::add);
         }
         policy.set("Statement", JSON.createArrayNode().addAll(statements));
         return statements.isEmpty() ? null : policy.toString();

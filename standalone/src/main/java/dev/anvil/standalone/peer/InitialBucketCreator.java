@@ -45,6 +45,7 @@ public record InitialBucketCreator(HostPort gateway, InitialTenantCreator.Initia
             var _ = server.setPublicAccess(SetPublicAccessRequest.newBuilder()
                     .setBucketName(bucket.name())
                     .setPublic(true)
+                    .setWithoutListing(!bucket.publicList())
                     .build());
         }
     }

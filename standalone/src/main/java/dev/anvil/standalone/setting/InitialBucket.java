@@ -8,9 +8,10 @@ import java.util.Optional;
 /**
  * A bucket that is created at the start if it does not exist.
  *
- * @param publicRead whether everyone may list and read its objects
+ * @param publicRead whether everyone may read its objects
+ * @param publicList whether everyone may also list them
  */
-public record InitialBucket(String name, boolean publicRead) {
+public record InitialBucket(String name, boolean publicRead, boolean publicList) {
     private static final int MAX_BUCKETS = 100;
 
     /** Reads a list such as {@code photos,website:public-read}. */
@@ -34,14 +35,15 @@ public record InitialBucket(String name, boolean publicRead) {
         String name = colon < 0 ? text : text.substring(0, colon);
         return switch (colon < 0 ? "private" : text.substring(colon + 1)) {
             // "none" and "download" are MinIO's names.
-            case "private", "none" -> new InitialBucket(name, false);
-            case "public-read", "download" -> new InitialBucket(name, true);
+            case "private", "none" -> new InitialBucket(name, false, false);
+            case "public-read" -> new InitialBucket(name, true, false);
+            case "public-list", "download" -> new InitialBucket(name, true, true);
             default ->
                 throw new InvalidSettingException(
                         setting.name(),
                         "'" + setting.value() + "'",
-                        "give names of buckets, separated by commas. With :public-read after a name, everyone can list"
-                                + " the bucket and read its objects");
+                        "give names of buckets, separated by commas. With :public-read after a name, everyone can read"
+                                + " its objects, and with :public-list also list them");
         };
     }
 }

@@ -214,8 +214,12 @@ class UpSettingsTest {
 
     @Test
     void bucketsMayBePublic() {
-        assertThat(read(Map.of("ANVIL_BUCKETS", "photos, website:public-read")).buckets())
-                .containsExactly(new InitialBucket("photos", false), new InitialBucket("website", true));
+        assertThat(read(Map.of("ANVIL_BUCKETS", "photos, website:public-read, files:public-list"))
+                        .buckets())
+                .containsExactly(
+                        new InitialBucket("photos", false, false),
+                        new InitialBucket("website", true, false),
+                        new InitialBucket("files", true, true));
         assertThat(read(Map.of()).buckets()).isEmpty();
     }
 

@@ -121,7 +121,8 @@ final class BucketGrpcService extends BucketServiceImplBase {
                         bucket.name(),
                         bucket.tenant(),
                         BucketSetting.POLICY,
-                        PublicReadPolicyEditor.change(policy, bucket.name(), request.getPublic()),
+                        PublicReadPolicyEditor.change(
+                                policy, bucket.name(), request.getPublic(), !request.getWithoutListing()),
                         ApiCaller.current().description());
             } finally {
                 listeners.bucketChanged(bucket.name());

@@ -155,7 +155,7 @@ public enum KnownSetting {
             The port for health checks and metrics of the gateway"""),
     ANVIL_BUCKETS(ADDRESSES, "U", LOCAL, "", """
             Buckets that are created at the start if they do not exist, separated by commas.
-            `website:public-read` lets everyone list and read the objects""", "--buckets"),
+            `website:public-read` lets everyone read the objects, and `:public-list` also list them""", "--buckets"),
     ANVIL_APPLY(ADDRESSES, "U", LOCAL, "", """
             A file with buckets, users and policies that every start [applies](apply.md)"""),
     MANAGEMENT_BIND_ADDR(ADDRESSES, "U", LOCAL, "`127.0.0.1:20052`", """

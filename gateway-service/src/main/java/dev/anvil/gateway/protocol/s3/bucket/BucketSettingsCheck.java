@@ -170,8 +170,9 @@ public final class BucketSettingsCheck {
             case OBJECT_LOCK -> BucketObjectLock.parse(document).document();
             case OWNERSHIP -> new OwnershipValidator().check(document);
             case POLICY -> {
-                String policy = text.equals("public-read")
-                        ? Objects.requireNonNull(PublicReadPolicyEditor.change(null, bucket.name(), true))
+                boolean withListing = text.equals("public-list");
+                String policy = withListing || text.equals("public-read")
+                        ? Objects.requireNonNull(PublicReadPolicyEditor.change(null, bucket.name(), true, withListing))
                         : text;
                 var _ = BucketPolicyOperations.parse(policy, bucket);
                 yield policy;
