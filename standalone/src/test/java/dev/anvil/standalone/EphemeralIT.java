@@ -42,6 +42,13 @@ class EphemeralIT {
             assertThat(EnvFile.read(folder.env()).values())
                     .containsEntry("AWS_ACCESS_KEY_ID", "anvil-test")
                     .containsEntry("AWS_SECRET_ACCESS_KEY", "anvil-test-secret");
+            for (String service : List.of("ANVIL_S3_ENDPOINT", "ANVIL_ENDPOINT")) {
+                String url = EnvFile.read(folder.env()).get(service).orElseThrow();
+                assertThat(shell.run("curl", "--silent", "--header", "Host: rebound.example.com", url)
+                                .output())
+                        .as(service)
+                        .contains("only local host names");
+            }
             assertThat(Path.of("/proc", Files.readString(folder.pid()).strip(), "cmdline"))
                     .content()
                     .contains("-XX:TieredStopAtLevel=1")

@@ -192,7 +192,8 @@ public final class MemoryGateway implements AutoCloseable {
                 () -> new EventTargets(
                         List.of(),
                         MemoryMetadata.settings(
-                                () -> List.of(new StoredSetting("webhook/shop", Map.of("url", "https://example.com", "tenants", "*"))),
+                                () -> List.of(new StoredSetting(
+                                        "webhook/shop", Map.of("url", "https://example.com", "tenants", "*"))),
                                 () -> 0)));
         context.registerBean(Authorizer.class);
         context.registerBean(CatalogueAvailability.class, () -> new CatalogueAvailability() {

@@ -59,6 +59,7 @@ public final class RunningConsole implements AutoCloseable {
                 "anvil.console.region",
                 settings.region().value()));
         variables.putAll(settings.https().variables(settings.folder()));
+        variables.putAll(BrowserFilters.properties(settings));
         variables.put(InstanceVariables.PUBLIC_URL, settings.publicUrl().orElse(""));
         if (environment.getOrDefault(SESSION_KEY, "").isEmpty()) {
             variables.put(

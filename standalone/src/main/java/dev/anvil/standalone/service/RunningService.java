@@ -38,7 +38,9 @@ record RunningService(String name, ConfigurableApplicationContext context) imple
                 .filter(listener -> !(listener instanceof UnknownSettingLogger))
                 .toList());
         spring.addListeners(new NodeEnvironment(name, environment, properties));
-        spring.addInitializers(additions);
+        ApplicationContextInitializer<GenericApplicationContext> filters =
+                context -> BrowserFilters.register(context, properties);
+        spring.addInitializers(additions, filters);
         if (AotDetector.useGeneratedArtifacts()) {
             spring.addInitializers(AotContexts.initializerOf(application));
         }

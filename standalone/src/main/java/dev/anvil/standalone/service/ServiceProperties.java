@@ -85,6 +85,7 @@ record ServiceProperties(UpSettings settings, Secrets secrets) {
         properties.put("anvil.gateway.api-address", settings.api().toString());
         properties.put("anvil.gateway.s3-address", settings.s3().toString());
         properties.putAll(settings.https().variables(settings.folder()));
+        properties.putAll(BrowserFilters.properties(settings));
         return properties;
     }
 

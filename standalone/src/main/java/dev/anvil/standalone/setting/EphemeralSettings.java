@@ -63,6 +63,10 @@ public final class EphemeralSettings {
         return settings;
     }
 
+    public static boolean usesPublishedKey(UpSettings settings) {
+        return DEFAULT_SECRET.equals(settings.sources().defaults().get(SECRET));
+    }
+
     public static InvalidSettingException refusal(String option) {
         return new InvalidSettingException(
                 option,

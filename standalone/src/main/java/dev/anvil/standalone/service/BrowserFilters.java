@@ -1,0 +1,89 @@
+package dev.anvil.standalone.service;
+
+import dev.anvil.standalone.https.AcmeSettings;
+import dev.anvil.standalone.setting.EphemeralSettings;
+import dev.anvil.standalone.setting.UpSettings;
+import jakarta.servlet.Filter;
+import jakarta.servlet.http.HttpServletResponse;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.springframework.boot.web.servlet.FilterRegistrationBean;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.Ordered;
+
+/** Protects the gateway and the console against attacks through browsers, with the options of a node that need it. */
+final class BrowserFilters {
+    private static final String LOCAL_DOMAINS = "anvil.browser.local-domains";
+    private static final String HSTS = "anvil.browser.hsts";
+    private static final Pattern IP_ADDRESS = Pattern.compile("[0-9.]+|\\[.*]");
+
+    private BrowserFilters() {}
+
+    /** Returns the properties that select the filters, since the console runs in another process. */
+    static Map<String, String> properties(UpSettings settings) {
+        Map<String, String> properties = new HashMap<>();
+        if (EphemeralSettings.usesPublishedKey(settings)) {
+            Map<String, String> variables = settings.sources().environment();
+            properties.put(
+                    LOCAL_DOMAINS,
+                    String.join(
+                            ",",
+                            "localhost",
+                            "internal",
+                            settings.s3().host(),
+                            settings.api().host(),
+                            variables.getOrDefault("ANVIL_S3_DOMAIN", ""),
+                            variables.getOrDefault("ANVIL_WEBSITE_DOMAIN", "")));
+        }
+        if (settings.https().source().orElse(null) instanceof AcmeSettings) {
+            properties.put(HSTS, "max-age=31536000");
+        }
+        return properties;
+    }
+
+    static void register(GenericApplicationContext context, Map<String, String> properties) {
+        String domains = properties.get(LOCAL_DOMAINS);
+        if (domains != null) {
+            registerFirst(context, "localNamesOnly", localNamesOnly(domains));
+        }
+        String hsts = properties.get(HSTS);
+        if (hsts != null) {
+            registerFirst(context, "hsts", (request, response, chain) -> {
+                if (request.isSecure()) {
+                    ((HttpServletResponse) response).setHeader("Strict-Transport-Security", hsts);
+                }
+                chain.doFilter(request, response);
+            });
+        }
+    }
+
+    private static void registerFirst(GenericApplicationContext context, String name, Filter filter) {
+        FilterRegistrationBean<Filter> registration = new FilterRegistrationBean<>(filter);
+        registration.setOrder(Ordered.HIGHEST_PRECEDENCE);
+        RunningService.register(context, name, FilterRegistrationBean.class, () -> registration);
+    }
+
+    /** A web page can reach a loopback address under its own name, by DNS rebinding. */
+    private static Filter localNamesOnly(String domains) {
+        List<String> suffixes = Stream.of(domains.toLowerCase(Locale.ROOT).split(",", -1))
+                .filter(domain -> !domain.isBlank())
+                .map(domain -> "." + domain.strip())
+                .toList();
+        return (request, response, chain) -> {
+            String host = request.getServerName().toLowerCase(Locale.ROOT);
+            if (IP_ADDRESS.matcher(host).matches() || suffixes.stream().anyMatch(("." + host)::endsWith)) {
+                chain.doFilter(request, response);
+                return;
+            }
+            ((HttpServletResponse) response).setStatus(HttpServletResponse.SC_FORBIDDEN);
+            response.setContentType("text/plain");
+            response.getWriter()
+                    .println("A store with the published key accepts only local host names. Use localhost,"
+                            + " or set ANVIL_ADMIN_CLIENT_ID and ANVIL_ADMIN_CLIENT_SECRET.");
+        };
+    }
+}
