@@ -22,7 +22,8 @@ class DegradedStartIT {
     @Test
     void startsWithABrokenDriveAndFullDrives() throws Exception {
         Path data = folder.resolve("data");
-        Instance.up(data, Map.of()).close();
+        // Scripts often export the path of the command under this name.
+        Instance.up(data, Map.of("ANVIL", "/usr/bin/anvil")).close();
         for (Path superblock : superblocks(data.resolve("drives/drive-1"))) {
             Files.write(superblock, new byte[100]);
         }

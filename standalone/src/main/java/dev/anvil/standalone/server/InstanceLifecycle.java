@@ -94,8 +94,11 @@ public final class InstanceLifecycle {
             drives.create();
             folder.remember(settings.drives());
         }
-        wire(settings, secrets, log, InstancePart::start).startParts();
-        new CountDownLatch(1).await();
+        // After a failed start, the parts must have stopped before the caller releases the lock of the folder.
+        try (InstanceContext wired = wire(settings, secrets, log, InstancePart::start)) {
+            wired.startParts();
+            new CountDownLatch(1).await();
+        }
     }
 
     /** Returns the warnings, which are repeated when the log is open. */

@@ -23,11 +23,10 @@ import org.springframework.util.ClassUtils;
 public final class AotContexts {
     /**
      * The variables on which conditions of beans depend, both Spring's and those of the services. All others only
-     * change values.
+     * change values. Spring accepts several spellings of a name, so the separators are left out.
      */
     private static final Pattern CHANGES_BEANS = Pattern.compile(
-            "(ANVIL_ADMIN_API|ANVIL_CLUSTER_TLS|ANVIL_SHARED_CACHE_URL|ANVIL_TRACING_ENDPOINT|SPRING_|SERVER_"
-                    + "|MANAGEMENT_(?!BIND_ADDR$)).*");
+            "(ANVIL(ADMINAPI|CLUSTERTLS|SHAREDCACHEURL|TRACINGENDPOINT)|SPRING|SERVER|MANAGEMENT(?!BINDADDR$)).*");
 
     private AotContexts() {}
 
@@ -43,14 +42,16 @@ public final class AotContexts {
     static boolean agreeWith(UpSettings settings, Map<String, String> environment, Properties systemProperties) {
         return Stream.of(ServiceRole.values()).allMatch(settings.roles()::runs)
                 && environment.entrySet().stream()
-                        .noneMatch(variable ->
-                                CHANGES_BEANS.matcher(variable.getKey()).matches()
-                                        && !variable.getValue().isBlank())
+                        .noneMatch(variable -> changesBeans(variable.getKey())
+                                && !variable.getValue().isBlank())
                 // Spring finds a variable also as a system property with dots.
-                && systemProperties.stringPropertyNames().stream()
-                        .noneMatch(name -> CHANGES_BEANS
-                                .matcher(name.toUpperCase(Locale.ROOT).replace('.', '_'))
-                                .matches());
+                && systemProperties.stringPropertyNames().stream().noneMatch(AotContexts::changesBeans);
+    }
+
+    private static boolean changesBeans(String name) {
+        return CHANGES_BEANS
+                .matcher(name.toUpperCase(Locale.ROOT).replaceAll("[-._]", ""))
+                .matches();
     }
 
     static AotApplicationContextInitializer<?> initializerOf(Class<?> application) {

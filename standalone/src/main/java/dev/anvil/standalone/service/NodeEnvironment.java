@@ -27,6 +27,9 @@ final class NodeEnvironment implements ApplicationListener<ApplicationEnvironmen
      */
     NodeEnvironment(String service, Map<String, String> settings, Map<String, String> properties) {
         this.settings = new HashMap<>(settings);
+        // In the shell of another Spring application, these would replace what one-process.yml has to decide.
+        this.settings.remove("SPRING_AUTOCONFIGURE_EXCLUDE");
+        this.settings.remove("SPRING_MAIN_WEB_APPLICATION_TYPE");
         this.properties = new HashMap<>(properties);
         // With a name instead, Spring would search five places for four formats, and again for each profile.
         this.properties.put("spring.config.location", "classpath:" + service + ".yml");

@@ -5,6 +5,7 @@ import dev.anvil.console.ConsoleApplication;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.runtime.setting.KnownSetting;
+import dev.anvil.runtime.setting.PrefixVariableFilter;
 import dev.anvil.runtime.tls.ClusterTls;
 import dev.anvil.runtime.tls.TrustedAuthorities;
 import dev.anvil.standalone.setting.Secrets;
@@ -92,6 +93,7 @@ public final class ServiceSettingsCheck {
         StandardEnvironment environment = new StandardEnvironment();
         new NodeEnvironment(service, settings.environment(), properties).applyTo(environment);
         ConfigDataEnvironmentPostProcessor.applyTo(environment);
+        PrefixVariableFilter.applyTo(environment);
         Binder binder = Binder.get(environment);
         for (String root : roots) {
             recordsIn(root).forEach((type, prefix) -> attempt(() -> binder.bindOrCreate(prefix, type)));

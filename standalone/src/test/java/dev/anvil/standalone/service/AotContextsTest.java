@@ -31,6 +31,8 @@ class AotContextsTest {
     @CsvSource({
         "ANVIL_ROLES, membership",
         "ANVIL_ADMIN_API, false",
+        "ANVIL_ADMINAPI, false",
+        "anvil.admin-api, false",
         "ANVIL_TRACING_ENDPOINT, http://127.0.0.1:4318",
         "ANVIL_SHARED_CACHE_URL, redis://127.0.0.1",
         "ANVIL_CLUSTER_TLS_CA, ca.pem",

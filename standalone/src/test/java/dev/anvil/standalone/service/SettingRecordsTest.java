@@ -91,6 +91,12 @@ class SettingRecordsTest {
                                 assertThat(setting.defaultValue()).contains("`" + component.defaultValue() + "`")));
     }
 
+    @Test
+    void variableWithThePathOfTheCommandIsNoSetting(@TempDir Path data) {
+        UpSettings settings = UpSettings.read(new UpOptions(data, Map.of()), Map.of("ANVIL", "/usr/bin/anvil"));
+        assertThat(ServiceSettingsCheck.invalidIn(settings)).isEmpty();
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"ANVIL_SIGV2", "ANVIL_SHARED_CACHE_FRESH", "ANVIL_AUDIT_ASK_EVERY", "ANVIL_DOWN_AFTER"})
     void valueOfTheWrongTypeIsReportedWithItsVariable(String variable, @TempDir Path data) {
