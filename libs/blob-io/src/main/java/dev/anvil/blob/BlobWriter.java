@@ -48,10 +48,11 @@ public final class BlobWriter {
      *
      * @param blob a new id that is used for this call only, because the shard ids are derived from it
      * @param drives distinct drives, best first; {@link WritePlan} chooses among them, and may narrow the scheme
+     * @param minNodes the write fails unless this many nodes have shards
      * @throws IOException from reading the body; the blob is abandoned
      * @throws TooFewDrivesException if fewer drives than the write quorum accepted their shards
      */
-    public BlobLayout write(BlobId blob, RedundancyScheme scheme, List<DriveId> drives, InputStream body)
+    public BlobLayout write(BlobId blob, RedundancyScheme scheme, List<DriveId> drives, int minNodes, InputStream body)
             throws IOException {
         if (new HashSet<>(drives).size() != drives.size()) {
             throw new IllegalArgumentException("duplicate drive for blob " + blob + ": " + drives);
@@ -70,7 +71,7 @@ public final class BlobWriter {
                 count += body.readNBytes(data, count, stripeBytes - count);
             }
             boolean small = count <= context.settings().smallBytes();
-            WriteAttempts attempts = new WriteAttempts(context, blob, scheme, drives, small);
+            WriteAttempts attempts = new WriteAttempts(context, blob, scheme, drives, minNodes, small);
             BlobLayout written = count < stripeBytes
                     ? writeFromMemory(attempts, data, count)
                     : strengthen(attempts, writeFromStream(attempts, data, stripeBytes, body));
@@ -82,6 +83,12 @@ public final class BlobWriter {
         } finally {
             context.buffers().release(data);
         }
+    }
+
+    /** Writes a blob whose shards may all lie on one node. */
+    public BlobLayout write(BlobId blob, RedundancyScheme scheme, List<DriveId> drives, InputStream body)
+            throws IOException {
+        return write(blob, scheme, drives, 1, body);
     }
 
     private static BlobLayout writeFromMemory(WriteAttempts attempts, byte[] data, int count) {

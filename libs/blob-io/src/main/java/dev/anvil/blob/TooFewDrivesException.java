@@ -11,8 +11,14 @@ public final class TooFewDrivesException extends RuntimeException {
     private final boolean outOfSpace;
 
     TooFewDrivesException(BlobId blob, RedundancyScheme scheme, int written, String failures, boolean outOfSpace) {
-        super("blob " + blob + " (" + scheme + ") needs " + scheme.writeQuorum() + " durable shards, but only "
-                + written + " could be written" + (failures.isEmpty() ? "" : ": " + failures));
+        this(
+                "blob " + blob + " (" + scheme + ") needs " + scheme.writeQuorum() + " durable shards, but only "
+                        + written + " could be written" + (failures.isEmpty() ? "" : ": " + failures),
+                outOfSpace);
+    }
+
+    TooFewDrivesException(String message, boolean outOfSpace) {
+        super(message);
         this.outOfSpace = outOfSpace;
     }
 

@@ -8,8 +8,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -24,6 +26,7 @@ final class WriteAttempts implements BlobWrite.Supervisor {
     private final BlobId blob;
     private final RedundancyScheme preferred;
     private final List<DriveId> drives;
+    private final int minNodes;
     private final boolean small;
     private final Map<DriveId, ShardException> failures = new HashMap<>();
 
@@ -33,11 +36,18 @@ final class WriteAttempts implements BlobWrite.Supervisor {
     private int attempts;
     private long deadline;
 
-    WriteAttempts(BlobIoContext context, BlobId blob, RedundancyScheme preferred, List<DriveId> drives, boolean small) {
+    WriteAttempts(
+            BlobIoContext context,
+            BlobId blob,
+            RedundancyScheme preferred,
+            List<DriveId> drives,
+            int minNodes,
+            boolean small) {
         this.context = context;
         this.blob = blob;
         this.preferred = preferred;
         this.drives = drives;
+        this.minNodes = minNodes;
         this.small = small;
         renewDeadline();
     }
@@ -91,7 +101,16 @@ final class WriteAttempts implements BlobWrite.Supervisor {
 
     /** One of two copies is a quorum, but not for a blob that was meant to survive two losses. */
     boolean isSufficient(WritePlan plan) {
-        return plan.hasQuorum() && (plan.spareShards() > 0 || preferred.parity() < 2);
+        return plan.hasQuorum() && (plan.spareShards() > 0 || preferred.parity() < 2) && hasEnoughNodes(plan);
+    }
+
+    private boolean hasEnoughNodes(WritePlan plan) {
+        if (minNodes == 1) {
+            return true;
+        }
+        Set<Object> nodes = new HashSet<>();
+        plan.drives().forEach(drive -> nodes.add(context.drives().nodeOf(drive)));
+        return nodes.size() >= minNodes;
     }
 
     /** Returns whether the blob would not survive a node, although three or more working nodes can avoid it. */
@@ -203,11 +222,18 @@ final class WriteAttempts implements BlobWrite.Supervisor {
                 .map(failure ->
                         "drive " + failure.getKey() + ": " + failure.getValue().getMessage())
                 .collect(Collectors.joining("; "));
+        boolean outOfSpace = full > 0 && 2 * full >= failures.size();
+        if (achieved.hasQuorum() && !hasEnoughNodes(achieved)) {
+            return new TooFewDrivesException(
+                    "blob " + blob + " needs shards on " + minNodes + " nodes, but the other nodes take none"
+                            + (reasons.isEmpty() ? "" : ": " + reasons),
+                    outOfSpace);
+        }
         return new TooFewDrivesException(
                 blob,
                 achieved.scheme(),
                 achieved.drives().size(),
                 reasons.isEmpty() ? "no more drives are available for new shards" : reasons,
-                full > 0 && 2 * full >= failures.size());
+                outOfSpace);
     }
 }

@@ -39,6 +39,7 @@ final class AcknowledgementTest extends OnFakeDrives {
 
     private final List<DriveId> all = new ArrayList<>();
     private BlobIo blobs = givingUpAfter(NEVER);
+    private int minNodes = 1;
 
     @ParameterizedTest
     @ValueSource(ints = {SMALL, ONE_STRIPE, LARGE})
@@ -117,6 +118,23 @@ final class AcknowledgementTest extends OnFakeDrives {
 
         assertThat(blob.shards()).hasSize(6);
         assertThat(blob.shards().values()).anyMatch(first -> first.shard().equals(ShardId.of(blob.blob(), 0)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {SMALL, ONE_STRIPE, LARGE})
+    void clusterOfThreeAcknowledgesNothingThatLiesOnOneNode(int length) throws IOException {
+        minNodes = 2;
+        addNodes(6);
+        assertThatThrownBy(() -> put(length)).hasMessageContaining("needs shards on 2 nodes");
+
+        for (Trouble trouble : List.of(Trouble.DEAD, Trouble.FULL, Trouble.FAILS_AFTER_FIRST_UNIT)) {
+            addNodes(6, 6, 6);
+            onNode(1, drive -> drive.trouble = trouble);
+            assertSurvivesANode(put(length));
+
+            onNode(2, drive -> drive.trouble = trouble);
+            assertThatThrownBy(() -> put(length)).isInstanceOf(TooFewDrivesException.class);
+        }
     }
 
     @Test
@@ -303,8 +321,8 @@ final class AcknowledgementTest extends OnFakeDrives {
 
     private BlobLayout put(int length, RedundancyScheme scheme) throws IOException {
         byte[] body = bytes(length);
-        BlobLayout blob =
-                blobs.writer().write(BlobId.create(CLOCK.instant()), scheme, all, new ByteArrayInputStream(body));
+        BlobLayout blob = blobs.writer()
+                .write(BlobId.create(CLOCK.instant()), scheme, all, minNodes, new ByteArrayInputStream(body));
         ByteArrayOutputStream content = new ByteArrayOutputStream();
         blobs.reader().read(blob, ByteRange.whole(length), BlobSink.to(content), damages::add);
         assertThat(content.toByteArray()).isEqualTo(body);

@@ -26,11 +26,11 @@ public final class PlacementView {
     private final Collection<Integer> writablePerNode;
 
     public PlacementView(List<PlacementDrive> drives) {
-        this(drives, false);
+        this(drives, 0);
     }
 
-    /** @param lacksANode whether the cluster has a further node, whose drives are not listed */
-    public PlacementView(List<PlacementDrive> drives, boolean lacksANode) {
+    /** @param unlistedNodes the number of further nodes of the cluster, whose drives are not listed */
+    public PlacementView(List<PlacementDrive> drives, int unlistedNodes) {
         this.drives = List.copyOf(drives);
         long listed = drives.stream()
                 .filter(drive -> drive.state() != DriveState.DECOMMISSIONED)
@@ -45,7 +45,7 @@ public final class PlacementView {
                         .map(PlacementDrive::node)
                         .distinct()
                         .count()
-                + (lacksANode ? 1 : 0);
+                + unlistedNodes;
         this.writablePerNode = drives.stream()
                 .filter(PlacementDrive::takesNewShards)
                 .collect(Collectors.toMap(PlacementDrive::node, _ -> 1, Integer::sum))
@@ -119,11 +119,16 @@ public final class PlacementView {
         });
     }
 
+    /** Returns on how many nodes a new blob must have shards. A cluster of two keeps writing while one is down. */
+    public int minNodes() {
+        return nodesInService > 2 ? 2 : 1;
+    }
+
     /** Returns whether enough drives take new shards for a blob to be written. */
     public boolean acceptsBlobs() {
         return schemeForWriting()
                 .map(scheme -> scheme.forAvailableDrives(writable.size()))
-                .filter(scheme -> writable.size() >= scheme.writeQuorum())
+                .filter(scheme -> writable.size() >= scheme.writeQuorum() && writablePerNode.size() >= minNodes())
                 .isPresent();
     }
 

@@ -11,11 +11,11 @@ import org.junit.jupiter.api.Test;
 class PlacementViewTest {
     @Test
     void putNeedsTwoCopiesWhileOneOfThreeNodesIsMissingFromTheView() {
-        PlacementView view = new PlacementView(List.of(node(DriveState.UP), node(DriveState.UP)), true);
+        PlacementView view = new PlacementView(List.of(node(DriveState.UP), node(DriveState.UP)), 1);
 
         assertThat(view.schemeForWriting()).contains(RedundancyScheme.copies(3));
         assertThat(view.acceptsBlobs()).isTrue();
-        assertThat(new PlacementView(List.of(node(DriveState.UP), node(DriveState.DOWN)), true).acceptsBlobs())
+        assertThat(new PlacementView(List.of(node(DriveState.UP), node(DriveState.DOWN)), 1).acceptsBlobs())
                 .isFalse();
     }
 

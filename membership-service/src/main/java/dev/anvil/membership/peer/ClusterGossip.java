@@ -9,6 +9,7 @@ import dev.anvil.libp2p.gossip.GossipSettings;
 import dev.anvil.libp2p.gossip.Topic;
 import dev.anvil.libp2p.gossip.ValidationResult;
 import dev.anvil.libp2p.host.Host;
+import dev.anvil.libp2p.hostkey.PeerId;
 import dev.anvil.membership.gossip.FailureDetector;
 import dev.anvil.membership.gossip.FailureDetectorAction;
 import dev.anvil.membership.gossip.FetchedPeer;
@@ -43,6 +44,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -79,6 +81,7 @@ public final class ClusterGossip implements AutoCloseable {
     private final PeerPinger pings;
     private final HeartbeatFetcher fetcher;
     private final ClusterConnections connections;
+    private final PeerLinks links;
     private final ReachabilityMonitor reachability;
     private final FailureDetector failureDetector;
     private final BackgroundTask task = new BackgroundTask("membership-gossip", () -> {
@@ -94,6 +97,7 @@ public final class ClusterGossip implements AutoCloseable {
     /** The requests of operators that another peer has already published. */
     private volatile List<NodeIntent> receivedIntents = List.of();
 
+    private long linksCheckedNanos = System.nanoTime();
     private long appliedRevision = -1;
     private Instant startedAt = Instant.MAX;
 
@@ -123,6 +127,7 @@ public final class ClusterGossip implements AutoCloseable {
                 memory.openShare("gossip-unverified-connections", MemoryArea.DIRECT, 4),
                 this::publishSoonIfSmall);
         this.connections = new ClusterConnections(host);
+        this.links = new PeerLinks(host);
         this.failureDetector = new FailureDetector(
                 new PeerName(host.peerId().toString()),
                 settings.joinsExistingCluster(),
@@ -290,6 +295,7 @@ public final class ClusterGossip implements AutoCloseable {
 
     private void step() throws InterruptedException {
         authenticator.challengeAgainAfterRotation();
+        checkLinksIfDue();
         List<NodeEntry> localNodes = registry.localNodes();
         if (!NodeEntry.differOnlyInUse(localNodes, lastPublished)) {
             withLock(failureDetector::publishSoon);
@@ -326,6 +332,21 @@ public final class ClusterGossip implements AutoCloseable {
                 case FailureDetectorAction.PingThrough ping -> pings.pingThrough(ping.peer(), ping.helpers());
             }
         }
+    }
+
+    private void checkLinksIfDue() throws InterruptedException {
+        if (System.nanoTime() - linksCheckedNanos < PeerLinks.CHECK_INTERVAL.toNanos()) {
+            return;
+        }
+        linksCheckedNanos = System.nanoTime();
+        authenticator.challengeUnadmitted();
+        Map<PeerName, NodeState> states = states();
+        Set<PeerId> expected = locked(failureDetector::neighbours).keySet().stream()
+                .filter(peer -> states.get(peer) == NodeState.UP)
+                .map(peer -> PeerId.parse(peer.value()))
+                .collect(Collectors.toSet());
+        Set<PeerId> linked = authenticator.hasPeers() ? gossip.subscribersOf(TOPIC) : Set.of();
+        registry.updateMissingLinks(links.check(expected, linked));
     }
 
     private void saveIntents(List<NodeIntent> intents) {

@@ -95,6 +95,7 @@ public final class ClusterProtoConverter {
                 .setProcessNodeId(announcement.processNodeId())
                 .setName(announcement.name())
                 .setUnreachable(announcement.unreachable())
+                .setMissingLinks(announcement.missingLinks())
                 .build();
     }
 
@@ -150,7 +151,8 @@ public final class ClusterProtoConverter {
                                 .toList(),
                         node.getProcessNodeId(),
                         node.getName(),
-                        node.getUnreachable()),
+                        node.getUnreachable(),
+                        node.getMissingLinks()),
                 MembershipProtoConverter.state(node.getState())
                         .orElseThrow(() -> new IllegalArgumentException("unknown state of a node")),
                 Instant.ofEpochMilli(node.getSinceMillis()));

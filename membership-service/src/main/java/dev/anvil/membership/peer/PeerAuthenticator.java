@@ -52,6 +52,7 @@ final class PeerAuthenticator implements PeerListener {
 
     private final SecureRandom random = new SecureRandom();
     private final Set<PeerId> admitted = ConcurrentHashMap.newKeySet();
+    private final Set<Connection> challenged = ConcurrentHashMap.newKeySet();
     private volatile boolean rejectedExpectedPeer;
     private volatile Object secretVersion;
 
@@ -87,6 +88,11 @@ final class PeerAuthenticator implements PeerListener {
         }
     }
 
+    /** Only the first connection of a peer causes an event, and another one may replace it after a failed challenge. */
+    void challengeUnadmitted() {
+        host.peers().stream().filter(peer -> !isAdmitted(peer)).forEach(this::connected);
+    }
+
     boolean isAdmitted(PeerId peer) {
         return admitted.contains(peer);
     }
@@ -102,18 +108,22 @@ final class PeerAuthenticator implements PeerListener {
 
     @Override
     public void connected(PeerId peer) {
-        host.connectionTo(peer).ifPresent(connection -> {
-            unverified
-                    .add(connection, connection.remoteAddress())
-                    .ifPresent(displaced -> host.disconnect(displaced.peer(), "too many unverified peers"));
-            Thread.ofVirtual().name("membership-admission").start(() -> {
-                try {
-                    authenticate(peer, () -> admit(peer));
-                } finally {
-                    unverified.remove(connection);
-                }
-            });
-        });
+        host.connectionTo(peer)
+                .filter(Connection::isOpen)
+                .filter(challenged::add)
+                .ifPresent(connection -> {
+                    unverified
+                            .add(connection, connection.remoteAddress())
+                            .ifPresent(displaced -> host.disconnect(displaced.peer(), "too many unverified peers"));
+                    Thread.ofVirtual().name("membership-admission").start(() -> {
+                        try {
+                            authenticate(peer, () -> admit(peer));
+                        } finally {
+                            unverified.remove(connection);
+                            challenged.remove(connection);
+                        }
+                    });
+                });
     }
 
     @Override

@@ -14,6 +14,7 @@ import java.util.Set;
  * @param processNodeId a node id that all services of one process share; empty for a service that runs alone
  * @param name the name of the node for operators, which is not unique; empty if it has none
  * @param unreachable no other peer reaches the address; the peer that the node is registered with adds this
+ * @param missingLinks how many of its neighbours that peer hears only through others
  */
 public record Announcement(
         NodeId node,
@@ -23,7 +24,8 @@ public record Announcement(
         List<DriveView> drives,
         String processNodeId,
         String name,
-        boolean unreachable) {
+        boolean unreachable,
+        int missingLinks) {
     /** A longer list is a mistake or an attack. */
     public static final int MAX_DRIVES = 1_000;
 
@@ -58,11 +60,14 @@ public record Announcement(
             List<DriveView> drives,
             String processNodeId,
             String name) {
-        this(node, role, address, zone, drives, processNodeId, name, false);
+        this(node, role, address, zone, drives, processNodeId, name, false, 0);
     }
 
-    Announcement asUnreachable() {
-        return new Announcement(node, role, address, zone, drives, processNodeId, name, true);
+    Announcement withReachability(boolean nowUnreachable, int nowMissingLinks) {
+        return nowUnreachable == unreachable && nowMissingLinks == missingLinks
+                ? this
+                : new Announcement(
+                        node, role, address, zone, drives, processNodeId, name, nowUnreachable, nowMissingLinks);
     }
 
     /** Returns whether this is the node with the given id, or a service of the process with that id. */
@@ -80,7 +85,7 @@ public record Announcement(
     }
 
     Announcement withDrives(List<DriveView> others) {
-        return new Announcement(node, role, address, zone, others, processNodeId, name, unreachable);
+        return new Announcement(node, role, address, zone, others, processNodeId, name, unreachable, missingLinks);
     }
 
     boolean differsOnlyInUse(Announcement other) {
@@ -91,6 +96,7 @@ public record Announcement(
                 || !processNodeId.equals(other.processNodeId)
                 || !name.equals(other.name)
                 || unreachable != other.unreachable
+                || missingLinks != other.missingLinks
                 || drives.size() != other.drives.size()) {
             return false;
         }

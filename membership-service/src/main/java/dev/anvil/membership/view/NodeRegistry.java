@@ -73,6 +73,11 @@ public final class NodeRegistry {
         change(() -> registry.updateUnreachableAddresses(addresses, clock.instant()));
     }
 
+    /** Records how many of its neighbours this peer hears only through other peers. */
+    public void updateMissingLinks(int count) {
+        change(() -> registry.updateMissingLinks(count, clock.instant()));
+    }
+
     /** Accepts the request of an operator, received by this or another peer. */
     public void addIntent(NodeIntent intent) {
         change(() -> registry.addIntent(intent, clock.instant()));

@@ -56,6 +56,7 @@ final class RegistryState {
     private List<NodeEntry> expected = List.of();
     private List<NodeEntry> remoteNodes = List.of();
     private Set<String> unreachableAddresses = Set.of();
+    private int missingLinks;
     private boolean joining;
     private long version;
     private boolean settling;
@@ -234,9 +235,16 @@ final class RegistryState {
     }
 
     private Announcement withReachability(Announcement announcement) {
-        return announcement.role() == NodeRole.STORAGE && unreachableAddresses.contains(announcement.address())
-                ? announcement.asUnreachable()
-                : announcement;
+        return announcement.withReachability(
+                announcement.role() == NodeRole.STORAGE && unreachableAddresses.contains(announcement.address()),
+                missingLinks);
+    }
+
+    void updateMissingLinks(int count, Instant now) {
+        if (count != missingLinks) {
+            missingLinks = count;
+            incrementVersion(now);
+        }
     }
 
     /** Records which addresses of the nodes that are registered with this peer no other peer reaches. */

@@ -60,9 +60,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -163,6 +165,64 @@ class ClusterGossipIT {
         for (AutoCloseable each : open.reversed()) {
             each.close();
         }
+    }
+
+    @Test
+    void thirdPeerLearnsOfAMissingLinkAndOfItsReturn() throws Exception {
+        Participant relay = new Participant(OURS, "");
+        Participant first = new Participant(OURS, relay.gossip.address());
+        Participant second = new Participant(OURS, relay.gossip.address());
+        await().until(() -> first.upNodes() == 3 && second.upNodes() == 3);
+        Callable<Set<NodeId>> unlinked = () -> relay.registry.view().entries().stream()
+                .map(NodeEntry::announcement)
+                .filter(node -> node.missingLinks() > 0)
+                .map(Announcement::node)
+                .collect(Collectors.toSet());
+
+        first.host.refuse(second.host.peerId(), Duration.ofHours(1), "the link is cut");
+        await().atMost(Duration.ofSeconds(30)).until(unlinked, Set.of(first.node, second.node)::equals);
+
+        first.host.refuse(second.host.peerId(), Duration.ZERO, "the link is back");
+        await().atMost(Duration.ofMinutes(1)).until(unlinked, Set::isEmpty);
+    }
+
+    @Test
+    void peerIsAdmittedAlthoughNoEventReportsItsConnection() throws Exception {
+        Participant other = new Participant(OURS, "");
+        Host host = host(List.of());
+        Gossip gossip = Gossip.startOn(host, GossipSettings.DEFAULT.byAdmissionOnly());
+        open.addAll(List.of(host, gossip));
+        PeerAuthenticator authenticator = new PeerAuthenticator(
+                host,
+                gossip,
+                OURS,
+                "here",
+                new LogRateLimiter(InstantSource.system()),
+                new MemoryBudget(512 << 20, directBytes).openShare("unverified", MemoryArea.DIRECT, 4),
+                () -> {});
+        host.dial(Multiaddr.parse(other.gossip.address()));
+
+        authenticator.challengeUnadmitted();
+
+        await().until(() -> authenticator.isAdmitted(other.host.peerId()));
+    }
+
+    @Test
+    void connectionIsClosedOnlyIfItDoesNotBecomeALink() throws Exception {
+        Host host = host(List.of());
+        Host other = host(List.of(Multiaddr.parse("/ip4/127.0.0.1/udp/0/quic-v1")));
+        open.addAll(List.of(host, other));
+        Connection connection = host.dial(other.start().addresses().getFirst());
+        PeerLinks links = new PeerLinks(host);
+
+        for (Set<PeerId> linked : List.of(Set.of(other.peerId()), Set.<PeerId>of())) {
+            for (int i = 0; i < PeerLinks.CHECKS_UNTIL_RECONNECT; i++) {
+                assertThat(connection.isOpen()).isTrue();
+                assertThat(links.check(Set.of(), linked)).isZero();
+            }
+        }
+
+        assertThat(connection.isOpen()).isFalse();
     }
 
     @Test

@@ -48,19 +48,24 @@ public final class MembershipPlacementViewSource implements PlacementViewSource 
                 }
             }
         }
-        current = new PlacementView(List.copyOf(drives.values()), lacksANode(view));
+        current = new PlacementView(List.copyOf(drives.values()), unlistedNodes(view));
     }
 
     /** The view omits a node that has been silent for long, or that has yet to return after a stop of all nodes. */
-    private boolean lacksANode(ClusterView view) {
-        return view.lostSince().keySet().stream()
-                        .anyMatch(drive -> !view.draining().contains(drive)
-                                && !view.givenUp().contains(drive))
-                || (view.nodesByDrive().keySet().containsAll(view.draining())
-                        && view.nodes(NodeRole.STORAGE).stream()
-                                        .filter(node -> node.state() != NodeState.DECOMMISSIONED)
-                                        .count()
-                                < members.get());
+    private int unlistedNodes(ClusterView view) {
+        int lost = (int) view.lostSince().keySet().stream()
+                .filter(drive ->
+                        !view.draining().contains(drive) && !view.givenUp().contains(drive))
+                .map(view.lostNodes()::get)
+                .distinct()
+                .count();
+        if (!view.nodesByDrive().keySet().containsAll(view.draining())) {
+            return lost;
+        }
+        int listed = (int) view.nodes(NodeRole.STORAGE).stream()
+                .filter(node -> node.state() != NodeState.DECOMMISSIONED)
+                .count();
+        return Math.max(lost, members.get() - listed);
     }
 
     private DriveState state(ClusterView view, NodeView node, DriveView drive) {

@@ -24,6 +24,7 @@ import java.util.stream.Collectors;
  * @param nearlyFull the number of drives whose space is scarce
  * @param disks the number of disks with drives that can be read
  * @param writableNodes the number of nodes that take new shards
+ * @param unlinked the running nodes that lack a direct link to another one
  * @param failedFolders the folders in which no node has a drive that works
  * @param zones the zone of each node, by its address
  */
@@ -34,6 +35,7 @@ record DriveInventory(
         int disks,
         int nodes,
         int writableNodes,
+        List<NodeView> unlinked,
         RedundancyScheme scheme,
         Set<String> failedFolders,
         Map<String, String> zones) {
@@ -70,6 +72,9 @@ record DriveInventory(
                         .map(Member::node)
                         .distinct()
                         .count(),
+                view.nodes(NodeRole.STORAGE).stream()
+                        .filter(node -> node.missingLinks() > 0 && node.state().mayAnswer())
+                        .toList(),
                 view.draining().isEmpty()
                         ? RedundancyScheme.forDrives(Math.max(1, listed)).forNodes(drivesPerNode.values())
                         : new RemainingDrives(view).scheme(),
@@ -97,6 +102,11 @@ record DriveInventory(
     /** Returns whether the drives that have room are too few for the parity of the scheme. */
     boolean lackRoomForParity() {
         return RedundancyScheme.forDrives(Math.max(1, total - nearlyFull)).parity() < scheme.parity();
+    }
+
+    /** Returns whether a node has only one link left, so that the failure of its other end would isolate it. */
+    boolean dependOnOneLink() {
+        return unlinked.stream().anyMatch(node -> node.missingLinks() >= nodes - 2);
     }
 
     boolean areOnOneDisk() {

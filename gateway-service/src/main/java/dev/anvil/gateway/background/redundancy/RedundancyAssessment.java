@@ -49,7 +49,8 @@ final class RedundancyAssessment {
                 .toList();
         this.backup = catalogue.backup();
         this.objects = blobs.survives().isReadable() ? blobs.survives() : Tolerance.NONE;
-        this.store = servers.stream().map(this::toleranceOf).reduce(objects, Tolerance::min);
+        Tolerance reachable = drives.dependOnOneLink() ? new Tolerance(objects.disks(), 0, 0) : objects;
+        this.store = servers.stream().map(this::toleranceOf).reduce(reachable, Tolerance::min);
     }
 
     RedundancyReport report() {
@@ -168,6 +169,9 @@ final class RedundancyAssessment {
         List<String> sentences = new ArrayList<>();
         servers.forEach(server -> limitOf(server).ifPresent(sentences::add));
         limitOfObjects().ifPresent(sentences::add);
+        if (drives.dependOnOneLink()) {
+            sentences.add(missingLinks());
+        }
         if (drives.missing() > 0) {
             sentences.add(count(drives.missing(), "drive is", "drives are") + " missing");
         }
@@ -279,6 +283,14 @@ final class RedundancyAssessment {
                     "Keep the missing disks: the objects return with them. `anvil admin verify` lists the objects."));
         }
         addDegradedObjects(findings);
+        if (!drives.unlinked().isEmpty()) {
+            findings.add(new Finding(
+                    Kind.LINKS_MISSING,
+                    Severity.WARN,
+                    missingLinks(),
+                    "Other nodes forward their heartbeats, so do not stop one. If this lasts, check that UDP is"
+                            + " allowed between all nodes."));
+        }
         layoutFinding().ifPresent(findings::add);
         if (drives.lackRoomForParity()
                 && !drives.shareDisks()
@@ -369,7 +381,7 @@ final class RedundancyAssessment {
         return limitOfObjects().filter(_ -> weakestDegraded() == 0).map(this::findingOfLimit);
     }
 
-    /** Operators of three nodes rely on {@code anvil status --check} before they stop one, and it ignores notices. */
+    /** Operators of three nodes expect to survive the loss of one, and alerts ignore notices. */
     private Finding findingOfLimit(String limit) {
         if (objects.disks() == 0) {
             return new Finding(
@@ -464,6 +476,14 @@ final class RedundancyAssessment {
                     "The history and retention periods use the clock of the primary, so a failover would shift them."
                             + " Use NTP on all machines."));
         }
+    }
+
+    private String missingLinks() {
+        return "Direct links to other nodes are missing at "
+                + drives.unlinked().stream()
+                        .map(node -> node.address().toString())
+                        .sorted()
+                        .collect(Collectors.joining(", "));
     }
 
     private static String noFailover(CatalogueServer server) {

@@ -294,7 +294,7 @@ public final class ObjectPut {
         List<DriveId> drives = view.drivesFor(blob);
         try {
             InputStream written = dataKey == null ? bytes : dataKey.key().encryptingStream(blob, bytes);
-            return blobs.write(blob, scheme, drives, written);
+            return blobs.write(blob, scheme, drives, view.minNodes(), written);
         } catch (TooFewDrivesException e) {
             // The affected drives are named only in the log, because gRPC clients receive this message.
             throw e.isOutOfSpace() || view.isFull()

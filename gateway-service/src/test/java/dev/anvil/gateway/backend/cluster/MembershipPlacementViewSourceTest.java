@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
 import dev.anvil.placement.DriveState;
+import dev.anvil.placement.PlacementView;
 import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.membership.DriveView;
 import dev.anvil.runtime.membership.NodeRole;
@@ -37,6 +38,29 @@ final class MembershipPlacementViewSourceTest {
     private DriveState stateOf(NodeView... nodes) {
         views.accept(ClusterView.of(1, false, List.of(nodes)));
         return views.current().drive(drive).orElseThrow().state();
+    }
+
+    @Test
+    void lastOfThreeNodesAcceptsNoBlobsWhetherTheOthersAreDownLostOrUnknown() {
+        NodeView last = nodeWithSixDrives();
+        DriveId other = DriveId.create();
+        List<NodeView> oneDown = List.of(last, node(NodeState.DOWN, true, true));
+        ClusterView lost =
+                ClusterView.of(1, false, List.of(last), Set.of(), Map.of(drive, Instant.EPOCH, other, Instant.EPOCH));
+        NodeId second = NodeId.create();
+
+        assertThat(placement(ClusterView.of(1, false, List.of(last)), 3).acceptsBlobs())
+                .isFalse();
+        assertThat(placement(ClusterView.of(1, false, oneDown), 3).acceptsBlobs())
+                .isFalse();
+        assertThat(placement(ClusterView.of(1, false, oneDown), 1).acceptsBlobs())
+                .isTrue();
+        assertThat(placement(lost.withLostNodes(Map.of(drive, second, other, NodeId.create())), 0)
+                        .acceptsBlobs())
+                .isFalse();
+        assertThat(placement(lost.withLostNodes(Map.of(drive, second, other, second)), 0)
+                        .acceptsBlobs())
+                .isTrue();
     }
 
     @Test
@@ -85,9 +109,13 @@ final class MembershipPlacementViewSourceTest {
     }
 
     private static String schemeOf(ClusterView view, int members) {
+        return placement(view, members).schemeForWriting().orElseThrow().toString();
+    }
+
+    private static PlacementView placement(ClusterView view, int members) {
         MembershipPlacementViewSource source = new MembershipPlacementViewSource(() -> members);
         source.accept(view);
-        return source.current().schemeForWriting().orElseThrow().toString();
+        return source.current();
     }
 
     private static NodeView nodeWithSixDrives() {

@@ -66,6 +66,32 @@ class RedundancyReporterTest {
             new RedundancyReporter(() -> view, () -> new PlacementView(List.of()), metadata);
 
     @Test
+    void threeNodesSurviveNoNodeWhileALinkIsMissing() {
+        useThreeNodes();
+        useMembers(2, voter(1), voter(2));
+        view = ClusterView.of(
+                1,
+                false,
+                view.nodes().stream()
+                        .map(node -> new NodeView(
+                                node.id(),
+                                node.role(),
+                                node.address(),
+                                node.zone(),
+                                node.state(),
+                                node.since(),
+                                node.drives(),
+                                false,
+                                node.address().host().equals("node0") ? 0 : 1))
+                        .toList());
+
+        assertThat(reporter.report().nodes()).isZero();
+        assertThat(reporter.report().warnings())
+                .extracting(Finding::title)
+                .containsExactly("Direct links to other nodes are missing at node1:1, node2:1");
+    }
+
+    @Test
     void sixDisksWithThreeStandbysHaveNoFinding() {
         expect(State.COMPLETE, "4+2. Survives the loss of 2 disks.");
     }

@@ -229,6 +229,11 @@ public final class Gossip implements AutoCloseable {
         return thread.call(() -> router.meshOf(topic));
     }
 
+    /** Returns the peers whose subscription has arrived, and to which a stream is open. */
+    public Set<PeerId> subscribersOf(Topic topic) throws InterruptedException {
+        return thread.call(() -> router.subscribersOf(topic));
+    }
+
     public GossipCounts counts() {
         return counts;
     }

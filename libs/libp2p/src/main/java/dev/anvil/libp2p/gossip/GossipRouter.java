@@ -263,6 +263,10 @@ final class GossipRouter {
         peers.states().forEach(state -> state.heartbeat(cache));
     }
 
+    Set<PeerId> subscribersOf(Topic topic) {
+        return Set.copyOf(peers.subscribers(topic, _ -> true));
+    }
+
     Set<PeerId> meshOf(Topic topic) {
         return Set.copyOf(mesh.of(topic));
     }

@@ -84,8 +84,9 @@ final class ConnectionLifecycleHandler extends ChannelInboundHandlerAdapter {
                 new Connection(channel, peer, address, dialed, clock.instant(), limits.negotiationTimeout());
         connection = established;
         channel.attr(CONNECTION).set(established);
-        channel.closeFuture().addListener(_ -> lost(channel.isTimedOut() ? "timed out" : closeReason));
         listener.established(established);
+        // This runs at once if the channel is closed. A loss that is reported first would leave the connection listed.
+        channel.closeFuture().addListener(_ -> lost(channel.isTimedOut() ? "timed out" : closeReason));
         context.fireChannelActive();
     }
 

@@ -21,6 +21,7 @@ public record Finding(Kind kind, String subject, Severity severity, String title
         NODE_DOWN,
         DRIVE_FAILED,
         DRIVES_UNREACHABLE,
+        LINKS_MISSING,
         DRIVES_FULL,
         SPACE_LOW,
         OBJECTS_UNREADABLE,

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * @param version increases with every change, for views of the same peer
  * @param givenUp drives that an operator has removed, singly or with their nodes, including forgotten nodes
  * @param lostSince drives of nodes that were silent for so long that {@code nodes} no longer contains them
+ * @param lostNodes the nodes that had those drives
  * @param draining drives that an operator drains, singly or with their nodes, also while they are down
  * @param settling whether the peer has just started and may not know all nodes
  */
@@ -27,6 +28,7 @@ public record ClusterView(
         Map<DriveId, NodeView> nodesByDrive,
         Set<DriveId> givenUp,
         Map<DriveId, Instant> lostSince,
+        Map<DriveId, NodeId> lostNodes,
         Set<DriveId> draining) {
     /** The view before the first one arrives, without any node. */
     public static final ClusterView EMPTY = of(0, false, List.of());
@@ -36,6 +38,7 @@ public record ClusterView(
         nodesByDrive = Map.copyOf(nodesByDrive);
         givenUp = Set.copyOf(givenUp);
         lostSince = Map.copyOf(lostSince);
+        lostNodes = Map.copyOf(lostNodes);
         draining = Set.copyOf(draining);
     }
 
@@ -56,11 +59,15 @@ public record ClusterView(
                 byDrive.merge(drive.id(), node, ClusterView::healthier);
             }
         }
-        return new ClusterView(version, settling, nodes, byDrive, givenUp, lostSince, Set.of());
+        return new ClusterView(version, settling, nodes, byDrive, givenUp, lostSince, Map.of(), Set.of());
     }
 
     public ClusterView withDraining(Set<DriveId> drives) {
-        return new ClusterView(version, settling, nodes, nodesByDrive, givenUp, lostSince, drives);
+        return new ClusterView(version, settling, nodes, nodesByDrive, givenUp, lostSince, lostNodes, drives);
+    }
+
+    public ClusterView withLostNodes(Map<DriveId, NodeId> byDrive) {
+        return new ClusterView(version, settling, nodes, nodesByDrive, givenUp, lostSince, byDrive, draining);
     }
 
     /** Returns whether an operator has removed the drive, and no node is listed with it. */

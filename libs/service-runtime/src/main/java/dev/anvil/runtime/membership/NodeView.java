@@ -9,6 +9,7 @@ import java.util.List;
  * A node in the view.
  *
  * @param unreachable whether other peers have tested the address of this storage node, and none reached it
+ * @param missingLinks the number of peers that its membership peer hears only through others
  */
 public record NodeView(
         NodeId id,
@@ -18,8 +19,21 @@ public record NodeView(
         NodeState state,
         Instant since,
         List<DriveView> drives,
-        boolean unreachable) {
+        boolean unreachable,
+        int missingLinks) {
     public NodeView {
         drives = List.copyOf(drives);
+    }
+
+    public NodeView(
+            NodeId id,
+            NodeRole role,
+            HostPort address,
+            String zone,
+            NodeState state,
+            Instant since,
+            List<DriveView> drives,
+            boolean unreachable) {
+        this(id, role, address, zone, state, since, drives, unreachable, 0);
     }
 }

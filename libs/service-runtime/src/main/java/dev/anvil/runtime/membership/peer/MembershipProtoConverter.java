@@ -47,6 +47,7 @@ public final class MembershipProtoConverter {
                                 .toList(),
                         view.getGivenUpDrivesList().stream().map(DriveId::parse).collect(Collectors.toSet()),
                         lostSince(view.getNodesList()))
+                .withLostNodes(lostNodes(view.getNodesList()))
                 .withDraining(view.getDrainingDrivesList().stream()
                         .map(DriveId::parse)
                         .collect(Collectors.toSet()));
@@ -61,6 +62,17 @@ public final class MembershipProtoConverter {
             }
         }
         return lostSince;
+    }
+
+    private static Map<DriveId, NodeId> lostNodes(List<Node> nodes) {
+        Map<DriveId, NodeId> lost = new HashMap<>();
+        for (Node node : nodes) {
+            if (node.getState() == dev.anvil.admin.v1.NodeState.NODE_STATE_LOST) {
+                node.getDrivesList()
+                        .forEach(drive -> lost.put(DriveId.parse(drive.getDriveId()), NodeId.parse(node.getNodeId())));
+            }
+        }
+        return lost;
     }
 
     private static Optional<NodeView> node(Node node) {
@@ -82,7 +94,8 @@ public final class MembershipProtoConverter {
                         state,
                         Instant.ofEpochMilli(node.getSinceMillis()),
                         drives,
-                        node.getUnreachable()));
+                        node.getUnreachable(),
+                        node.getMissingLinks()));
     }
 
     public static Drive drive(DriveView drive) {
