@@ -4,10 +4,13 @@ import dev.anvil.catalogue.peer.GrpcObjectCatalogue;
 import dev.anvil.catalogue.peer.GrpcUploadCatalogue;
 import dev.anvil.catalogue.peer.StampCache;
 import dev.anvil.gateway.backend.cache.InvalidationListeners;
+import dev.anvil.gateway.backend.cluster.CatalogueMemberCount;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
+import dev.anvil.runtime.database.PrimaryWait;
 import io.grpc.ManagedChannel;
 import java.time.Duration;
+import java.util.Optional;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -17,9 +20,14 @@ import org.springframework.context.annotation.Import;
 @EnableConfigurationProperties(MetadataSettings.class)
 @Import({GrpcObjectCatalogue.class, GrpcUploadCatalogue.class, StampCache.class, InvalidationListeners.class})
 class PeerConfiguration {
+    /** If the nodes elect the primary, a call must outlast the wait for a failover. */
     @Bean(destroyMethod = "shutdownNow")
-    ManagedChannel metadataChannel(ServiceChannelFactory channels, MetadataSettings settings) {
-        return channels.open(settings.metadata());
+    ManagedChannel metadataChannel(
+            ServiceChannelFactory channels, MetadataSettings settings, Optional<CatalogueMemberCount> members) {
+        CatalogueMemberCount count = members.orElse(() -> 0);
+        Duration usual = ServiceChannelFactory.DEFAULT_DEADLINE;
+        Duration withFailover = usual.plus(PrimaryWait.MAX_WAIT);
+        return channels.open(settings.metadata(), () -> count.get() > 1 ? withFailover : usual);
     }
 
     @Bean

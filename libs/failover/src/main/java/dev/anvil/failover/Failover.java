@@ -96,6 +96,7 @@ public final class Failover {
     private String serverFailure = "";
     private String raftFailure = "";
     private boolean full;
+    private boolean starting;
     private boolean stopping;
     private boolean dismissed;
 
@@ -215,6 +216,11 @@ public final class Failover {
         full = nowFull;
     }
 
+    /** A node that is starting its services is slow, so it leaves an election to a member with the same log. */
+    public synchronized void setStarting(boolean nowStarting) {
+        starting = nowStarting;
+    }
+
     /** Checks more often for a moment, for example because the connection of a standby has ended. */
     public synchronized void hurry() {
         hurriedAt = clock.getAsLong();
@@ -247,6 +253,7 @@ public final class Failover {
                                 primary.forks(),
                                 primary.current(),
                                 selection(primary).changesMembers())),
+                starting,
                 failure());
     }
 
@@ -318,7 +325,7 @@ public final class Failover {
     /** MAJORITY and TIMELINE. If two members have the same log, Raft accepts one of them. */
     private Optional<Roster> candidacy() {
         Optional<LogPosition> own = report();
-        if (own.isEmpty() || stopping || cannotVote() || letsOthersWin()) {
+        if (own.isEmpty() || stopping || cannotVote() || letsOthersWin() || yieldsToStartedMember(own.get())) {
             return Optional.empty();
         }
         Set<String> notNewer = otherMembers()
@@ -334,6 +341,15 @@ public final class Failover {
         }
         state.candidate = true;
         return Optional.of(roster.withPrimary(self.id()));
+    }
+
+    /** The time is limited, because the other member may be unable to win. */
+    private boolean yieldsToStartedMember(LogPosition own) {
+        return starting
+                && since(termChangedAt) < LEASE_MILLIS
+                && otherMembers()
+                        .anyMatch(other -> !other.starting()
+                                && other.report().filter(own::equals).isPresent());
     }
 
     /** Otherwise two drained members could pass the catalogue back and forth. */

@@ -14,6 +14,7 @@ import java.util.Set;
  * @param report the end of the sender's log, if it takes part in the election
  * @param reachesPrimary whether the primary has answered the sender within the length of a lease
  * @param suspects whether the sender wants an election
+ * @param starting whether the services of the sender have yet to start
  * @param failure why the sender cannot do its part, or empty
  */
 public record MemberStatus(
@@ -26,6 +27,7 @@ public record MemberStatus(
         boolean reachesPrimary,
         boolean suspects,
         Optional<Primary> primary,
+        boolean starting,
         String failure) {
     /**
      * What only a primary knows.

@@ -10,7 +10,9 @@ import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Seed;
 import dev.anvil.testkit.SeededTest;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -63,6 +65,34 @@ class FailoverTest {
                                             .allMatch(node ->
                                                     node.failover.route().isPresent()),
                     2 * MINUTE);
+        }
+    }
+
+    @Test
+    void aStartingMemberWinsOnlyIfNoStartedOneHasTheSameLog() {
+        start("a", "a");
+        for (int round = 0; round < 10; round++) {
+            Node primary = cluster.primary();
+            Node starting = standbys().get(round % 2);
+            Node started = standbys().get(1 - round % 2);
+            starting.failover.setStarting(true);
+            primary.kill();
+            Map<Node, LogPosition> reports = new HashMap<>();
+            cluster.runUntil(
+                    () -> {
+                        cluster.nodes.forEach(
+                                node -> node.failover.status().report().ifPresent(end -> reports.put(node, end)));
+                        return starting.failover.serves() || started.failover.serves();
+                    },
+                    MINUTE);
+
+            if (starting.failover.serves() && reports.containsKey(starting)) {
+                assertThat(reports.get(starting)).isNotEqualTo(reports.get(started));
+            }
+            starting.failover.setStarting(false);
+            primary.start();
+            cluster.run(5_000);
+            cluster.runUntil(cluster::isHealthy, MINUTE);
         }
     }
 

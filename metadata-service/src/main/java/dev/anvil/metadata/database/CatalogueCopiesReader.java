@@ -183,7 +183,9 @@ public final class CatalogueCopiesReader {
                 new Standby.Member(
                         location.required("address").asString(),
                         role(location),
-                        failure,
+                        failure.isEmpty() && location.path("starting").asBoolean(false)
+                                ? "it is still starting"
+                                : failure,
                         current.map(Replication::clockDifferenceSeconds).orElse(0L)));
     }
 

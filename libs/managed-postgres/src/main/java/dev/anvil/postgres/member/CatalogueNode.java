@@ -97,6 +97,7 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
     private volatile Failover failover;
     private volatile Supplier<ClusterView> view = () -> ClusterView.EMPTY;
     private volatile @Nullable LoopbackPort sessions;
+    private volatile boolean starting = true;
     private volatile boolean closed;
 
     /** When the loop of the proposals last had none, stored one, or reported a failure. */
@@ -135,7 +136,10 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
     }
 
     private Failover newFailover(String id, Roster roster) {
-        return new Failover(options.member(id), roster, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+        Failover created =
+                new Failover(options.member(id), roster, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+        created.setStarting(starting);
+        return created;
     }
 
     private void acceptSessions() throws IOException {
@@ -342,6 +346,7 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
 
     private Duration callNodes() {
         Failover current = failover;
+        current.setStarting(starting);
         current.checkPrimary();
         connections.check();
         Stream<String> addresses = current.nodesToCall().stream().map(CatalogueMember::address);
@@ -461,7 +466,14 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
     @Override
     public MemberStatus answer(MemberStatus caller) {
         Roster before = failover.roster();
+        boolean wasStarting = failover.statusOf(caller.sender().id())
+                .filter(MemberStatus::starting)
+                .isPresent();
         MemberStatus own = failover.answer(caller);
+        if (wasStarting && !caller.starting()) {
+            // The status should count the caller by the time that its start command returns.
+            hurry();
+        }
         if (own.roster().supersedes(before)) {
             wake();
         }
@@ -502,9 +514,11 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
                 : "the catalogue has no primary with a current copy yet";
     }
 
-    /** The primary chooses members among the nodes in this view. */
+    /** Is called once the services run. The primary chooses members among the nodes in this view. */
     public void watch(Supplier<ClusterView> clusterView) {
         view = clusterView;
+        starting = false;
+        calls.wake();
     }
 
     /**

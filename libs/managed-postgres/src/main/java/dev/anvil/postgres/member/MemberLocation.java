@@ -60,7 +60,8 @@ final class MemberLocation {
                                 "copying",
                                 status.filter(found -> found.phase() == ServerPhase.COPYING)
                                         .isPresent())
-                        .put("failure", status.map(MemberStatus::failure).orElse("it does not answer"));
+                        .put("failure", status.map(MemberStatus::failure).orElse("it does not answer"))
+                        .put("starting", status.filter(MemberStatus::starting).isPresent());
             }
         }
         return location.toString();

@@ -7,6 +7,7 @@ import dev.anvil.postgres.member.rpc.TunnelRequest;
 import dev.anvil.postgres.member.tunnel.Pipe;
 import dev.anvil.postgres.member.tunnel.SocketPipe;
 import dev.anvil.postgres.member.tunnel.Tunnels;
+import dev.anvil.runtime.database.PrimaryWait;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -25,8 +26,6 @@ import java.util.function.Supplier;
  * </pre>
  */
 final class PrimaryConnections {
-    /** Requests wait this long for a failover, counted from its beginning. Later ones are refused at once. */
-    private static final Duration MAX_WAIT = Duration.ofSeconds(6);
 
     /** When the cluster shrinks, the remaining primary first copies the catalogue to its drives. */
     private static final Duration MAX_WAIT_IN_SHRINKING = Duration.ofSeconds(30);
@@ -85,7 +84,7 @@ final class PrimaryConnections {
 
     private boolean expectsPrimary() {
         long waited = System.nanoTime() - routeSeenNanos;
-        return waited < MAX_WAIT.toNanos()
+        return waited < PrimaryWait.MAX_WAIT.toNanos()
                 || (waited < MAX_WAIT_IN_SHRINKING.toNanos()
                         && current.get().roster().wasDissolved());
     }

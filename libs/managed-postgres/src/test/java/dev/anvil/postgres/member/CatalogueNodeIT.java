@@ -77,6 +77,27 @@ class CatalogueNodeIT {
     }
 
     @Test
+    void aMemberCountsOnlyWhenItsServicesHaveStarted() throws Exception {
+        TestNode standby = nodes.stream()
+                .filter(node -> !node.equals(primary()))
+                .findFirst()
+                .orElseThrow();
+        standby.close();
+        standby.startsServices = false;
+        standby.start();
+
+        await().atMost(LIMIT)
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(standby.copies().unreadyMembers())
+                        .singleElement()
+                        .matches(member ->
+                                member.confirmsCommits() && member.note().equals("it is still starting")));
+
+        standby.startServices();
+        await().atMost(LIMIT).ignoreExceptions().until(() -> standby.copies().survivesLossOfANode());
+    }
+
+    @Test
     void aPrimaryThatEndsIsReplacedAndRejoins() throws Exception {
         TestNode stopped = primary();
         stopped.node().handOver();
@@ -145,10 +166,12 @@ class CatalogueNodeIT {
                         .matches(member -> member.state() == CatalogueServer.Standby.State.FAILED)
                         .matches(member -> member.place()
                                 .contains(standbys.getFirst().address.toString())));
+        long lostAt = System.nanoTime();
         standbys.getLast().close();
         await().atMost(LIMIT)
                 .untilAsserted(() -> assertThatThrownBy(primary.node()::awaitPrimary)
                         .hasMessage("this node reaches 1 of the 3 nodes with the catalogue, and needs 2"));
+        assertThat(Duration.ofNanos(System.nanoTime() - lostAt)).isGreaterThan(Duration.ofSeconds(14));
         primary.close();
 
         for (TestNode standby : standbys) {

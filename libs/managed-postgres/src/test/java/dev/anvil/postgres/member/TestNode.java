@@ -58,6 +58,7 @@ final class TestNode implements AutoCloseable {
     final DataFolder folder;
     final HostPort address;
     volatile FailoverGrpcService service = new FailoverGrpcService();
+    volatile boolean startsServices = true;
     volatile NodeState state = NodeState.UP;
 
     private final List<TestNode> cluster;
@@ -91,9 +92,15 @@ final class TestNode implements AutoCloseable {
                 channels());
         node = new CatalogueNodeStart(options, service).start(new TestSecrets(PASSWORD, ""), this::startSingle);
         started.push(node());
+        if (startsServices) {
+            startServices();
+        }
+        return this;
+    }
+
+    void startServices() {
         node().watch(() ->
                 ClusterView.of(1, false, cluster.stream().map(TestNode::view).toList()));
-        return this;
     }
 
     static ServiceChannelFactory channels() {

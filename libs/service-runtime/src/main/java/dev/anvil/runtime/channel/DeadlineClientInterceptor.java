@@ -7,13 +7,18 @@ import io.grpc.ClientInterceptor;
 import io.grpc.MethodDescriptor;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** Sets a deadline for every unary call that has none. Streams may last as long as their callers need them. */
 public final class DeadlineClientInterceptor implements ClientInterceptor {
-    private final Duration deadline;
+    private final Supplier<Duration> deadline;
+
+    public DeadlineClientInterceptor(Supplier<Duration> deadline) {
+        this.deadline = deadline;
+    }
 
     public DeadlineClientInterceptor(Duration deadline) {
-        this.deadline = deadline;
+        this(() -> deadline);
     }
 
     @Override
@@ -22,6 +27,6 @@ public final class DeadlineClientInterceptor implements ClientInterceptor {
         boolean needsDeadline = method.getType() == MethodDescriptor.MethodType.UNARY && options.getDeadline() == null;
         return next.newCall(
                 method,
-                needsDeadline ? options.withDeadlineAfter(deadline.toMillis(), TimeUnit.MILLISECONDS) : options);
+                needsDeadline ? options.withDeadlineAfter(deadline.get().toMillis(), TimeUnit.MILLISECONDS) : options);
     }
 }

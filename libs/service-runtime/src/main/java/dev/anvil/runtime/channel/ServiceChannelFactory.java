@@ -71,13 +71,21 @@ public final class ServiceChannelFactory {
      * break.
      */
     public ManagedChannel open(List<HostPort> addresses) {
+        return open(addresses, () -> DEFAULT_DEADLINE);
+    }
+
+    /** @param deadline for the unary calls that set none */
+    public ManagedChannel open(List<HostPort> addresses, Supplier<Duration> deadline) {
+        ClientInterceptor[] interceptors = interceptors(deadline);
         Optional<InProcessServers.Server> localServer =
                 addresses.size() == 1 ? inProcess.find(addresses.getFirst()) : Optional.empty();
         return localServer
                 .<ManagedChannel>map(server -> new InProcessChannel(
-                        inProcess(server).executor(callbacks).build(), server.unaryMethods(), interceptors()))
+                        inProcess(server, interceptors).executor(callbacks).build(),
+                        server.unaryMethods(),
+                        interceptors))
                 .orElseGet(() -> ReconnectBackoffLimiter.watch(
-                        overNetwork(addresses).executor(callbacks).build()));
+                        overNetwork(addresses, interceptors).executor(callbacks).build()));
     }
 
     /**
@@ -85,11 +93,14 @@ public final class ServiceChannelFactory {
      * a stream of responses must meet the conditions of {@link InProcessStreamingCall}.
      */
     public ManagedChannel openForData(HostPort address) {
+        ClientInterceptor[] interceptors = interceptors(() -> DEFAULT_DEADLINE);
         return inProcess
                 .find(address)
                 .<ManagedChannel>map(server -> new InProcessChannel(
-                        inProcess(server).directExecutor().build(), server.streamingMethods(), interceptors()))
-                .orElseGet(() -> ReconnectBackoffLimiter.watch(overNetwork(List.of(address))
+                        inProcess(server, interceptors).directExecutor().build(),
+                        server.streamingMethods(),
+                        interceptors))
+                .orElseGet(() -> ReconnectBackoffLimiter.watch(overNetwork(List.of(address), interceptors)
                         .flowControlWindow(DATA_FLOW_WINDOW_BYTES)
                         .directExecutor()
                         .build()));
@@ -103,21 +114,21 @@ public final class ServiceChannelFactory {
         return inProcess.find(address).isPresent();
     }
 
-    private InProcessChannelBuilder inProcess(InProcessServers.Server server) {
-        return InProcessChannelBuilder.forName(server.name()).intercept(interceptors());
+    private InProcessChannelBuilder inProcess(InProcessServers.Server server, ClientInterceptor[] interceptors) {
+        return InProcessChannelBuilder.forName(server.name()).intercept(interceptors);
     }
 
-    private ClientInterceptor[] interceptors() {
+    private ClientInterceptor[] interceptors(Supplier<Duration> deadline) {
         return Stream.concat(
                         Stream.of(
-                                new DeadlineClientInterceptor(DEFAULT_DEADLINE),
+                                new DeadlineClientInterceptor(deadline),
                                 new CredentialClientInterceptor(credential),
                                 new RequestIdClientInterceptor()),
                         tracing.stream())
                 .toArray(ClientInterceptor[]::new);
     }
 
-    private NettyChannelBuilder overNetwork(List<HostPort> addresses) {
+    private NettyChannelBuilder overNetwork(List<HostPort> addresses, ClientInterceptor[] interceptors) {
         if (addresses.isEmpty() || addresses.size() > MAX_ADDRESSES) {
             throw new IllegalArgumentException(
                     "a channel has 1 to " + MAX_ADDRESSES + " addresses, not " + addresses.size());
@@ -140,6 +151,6 @@ public final class ServiceChannelFactory {
                 .keepAliveTime(30, TimeUnit.SECONDS)
                 .keepAliveTimeout(10, TimeUnit.SECONDS)
                 .keepAliveWithoutCalls(true)
-                .intercept(interceptors());
+                .intercept(interceptors);
     }
 }

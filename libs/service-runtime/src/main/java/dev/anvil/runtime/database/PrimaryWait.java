@@ -1,6 +1,7 @@
 package dev.anvil.runtime.database;
 
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -11,12 +12,15 @@ public interface PrimaryWait {
     /** The number of a server that the nodes do not elect. */
     int NOT_ELECTED = 0;
 
+    /** Requests wait this long for a failover, counted from its beginning. Later ones are refused at once. */
+    Duration MAX_WAIT = Duration.ofSeconds(15);
+
     PrimaryWait NONE = () -> NOT_ELECTED;
 
     /**
      * Returns a number that changes with the primary, as soon as one serves.
      *
-     * @throws NoPrimaryException if none has served for some seconds
+     * @throws NoPrimaryException if none has served for {@link #MAX_WAIT}
      */
     int awaitPrimary() throws SQLException;
 
