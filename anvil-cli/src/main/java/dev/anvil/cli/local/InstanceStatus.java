@@ -43,7 +43,7 @@ record InstanceStatus(
         @Nullable RebalancingStatus rebalancing,
         List<Finding> findings,
         List<String> warnings) {
-    private static final int NEEDS_ATTENTION = 3;
+    static final int NEEDS_ATTENTION = 3;
 
     /** A service and its address. */
     record Service(String name, String address, String state) {}

@@ -27,12 +27,22 @@ public final class StatusCommand implements Callable<Integer> {
             description = "Exit with 3 if the store has a problem, or its redundancy is not known yet.")
     private boolean check;
 
+    @Option(
+            names = "--can-stop",
+            description = "Only answer whether the cluster serves without this node. Exit with 3 if not.")
+    private boolean canStop;
+
     @Mixin
     private final CommandOutputMixin output = new CommandOutputMixin();
 
     @Override
     public Integer call() throws IOException {
         InstanceStatus status = new InstanceStatusReader(data.folder()).status();
+        if (canStop) {
+            StopCheck answer = StopCheck.of(status);
+            output.show(answer, answer::text);
+            return answer.canStop() ? 0 : InstanceStatus.NEEDS_ATTENTION;
+        }
         output.show(status, () -> status.text(tasks, memory));
         return status.exitCode(check);
     }

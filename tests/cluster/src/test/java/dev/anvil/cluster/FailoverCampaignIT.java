@@ -20,6 +20,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -58,6 +59,10 @@ class FailoverCampaignIT {
     private static final int ROUNDS_WITH_FAULT = 20;
 
     private static final int ROUNDS_WITHOUT_FAULT = 4;
+
+    /** These faults lose no disk. Rebalancing is paused during them, because it would hide badly placed objects. */
+    private static final Set<MachineFault> WITHOUT_REBALANCING =
+            Set.of(MachineFault.KILLED_ANVIL, MachineFault.FREEZE, MachineFault.POWER_FAILURE_OF_ALL);
 
     /** @param errors those that an SDK has seen on the other machines, despite its retries */
     private record Result(MachineFault fault, Duration pause, Duration pauseAtReturn, List<String> errors) {}
@@ -243,9 +248,17 @@ class FailoverCampaignIT {
     private void sufferAll(JoinedCluster cluster, Supplier<Machine> victims, Random random) {
         for (MachineFault fault : faults(random)) {
             for (Machine victim : fault == MachineFault.PLANNED_STOP ? cluster.machines() : List.of(victims.get())) {
+                pauseRebalancing(cluster, WITHOUT_REBALANCING.contains(fault));
                 suffer(cluster, fault, victim, random);
             }
         }
+        pauseRebalancing(cluster, false);
+    }
+
+    private static void pauseRebalancing(JoinedCluster cluster, boolean paused) {
+        await().atMost(JoinedCluster.LIMIT)
+                .ignoreExceptions()
+                .untilAsserted(() -> cluster.nextNode().pauseRebalancing(paused));
     }
 
     private static List<MachineFault> faults(Random random) {
@@ -265,6 +278,14 @@ class FailoverCampaignIT {
                 PauseMeter others = new PauseMeter(cluster.except(victim))) {
             var _ = others.awaitRounds(ROUNDS_WITHOUT_FAULT);
             System.out.printf("%s %s of %s begins; the primary is %s%n", Instant.now(), fault, victim.name(), primary);
+            if (fault == MachineFault.PLANNED_STOP) {
+                Waiting.until(
+                        "the node can stop",
+                        JoinedCluster.LIMIT,
+                        () -> victim.node().run("status", "--can-stop").status() == 0);
+                // The pauses that the command has caused on a small machine are not those of the stop.
+                var _ = others.awaitRounds(ROUNDS_WITHOUT_FAULT);
+            }
             cluster.avoid(victim);
             Runnable end = fault.begin(cluster, victim, random);
             Duration pause = others.awaitRounds(ROUNDS_WITH_FAULT);
