@@ -27,25 +27,37 @@ function sender(path, parameters = {}) {
 }
 
 /**
- * Restores or undeletes a selection in as many requests as necessary, and returns {objects, undoAt, pending}.
+ * Restores or undeletes a selection in as many requests as necessary, and returns {objects, reversals, pending}.
  * The selection is {bucket, prefix, keys}; without keys it means all files with the prefix.
  */
 async function change(action, {bucket, prefix, keys}, at) {
-  const outcome = {objects: 0, undoAt: '', pending: false};
+  const outcome = {objects: 0, reversals: [], pending: false};
   const send = sender(`/buckets/${bucket}/history/${action}`);
   let remaining = keys;
   do {
     const answer = await send({prefix, keys: remaining, at});
     outcome.objects += answer.objects;
-    outcome.undoAt ||= answer.undoAt;
+    outcome.reversals.push(...answer.reversals);
     outcome.pending = answer.pending;
     remaining = answer.remaining;
   } while (remaining.length);
   return outcome;
 }
 
-/** Shows the present state of a selection, and a notice whose button calls `reverse`. */
-function report(outcome, verb, selection, undoable, reverse = () => change('restore', selection, outcome.undoAt)) {
+/** Takes back exactly the changes of an outcome. A restore would also discard all later work. */
+async function reverse(bucket, {reversals}) {
+  const outcome = {objects: 0, skipped: 0, pending: false};
+  for (const reversal of reversals.toReversed()) {
+    const answer = await sender(`/buckets/${bucket}/history/undo`, reversal)();
+    outcome.objects += answer.objects;
+    outcome.skipped += answer.skipped;
+    outcome.pending = answer.pending;
+  }
+  return outcome;
+}
+
+/** Shows the present state of a selection, and a notice whose button reverses the outcome. */
+function report(outcome, verb, selection, undoable) {
   const conflicts = outcome.skipped ? `. Skipped ${files(outcome.skipped)} with later changes` : '';
   visit(url(`/buckets/${selection.bucket}`, {prefix: selection.prefix.slice(0, selection.prefix.lastIndexOf('/') + 1)}));
   if (outcome.pending) {
@@ -53,7 +65,7 @@ function report(outcome, verb, selection, undoable, reverse = () => change('rest
   } else if (outcome.objects === 0) {
     notify('success', `No file had to be changed${conflicts}`);
   } else {
-    const undo = () => reverse()
+    const undo = () => reverse(selection.bucket, outcome)
         .then(undone => report(undone, 'Put back', selection, false), failure => notify('problem', failure.message));
     notify('success', `${verb} ${files(outcome.objects)}${conflicts}`, undoable && {label: 'Undo', run: undo});
   }
@@ -109,10 +121,9 @@ customElements.define('anvil-undelete', class extends ChangeForm {
 customElements.define('anvil-undo', class extends ChangeForm {
   async run(form) {
     const {bucket} = this.dataset;
-    const undo = parameters => sender(`/buckets/${bucket}/history/undo`, parameters)();
     const chosen = Object.fromEntries(new FormData(form));
-    const outcome = await undo(chosen);
-    report(outcome, 'Undid the changes of', {bucket, prefix: chosen.prefix}, true, () => undo(outcome.reversal));
+    const outcome = await sender(`/buckets/${bucket}/history/undo`, chosen)();
+    report(outcome, 'Undid the changes of', {bucket, prefix: chosen.prefix}, true);
   }
 });
 

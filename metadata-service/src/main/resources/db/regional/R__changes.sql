@@ -292,7 +292,10 @@ begin
     before := versions_in(layers_of(c.bucket_id, c.cut), keys);
     after := versions_in(layers_of(c.bucket_id, 'infinity'), keys);
     for i in 1 .. cardinality(keys) loop
-        continue when is_same_state(before[i], after[i]);
+        -- A key that was written and deleted is as before, but an undo must keep that deletion too.
+        continue when is_same_state(before[i], after[i]) and not (c.kind = 'UNDO' and exists (
+            select from bucket b, edits_of(b, keys[i], c.cut, null) e
+            where b.bucket_id = c.bucket_id and e.kind = 'WRITTEN'));
         if c.kind = 'MERGE' then
             c.conflicts := (c.conflicts || keys[i])[:reported_conflicts()];
             continue;
@@ -346,25 +349,32 @@ begin
         p_removed => case when c.kind = 'EXTRACT' then c.replaced::integer else 0 end);
     if c.kind = 'EXTRACT' then
         update bucket set expires = now() where bucket_id = c.source_id;
-    elsif restores_whole_bucket(c) then
-        perform rewind_merges(c.bucket_id, c.source_at);
+    elsif c.kind in ('RESTORE', 'UNDO') then
+        perform rewind_merges(c);
     end if;
 end $$;
 
-create or replace function restores_whole_bucket(c bucket_change) returns boolean
-language plpgsql immutable as $$
+-- Whether a change decides which merges of a branch are in effect: such a merge, a restore of the whole bucket, or the
+-- complete undo of a change that does.
+create or replace function affects_merges(c bucket_change, p_branch uuid) returns boolean
+language plpgsql stable as $$
 begin
-    return c.kind = 'RESTORE' and c.source_id = c.bucket_id and c.prefix = '' and c.below_key = after_prefix('');
+    return c.prefix = '' and c.below_key = after_prefix('') and case c.kind
+        when 'MERGE' then c.source_id = p_branch
+        when 'RESTORE' then c.source_id = c.bucket_id
+        when 'UNDO' then c.added + c.replaced + c.deleted > 0 and affects_merges(undone_change(c), p_branch)
+        else false end;
 end $$;
 
--- Called when a whole bucket returns to its state at p_at, which undoes the later merges. The next merge of each branch
+-- Called when a restore or an undo may take back the merges after its time. The next merge of each affected branch
 -- then continues from the one that was in effect at that time, and so contains their changes again. A branch stays as
 -- it is if that merge, or the state that it had then, is no longer known.
-create or replace function rewind_merges(p_bucket uuid, p_at timestamptz) returns void
+create or replace function rewind_merges(p_change bucket_change) returns void
 language plpgsql as $$
 declare
+    target uuid := p_change.bucket_id;
     remembered_from timestamptz := coalesce(
-        (select cut from bucket_change where bucket_id = p_bucket order by cut desc offset kept_changes() - 1 limit 1),
+        (select cut from bucket_change where bucket_id = target order by cut desc offset kept_changes() - 1 limit 1),
         '-infinity');
     branch uuid;
     state_at timestamptz;
@@ -372,21 +382,22 @@ declare
 begin
     for branch in
         select distinct source_id from bucket_change
-        where bucket_id = p_bucket and cut >= remembered_from and kind = 'MERGE' and published is not null order by 1
+        where bucket_id = target and cut >= remembered_from and kind = 'MERGE' and published is not null order by 1
     loop
-        state_at := p_at;
+        continue when not affects_merges(p_change, branch);
+        state_at := p_change.source_at;
         loop
             select * into earlier from bucket_change c
-            where c.bucket_id = p_bucket and c.cut >= remembered_from and c.published <= state_at
-                and (c.kind = 'MERGE' and c.source_id = branch or restores_whole_bucket(c))
+            where c.bucket_id = target and c.cut >= remembered_from and c.published <= state_at
+                and affects_merges(c, branch)
             order by c.published desc limit 1;
-            exit when earlier.kind is distinct from 'RESTORE';
+            exit when not found or earlier.kind = 'MERGE';
             state_at := earlier.source_at;
         end loop;
         -- The expiry must not delete rows of the time that is held from now on.
         perform lock_history(branch);
         update bucket set merged_at = earlier.source_at
-        where bucket_id = branch and base_id = p_bucket
+        where bucket_id = branch and base_id = target
             and coalesce(earlier.source_at >= history_from, least(state_at, remembered_from) <= base_at);
         perform start_hold_search(branch) where found;
     end loop;
@@ -614,7 +625,7 @@ begin
     if not found then
         perform refuse('NOT_FOUND', format('the bucket has no change with the id %s', p_change));
     elsif c.published is not null then
-        perform refuse('INVALID_BUCKET_STATE', 'the change is visible already: undo it with a restore');
+        perform refuse('INVALID_BUCKET_STATE', 'the change is visible already: undo it instead');
     elsif c.kind = 'EXTRACT' then
         perform refuse('INVALID_BUCKET_STATE', 'the extraction of an archive cannot be cancelled');
     elsif c.state = 'PREPARING' then

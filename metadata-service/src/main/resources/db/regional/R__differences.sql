@@ -160,6 +160,7 @@ declare
     former object_version;
     allowed object_version;
     run record;
+    deleted_again boolean := false;
     -- The author chooses how many edits its keys have, so a number of keys alone does not limit the time of an undo.
     effort_left bigint := 100::bigint * p_limit;
 begin
@@ -186,6 +187,14 @@ begin
             effort_left := effort_left - run.effort;
             wanted := run.before;
             former := run.after;
+            deleted_again := run.deleted_again;
+            if not is_object(wanted) and 'NO_DELETIONS' = any (c.restrictions) then
+                -- The upload of a new object stays, so only its deletion is undone.
+                wanted := run.deleted;
+            elsif loses_content(wanted, former) and is_same_but_tags(former, present) then
+                -- Later tags, such as those of a virus scanner, leave with the content that they describe.
+                former := present;
+            end if;
         end if;
         -- As in a copy, an access control list does not pass from one bucket to another.
         if c.source_id <> c.bucket_id and c.kind <> 'EXTRACT' then
@@ -202,7 +211,7 @@ begin
             grants_removed := not is_same_state(allowed, wanted);
             wanted := allowed;
         end if;
-        conflict := not c.overwrite and not is_same_state(present, former);
+        conflict := not c.overwrite and (deleted_again or not is_same_state(present, former));
         -- Other tags or grants for the present content need no encryption, as in S3.
         encryption_refused := is_object(wanted) and has_refused_encryption(wanted, c.restrictions)
             and content_id(wanted) is distinct from content_id(present) and not (conflict and c.kind = 'UNDO');

@@ -57,43 +57,102 @@ begin
     where b.bucket_id = p_bucket and (e.at > b.history_from or e.modified is not null) order by 1 desc;
 end $$;
 
+-- Whether an undo takes back the edits of an author. A name without an account means a part of Anvil (Author.java), or
+-- else a user or role of the caller's account, which owns the bucket.
+create or replace function selects_author(c bucket_change, p_author text) returns boolean
+language sql immutable parallel safe as $$
+    select case
+        when c.undo_by is null then true
+        when c.undo_by in ('anonymous', 'lifecycle', 'access-log')
+            then p_author is not distinct from ':' || c.undo_by || ':'
+        else is_by(p_author, c.undo_by) and (
+            strpos(c.undo_by, ':') > 0 or c.undo_by = split_part(p_author, ':', 3)
+            or c.author is null or split_part(c.author, ':', 1) = split_part(p_author, ':', 1)) end
+$$;
+
+-- Whether a key has lost its object at one of these times. Undos do not count, so that the edits of several authors can
+-- be undone one after the other.
+create or replace function was_deleted_at(p_bucket uuid, p_key text, p_times timestamptz[]) returns boolean
+language plpgsql stable as $$
+begin
+    return exists (
+        select from unnest(p_times) as at
+        where not exists (select from bucket_change where bucket_id = p_bucket and kind = 'UNDO' and published = at)
+            and is_object(version_in(layers_of(p_bucket, at - interval '1 microsecond'), p_key))
+            and not is_object(version_in(layers_of(p_bucket, at), p_key)));
+end $$;
+
 -- Finds the last run of edits of a key that an undo selects, and returns the rows of the key before and after it. Both
 -- are null if there is no such run. p_first is the row at the time since which the undo looks. Edits that left the key
--- as it was, such as a second delete marker, neither begin nor interrupt a run. `effort` estimates the rows read.
+-- as it was, such as a second delete marker, neither begin nor interrupt a run. Nor do the tags that others put on
+-- content with which the author has replaced an object.
+--
+-- If the run ends with a deletion, `deleted` is its object, and `deleted_again` tells whether the key was written and
+-- deleted afterwards. `effort` estimates the rows read.
 create or replace function last_run(
-    c bucket_change, b bucket, p_key text, p_first object_version,
-    out before object_version, out after object_version, out effort bigint
+    c bucket_change, b bucket, p_key text, p_first object_version, out before object_version, out after object_version,
+    out deleted object_version, out deleted_again boolean, out effort bigint
 ) language plpgsql stable as $$
 declare
     comparison_effort constant integer := 25;
     comparisons_left integer := 100;
     in_run boolean := false;
+    later_deletions timestamptz[] := '{}';
     edit record;
+    former object_version;
     result object_version;
+    -- The run begins after this row of another author, unless an earlier edit of the run has brought its content.
+    tagged object_version;
 begin
     effort := 0;
+    deleted_again := false;
     for edit in
-        select e.at, e.at <= c.undo_until and (c.undo_by is null or is_by(e.author, c.undo_by)) as selected,
+        select e.at, e.kind, e.at <= c.undo_until and selects_author(c, e.author) as selected,
             e.at > c.cut or e.noncurrent as ignored, count(*) over () as edits
         from edits_of(b, p_key, c.source_at, null) e
     loop
         effort := greatest(effort, edit.edits);
-        continue when edit.ignored or edit.selected = in_run;
+        continue when edit.ignored;
+        if not in_run and not edit.selected and edit.kind = 'DELETED' then
+            later_deletions := array_append(later_deletions, edit.at);
+        end if;
+        continue when edit.selected = in_run and not is_object(tagged);
         effort := effort + comparison_effort + edit.edits;
         result := version_in(layers_of(b.bucket_id, edit.at), p_key);
+        former := version_in(layers_of(b.bucket_id, edit.at - interval '1 microsecond'), p_key);
         comparisons_left := comparisons_left - 1;
-        if comparisons_left > 0 then
-            before := version_in(layers_of(b.bucket_id, edit.at - interval '1 microsecond'), p_key);
-            continue when is_same_state(before, result);
-        end if;
-        if in_run then
+        continue when comparisons_left > 0 and is_same_state(former, result);
+        if not in_run then
+            in_run := true;
+            before := p_first;
+            after := result;
+            if not is_object(after) then
+                deleted := former;
+                effort := effort + cardinality(later_deletions) * (comparison_effort + edit.edits);
+                deleted_again := later_deletions <> '{}' and (cardinality(later_deletions) > comparisons_left
+                    or was_deleted_at(b.bucket_id, p_key, later_deletions));
+            end if;
+        elsif comparisons_left <= 0 or not edit.selected and not is_same_but_tags(former, result) then
             before := result;
-            return;
+            exit;
+        elsif not is_object(tagged) then
+            tagged := result;
+        elsif loses_content(former, result) then
+            tagged := null;
         end if;
-        after := result;
-        in_run := true;
     end loop;
-    before := case when in_run then p_first end;
+    if is_object(tagged) then
+        before := tagged;
+    end if;
+end $$;
+
+-- The change that an undo takes back, if its period is exactly the publication of one. Otherwise null.
+create or replace function undone_change(c bucket_change) returns bucket_change language plpgsql stable as $$
+begin
+    return (
+        select u from bucket_change u
+        where u.bucket_id = c.bucket_id and u.published = c.undo_until
+            and u.published = c.source_at + interval '1 microsecond');
 end $$;
 
 -- Completes a new undo. It needs every edit since its first time, which only the history has.
@@ -110,6 +169,13 @@ begin
     end if;
     c.source_at := greatest(c.source_at, earliest);
     c.undo_by := r.undo_by;
+    if not is_snapshot_name(r.undo_until) then
+        c.undo_until := r.undo_until::timestamptz;
+        -- A publication is a cut, so its place among the edits is known even if the clock was wrong.
+        if (undone_change(c)).change_id is not null then
+            return c;
+        end if;
+    end if;
     c.undo_until := resolve_time(c.bucket_id, r.undo_until);
     if c.undo_until < c.source_at then
         perform refuse('INVALID_ARGUMENT', format(

@@ -9,6 +9,19 @@ as $$ select coalesce(p_version.origin, p_version.commit_id) $$;
 create or replace function is_object(p_version object_version) returns boolean language sql immutable parallel safe
 as $$ select coalesce(not p_version.delete_marker, false) $$;
 
+-- Whether two rows are the same object, apart from its tags.
+create or replace function is_same_but_tags(p_first object_version, p_second object_version) returns boolean
+language sql immutable parallel safe as $$
+    select is_object(p_first) and is_object(p_second) and content_id(p_first) = content_id(p_second)
+        and p_first.attributes is not distinct from p_second.attributes
+$$;
+
+-- Whether the first row is an object whose content the second one does not have.
+create or replace function loses_content(p_first object_version, p_second object_version) returns boolean
+language sql immutable parallel safe as $$
+    select is_object(p_first) and not (is_object(p_second) and content_id(p_first) = content_id(p_second))
+$$;
+
 -- Whether a key has the same state in two rows. Each may be a delete marker or null.
 create or replace function is_same_state(p_first object_version, p_second object_version) returns boolean
 language sql immutable parallel safe

@@ -51,7 +51,7 @@ import software.amazon.awssdk.services.s3.model.Tag;
 @ExtendWith(SharedInstance.class)
 @RunsIn(Level.CI)
 class HistoryCommandsIT {
-    private static final Pattern UNDO = Pattern.compile("to undo this: \\S+ (.*)");
+    private static final Pattern UNDO = Pattern.compile("to undo (?:this|deletions)[^:]*: \\S+ (.*)");
     private static final Pattern EXPORT = Pattern.compile("export (\\w+)='?([^'\\n]*)");
 
     private final Instance up;
@@ -92,11 +92,11 @@ class HistoryCommandsIT {
         return run(1, line);
     }
 
-    /** Runs the command that another one has printed, exactly as it was printed. */
+    /** Runs the command that another one has printed, and confirms its question. */
     private static void undo(String output) {
         Matcher command = UNDO.matcher(output);
         assertThat(command.find()).as(output).isTrue();
-        Tool.Outcome finished = execute(List.of(command.group(1).split(" ")));
+        Tool.Outcome finished = execute(List.of((command.group(1) + " --yes").split(" ")));
         assertThat(finished.status()).as(finished.output()).isZero();
     }
 
@@ -119,6 +119,18 @@ class HistoryCommandsIT {
                         S3Object::key,
                         object -> s3.getObjectAsBytes(get -> get.bucket(bucket).key(object.key()))
                                 .asUtf8String()));
+    }
+
+    private S3Client clientOf(JsonObject key) {
+        return S3Client.builder()
+                .endpointOverride(
+                        s3.serviceClientConfiguration().endpointOverride().orElseThrow())
+                .region(s3.serviceClientConfiguration().region())
+                .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create(
+                        key.get("clientId").getAsString(), key.get("clientSecret").getAsString())))
+                .httpClient(UrlConnectionHttpClient.create())
+                .forcePathStyle(true)
+                .build();
     }
 
     private JsonObject history(String bucket) {
@@ -169,17 +181,18 @@ class HistoryCommandsIT {
         Map<String, String> after = content("restored");
 
         assertThat(anvil("restore restored/in/ --dry-run --to", time))
-                .containsPattern("replaced +5 B +in/a")
-                .contains("1 added and 1 replaced (9 B), 1 deleted (3 B)");
+                .containsPattern("revert +5 B +in/a")
+                .contains("WILL", "1 to bring back and 1 to revert (9 B), 1 to delete (3 B)");
+        assertThat(refused("restore restored/in/ --to " + time)).contains("would delete 1 newer object");
         assertThat(content("restored")).isEqualTo(after);
 
-        String output = anvil("restore restored/in/ --to", time);
+        String output = anvil("restore restored/in/ --yes --to", time);
         assertThat(content("restored")).isEqualTo(Map.of("in/a", "first", "in/b", "kept", "out", "second"));
         undo(output);
         assertThat(content("restored")).isEqualTo(after);
 
         assertThat(anvil("restore restored --into restored-copy --dry-run --to", time))
-                .contains("3 added and 0 replaced (14 B)");
+                .contains("3 to add and 0 to replace (14 B)");
         assertThat(anvil("restore restored --into restored-copy --to", time)).contains("3 objects");
         assertThat(content("restored-copy")).isEqualTo(before);
         assertThat(anvil("history restored")).containsPattern("restore +in/ +done");
@@ -195,15 +208,7 @@ class HistoryCommandsIT {
         create("team-files", Map.of("deleted", "old", "replaced", "old", "conflict", "old", "tagged", "old"));
         JsonObject key = Json.parseObject(anvil("user create ci-job --policy readwrite --json"));
         String keyId = key.get("clientId").getAsString();
-        try (S3Client job = S3Client.builder()
-                .endpointOverride(
-                        s3.serviceClientConfiguration().endpointOverride().orElseThrow())
-                .region(s3.serviceClientConfiguration().region())
-                .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create(
-                        keyId, key.get("clientSecret").getAsString())))
-                .httpClient(UrlConnectionHttpClient.create())
-                .forcePathStyle(true)
-                .build()) {
+        try (S3Client job = clientOf(key)) {
             for (String name : List.of("replaced", "conflict")) {
                 job.putObject(put -> put.bucket("team-files").key(name), RequestBody.fromString("bad"));
             }
@@ -228,7 +233,7 @@ class HistoryCommandsIT {
         Matcher last = Pattern.compile("changes by \\S+: \\S+ (undo team-files --by [^: ]+ --since) '(.+?)'.*$")
                 .matcher(bursts);
         assertThat(last.find()).as(bursts).isTrue();
-        assertThat(anvil(last.group(1), last.group(2), "--dry-run")).containsPattern("replaced .* conflict");
+        assertThat(anvil(last.group(1), last.group(2), "--dry-run")).containsPattern("revert .* conflict");
         assertThat(refused(undo))
                 .containsPattern("CONFLICT with .* conflict")
                 .contains("would change 4 objects", "--yes");
@@ -242,7 +247,7 @@ class HistoryCommandsIT {
         assertThat(content("team-files"))
                 .isEqualTo(Map.of("deleted", "old", "replaced", "old", "conflict", "good", "tagged", "old"));
         assertThat(anvil("admin audit")).containsPattern("bucket.undo +team-files +team-files/ by ci-job");
-        undo(output.strip() + " --yes");
+        undo(output);
         assertThat(content("team-files")).isEqualTo(damaged);
     }
 
@@ -263,7 +268,7 @@ class HistoryCommandsIT {
 
         for (String command :
                 List.of("undelete stricter/deleted", "restore stricter --to plain", "merge stricter-next")) {
-            assertThat(refused(command + " --dry-run")).contains("added, ENCRYPTION REFUSED", "do not allow 1 object");
+            assertThat(refused(command + " --dry-run")).contains(", ENCRYPTION REFUSED", "do not allow 1 object");
             assertThat(refused(command)).contains("are not encrypted", "--keep-encryption");
         }
         assertThat(content("stricter")).containsOnlyKeys("tagged");
@@ -382,11 +387,45 @@ class HistoryCommandsIT {
         assertThat(output).contains("warning: 120 objects were deleted or overwritten");
         put("emptied", "k1", "encrypted by an attacker");
         put("emptied", "new", "of a colleague");
-        // An undo asks first, and the test has no terminal.
-        undo(output.replace("--keep-new", "--keep-new --yes"));
+        undo(output);
 
         assertThat(content("emptied")).containsAllEntriesOf(objects).containsEntry("new", "of a colleague");
         assertThat(anvil("history emptied")).doesNotContain("warning");
+    }
+
+    @Test
+    void adviceToUndoKeepsLaterUploads() {
+        create("advised", Map.of("a", "1"));
+        delete("advised", "a");
+        String output = anvil("undelete -r advised");
+        put("advised", "later", "2");
+
+        undo(output);
+
+        assertThat(content("advised")).containsOnlyKeys("later");
+    }
+
+    @Test
+    void adviceBringsBackAFileThatWasUploadedAndDeleted() {
+        create("first-try", Map.of("a", "1"));
+        delete("first-try", "a");
+
+        String output = refused("undo first-try --since 1h --yes");
+
+        assertThat(output).doesNotContain("nothing to undo");
+        undo(output);
+        assertThat(content("first-try")).containsOnlyKeys("a");
+    }
+
+    @Test
+    void writerWithTheNameOfAPartOfAnvilIsAnotherAuthor() {
+        create("namesake", Map.of());
+        try (S3Client user = clientOf(Json.parseObject(anvil("user create lifecycle --write namesake --json")))) {
+            user.putObject(put -> put.bucket("namesake").key("a"), RequestBody.fromString("1"));
+        }
+
+        assertThat(refused("undo namesake --by lifecycle --yes")).contains("nothing to undo");
+        assertThat(anvil("undo namesake")).containsPattern("changes by \\d+:lifecycle");
     }
 
     @Test

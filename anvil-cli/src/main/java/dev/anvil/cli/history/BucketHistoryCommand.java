@@ -149,9 +149,9 @@ public final class BucketHistoryCommand implements Callable<Integer> {
                 .render();
     }
 
-    private static String changes(List<BucketChange> changes) {
+    private String changes(List<BucketChange> changes) {
         Table table =
-                new Table("STARTED", "CHANGE", "PREFIX", "STATE", "ADDED", "REPLACED", "DELETED", "UNDO WITH --to");
+                new Table("STARTED", "CHANGE", "PREFIX", "STATE", "ADDED", "REPLACED", "DELETED", "UNDO WITH");
         for (BucketChange change : changes) {
             table.row(
                     HistoryOutputFormatter.time(change.getStarted()),
@@ -161,7 +161,7 @@ public final class BucketHistoryCommand implements Callable<Integer> {
                     change.getAdded(),
                     change.getReplaced(),
                     change.getDeleted(),
-                    change.getUndoAt().isEmpty() || HistoryMessages.objects(change) == 0 ? "-" : change.getUndoAt());
+                    change.getUndoAt().isEmpty() || HistoryMessages.objects(change) == 0 ? "-" : history.undoCommand(new ObjectSelection(bucket, change.getPrefix(), false), change));
         }
         return changes.isEmpty() ? "" : "\n" + table.render();
     }

@@ -56,8 +56,8 @@ final class ChangeMixin {
      *
      * @param subject what would be done, for example "merging a into b"
      */
-    static int showPreview(HistoryCommandMixin history, DifferencePages.Summary summary, String subject) {
-        int status = history.show(summary, () -> previewText(summary, "dry run: " + subject));
+    static int showPreview(HistoryCommandMixin history, DifferencePages.Summary summary, Wording wording, String subject) {
+        int status = history.show(summary, () -> previewText(summary, wording, "dry run: " + subject));
         if (summary.encryptionRefused() > 0) {
             throw new ClientFailure("this would be refused, because the encryption settings of the bucket do not allow "
                     + HumanReadableText.count(summary.encryptionRefused(), "object")
@@ -67,13 +67,13 @@ final class ChangeMixin {
         return status;
     }
 
-    static String previewText(DifferencePages.Summary summary, String subject) {
-        return DifferenceListMixin.list(summary)
+    static String previewText(DifferencePages.Summary summary, Wording wording, String subject) {
+        return DifferenceListMixin.list(summary, wording)
                 + subject
                 + (summary.objects() == 0
                         ? " would change nothing"
                         : " would change " + HumanReadableText.count(summary.objects(), "object") + ": "
-                                + HistoryOutputFormatter.totals(summary))
+                                + HistoryOutputFormatter.totals(summary, wording))
                 + HistoryOutputFormatter.skipped(summary.skipped())
                 + (summary.grantsRemoved() == 0
                         ? ""
@@ -122,7 +122,7 @@ final class ChangeMixin {
         if (HistoryMessages.objects(change) == 0) {
             return history.show(new Report(objects.bucket(), change, null), () -> unchanged);
         }
-        String undo = history.restoreCommand(objects, change.getUndoAt());
+        String undo = history.undoCommand(objects, change);
         return history.show(
                 new Report(objects.bucket(), change, undo),
                 () -> done + ": " + HistoryOutputFormatter.totals(change) + "\nto undo this: " + undo);

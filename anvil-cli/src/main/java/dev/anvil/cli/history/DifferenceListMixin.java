@@ -69,20 +69,20 @@ final class DifferenceListMixin {
                 summary,
                 () -> summary.objects() == 0
                         ? "no differences"
-                        : list(summary) + HistoryOutputFormatter.totals(summary));
+                        : list(summary, Wording.PAST) + HistoryOutputFormatter.totals(summary, Wording.PAST));
     }
 
     /** Returns complete lines, or nothing if no difference is listed. */
-    static String list(DifferencePages.Summary summary) {
+    static String list(DifferencePages.Summary summary, Wording wording) {
         if (summary.differences().isEmpty()) {
             return "";
         }
-        Table table = new Table("CHANGE", "SIZE", "KEY");
+        Table table = new Table(wording.heading, "SIZE", "KEY");
         for (Difference difference : summary.differences()) {
             table.row(
-                    effect(difference, summary)
+                    effect(difference, summary, wording)
                             + (difference.getEncryptionRefused() ? ", ENCRYPTION REFUSED" : "")
-                            + (difference.getGrantsRemoved() ? ", grants removed" : ""),
+                            + (difference.getGrantsRemoved() ? ", without grants" : ""),
                     new HumanReadableBytes(difference.getSize()),
                     difference.getKey());
         }
@@ -92,10 +92,10 @@ final class DifferenceListMixin {
                         : "and " + HumanReadableText.count(summary.omitted(), "more object") + ": increase --limit\n");
     }
 
-    private static String effect(Difference difference, DifferencePages.Summary summary) {
+    private static String effect(Difference difference, DifferencePages.Summary summary, Wording wording) {
         if (difference.getConflict() && summary.skipped() > 0) {
-            return "CONFLICT with " + HistoryOutputFormatter.name(difference.getAuthor());
+            return "skip, CONFLICT with " + HistoryOutputFormatter.name(difference.getAuthor());
         }
-        return HistoryOutputFormatter.lowerCase(difference.getKind()) + (difference.getConflict() ? ", CONFLICT" : "");
+        return wording.verb(difference.getKind()) + (difference.getConflict() ? ", CONFLICT" : "");
     }
 }

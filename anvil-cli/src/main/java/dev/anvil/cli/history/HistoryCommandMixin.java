@@ -1,5 +1,6 @@
 package dev.anvil.cli.history;
 
+import dev.anvil.api.v1.BucketChange;
 import dev.anvil.api.v1.HistoryServiceGrpc.HistoryServiceBlockingStub;
 import dev.anvil.api.v1.UndoRequest;
 import dev.anvil.cli.connection.ConnectionOptions;
@@ -51,6 +52,13 @@ final class HistoryCommandMixin {
         output.lines(text);
     }
 
+    /** Returns the command that takes back this change and no other. A restore would also discard all later work. */
+    String undoCommand(ObjectSelection objects, BucketChange change) {
+        return undoCommand(objects.undo(change.getAuthor().getId(), change.getUndoAt())
+                .setUntil(change.getPublishedAt())
+                .build());
+    }
+
     /** Returns the command that sends this request. */
     String undoCommand(UndoRequest request) {
         ObjectSelection objects = new ObjectSelection(request.getBucket(), request.getPrefix(), request.getSingleKey());
@@ -77,12 +85,5 @@ final class HistoryCommandMixin {
                 + Stream.concat(Arrays.stream(arguments), connection.arguments().stream())
                         .map(ShellArgumentQuoter::of)
                         .collect(Collectors.joining(" "));
-    }
-
-    /** Returns the command that puts objects back to a point in time. */
-    String restoreCommand(ObjectSelection objects, String at) {
-        return objects.singleKey()
-                ? command("restore", objects.toString(), "--single-key", "--to", at)
-                : command("restore", objects.toString(), "--to", at);
     }
 }

@@ -44,18 +44,18 @@ final class HistoryOutputFormatter {
     }
 
     static String totals(BucketChange change) {
-        return totals(change.getAdded(), change.getReplaced(), change.getDeleted(), change.getBytes());
+        return totals(Wording.PAST, change.getAdded(), change.getReplaced(), change.getDeleted(), change.getBytes());
     }
 
-    static String totals(DifferencePages.Summary summary) {
-        return totals(summary.added(), summary.replaced(), summary.deleted(), summary.bytes())
+    static String totals(DifferencePages.Summary summary, Wording wording) {
+        return totals(wording, summary.added(), summary.replaced(), summary.deleted(), summary.bytes())
                 + (summary.deleted() == 0 ? "" : " (" + new HumanReadableBytes(summary.deletedBytes()) + ")");
     }
 
-    private static String totals(long added, long replaced, long deleted, long bytes) {
+    private static String totals(Wording wording, long added, long replaced, long deleted, long bytes) {
         return String.format(
                 Locale.ROOT,
-                "%,d added and %,d replaced (%s), %,d deleted",
+                wording.totals,
                 added,
                 replaced,
                 new HumanReadableBytes(bytes),
@@ -70,9 +70,12 @@ final class HistoryOutputFormatter {
         return author.getName().isEmpty() ? "an unknown author" : author.getName();
     }
 
-    /** Returns the most readable value of {@code --by} that selects this author and none of the others. */
+    /**
+     * Returns a value of {@code --by} that selects this author and none of the others. A name would not do, because the
+     * author may belong to another account.
+     */
     static String filter(Author author, List<Author> all) {
-        return Stream.of(author.getName(), author.getAccessKeyId())
+        return Stream.of(author.getAccessKeyId())
                 // An argument that begins with - is an option, and one with @ a file.
                 .filter(text -> !text.isEmpty() && Character.isLetterOrDigit(text.charAt(0)))
                 .filter(text -> all.stream()

@@ -59,7 +59,7 @@ public final class MergeCommand implements Callable<Integer> {
         PlannedChange planned = change.withOptions(PlannedChange.merge(server, branch, overwrite));
         if (change.isDryRun()) {
             DifferencePages.Summary summary = change.preview(planned);
-            var _ = ChangeMixin.showPreview(history, summary, "merging " + subject);
+            var _ = ChangeMixin.showPreview(history, summary, Wording.WILL_COPY, "merging " + subject);
             if (summary.conflicts() > 0 && !overwrite) {
                 throw new ClientFailure("the merge would be refused because of "
                         + HumanReadableText.count(summary.conflicts(), "conflict") + ". " + advice(target));

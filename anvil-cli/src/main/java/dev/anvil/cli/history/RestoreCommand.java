@@ -1,5 +1,6 @@
 package dev.anvil.cli.history;
 
+import dev.anvil.cli.output.Terminal;
 import dev.anvil.api.v1.BucketChange;
 import dev.anvil.api.v1.CreateBucketRequest;
 import dev.anvil.api.v1.HistoryServiceGrpc.HistoryServiceBlockingStub;
@@ -60,6 +61,9 @@ public final class RestoreCommand implements Callable<Integer> {
     @Option(names = "--keep-new", description = "Do not delete the objects that were added since then.")
     private boolean keepNew;
 
+    @Option(names = "--yes", description = "Do not ask before deleting the objects that were added since then.")
+    private boolean confirmed;
+
     @Option(
             names = "--into",
             paramLabel = "NEW-BUCKET",
@@ -87,7 +91,10 @@ public final class RestoreCommand implements Callable<Integer> {
         String subject = objects + " to " + HistoryOutputFormatter.point(to);
         if (change.isDryRun()) {
             DifferencePages.Summary summary = change.preview(planned);
-            return ChangeMixin.showPreview(history, summary, "restoring " + subject);
+            return ChangeMixin.showPreview(history, summary, Wording.WILL_REVERT, "restoring " + subject);
+        }
+        if (!confirmed && !keepNew) {
+            confirmDeletions(change.preview(planned), subject);
         }
         return ChangeMixin.report(
                 history,
@@ -98,12 +105,24 @@ public final class RestoreCommand implements Callable<Integer> {
                         + HistoryOutputFormatter.point(to));
     }
 
+    private void confirmDeletions(DifferencePages.Summary summary, String subject) {
+        if (summary.deleted() == 0) {
+            return;
+        }
+        history.print(ChangeMixin.previewText(summary, Wording.WILL_REVERT, "restoring " + subject));
+        String newer = HumanReadableText.count(summary.deleted(), "newer object");
+        if (!Terminal.confirm("Restore, and delete " + newer + "?")) {
+            throw new ClientFailure("nothing was changed, because the restore would delete " + newer
+                    + ": repeat the command with --yes or --keep-new");
+        }
+    }
+
     private int restoreInto(GatewayConnection server, ObjectSelection objects, String target) {
         if (change.isDryRun()) {
             DifferencePages.Summary summary = change.preview(server.objects(), objects, to);
             return ChangeMixin.showPreview(
                     history,
-                    summary,
+summary, Wording.WILL_COPY,
                     "restoring " + objects + " as of " + HistoryOutputFormatter.point(to) + " into " + target);
         }
         if (target.equals(objects.bucket())) {

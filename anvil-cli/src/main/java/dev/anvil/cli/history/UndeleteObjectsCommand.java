@@ -75,13 +75,13 @@ public final class UndeleteObjectsCommand implements Callable<Integer> {
                 change.withOptions(PlannedChange.undelete(server, objects, since == null ? "" : since.toString()));
         if (change.isDryRun()) {
             DifferencePages.Summary summary = change.preview(planned);
-            return ChangeMixin.showPreview(history, summary, "undeleting " + objects);
+            return ChangeMixin.showPreview(history, summary, Wording.WILL_REVERT, "undeleting " + objects);
         }
         BucketChange undeleted = ChangeMixin.run(planned, objects.bucket());
         if (HistoryMessages.objects(undeleted) == 0) {
             throw new ClientFailure(nothingFound(objects));
         }
-        String undo = history.restoreCommand(objects, undeleted.getUndoAt());
+        String undo = history.undoCommand(objects, undeleted);
         return history.show(
                 new ChangeMixin.Report(objects.bucket(), undeleted, undo),
                 () -> "brought back "

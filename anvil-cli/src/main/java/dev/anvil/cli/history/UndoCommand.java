@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.cli.history;
 
+import dev.anvil.model.HumanReadableText;
+import dev.anvil.api.v1.UndoRequest;
 import dev.anvil.api.v1.BucketChange;
 import dev.anvil.api.v1.Burst;
 import dev.anvil.api.v1.GetHistoryRequest;
@@ -83,7 +85,7 @@ public final class UndoCommand implements Callable<Integer> {
     @Option(names = "--single-key", description = "Only the object whose key is PREFIX.")
     private boolean singleKey;
 
-    @Option(names = "--keep-new", description = "Do not delete the objects that the author has added.")
+    @Option(names = "--keep-new", description = "Keep the objects that the author has added, and bring them back if the author has deleted them.")
     private boolean keepNew;
 
     @Option(names = "--yes", description = "Do not ask.")
@@ -160,21 +162,29 @@ public final class UndoCommand implements Callable<Integer> {
         PointInTime last = until == null && by == null && !confirmed
                 ? new PointInTime.Time(MessageTimes.instant(state.getNow()))
                 : until;
-        PlannedChange planned = change.withOptions(PlannedChange.undo(
-                server,
-                objects.undo(by == null ? "" : by, first.toString())
+        UndoRequest request = objects.undo(by == null ? "" : by, first.toString())
                         .setUntil(last == null ? "" : last.toString())
                         .setKeepNew(keepNew)
-                        .build()));
+                        .build();
+        PlannedChange planned = change.withOptions(PlannedChange.undo(server, request));
         String subject = "the changes by " + (by == null ? "all authors" : by) + " in " + objects + " since "
                 + HistoryOutputFormatter.point(first)
                 + (until == null ? "" : " until " + HistoryOutputFormatter.point(until));
         DifferencePages.Summary summary = change.preview(planned);
-        if (change.isDryRun() || summary.encryptionRefused() > 0) {
-            return ChangeMixin.showPreview(history, summary, "undoing " + subject);
+        String advice = keepNew || summary.added() > 0 ? "" : adviceForDeletedUploads(server, request);
+        if (!advice.isEmpty()) {
+            if (summary.objects() + summary.skipped() == 0 && !change.isDryRun()) {
+                throw new ClientFailure("nothing was changed: " + advice);
+            }
+            history.print(advice);
         }
-        history.print(ChangeMixin.previewText(summary, "undoing " + subject));
-        if (summary.objects() == 0) {
+        if (change.isDryRun() || summary.encryptionRefused() > 0) {
+            return ChangeMixin.showPreview(history, summary, Wording.WILL_REVERT, "undoing " + subject);
+        }
+        history.print(ChangeMixin.previewText(summary, Wording.WILL_REVERT, "undoing " + subject));
+        if (summary.objects() == 0 && summary.skipped() > 0) {
+            throw new ClientFailure("nothing was changed, because these objects have later changes: undo those first");
+        } else if (summary.objects() == 0) {
             throw new ClientFailure("there is nothing to undo: `" + history.command("undo", objects.bucket())
                     + "` lists who has changed the bucket");
         }
@@ -182,13 +192,21 @@ public final class UndoCommand implements Callable<Integer> {
             throw new ClientFailure("nothing was changed: to undo these changes, repeat the command with --yes");
         }
         BucketChange done = ChangeMixin.run(planned, objects.bucket());
-        String redo = history.undoCommand(objects.undo(done.getAuthor().getId(), done.getUndoAt())
-                .setUntil(done.getPublishedAt())
-                .build());
+        String redo = history.undoCommand(objects, done);
         return history.show(
                 new ChangeMixin.Report(objects.bucket(), done, redo),
                 () -> "undone: " + HistoryOutputFormatter.totals(done)
                         + HistoryOutputFormatter.skipped(done.getSkipped()) + "\nto undo this: " + redo);
+    }
+
+    /** An upload and its deletion cancel each other out. Returns how to get such objects back, if there are any. */
+    private String adviceForDeletedUploads(HistoryServiceBlockingStub server, UndoRequest request) {
+        UndoRequest keeping = request.toBuilder().setKeepNew(true).build();
+        long deleted = change.preview(PlannedChange.undo(server, keeping)).added();
+        return deleted == 0
+                ? ""
+                : "this period has both the upload and the deletion of " + HumanReadableText.count(deleted, "object")
+                        + "\nto undo deletions and overwrites, but not uploads: " + history.undoCommand(keeping);
     }
 
     /** Returns the time since which changes are undone, and says so if the history is shorter than requested. */

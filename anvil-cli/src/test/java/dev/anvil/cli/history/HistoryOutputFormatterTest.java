@@ -17,11 +17,11 @@ class HistoryOutputFormatterTest {
 
     @ParameterizedTest
     @CsvSource({
-        "1:job:KEY, 1:mary:OTHER, job",
+        "1:job:KEY, 1:mary:OTHER, KEY",
         "1:job:KEY, 1:job:OTHER, KEY",
         "1:job:KEY, 2:job/session:, KEY",
         "1:job:KEY, 1:job/session:KEY, 1:job:KEY",
-        "1:@file:KEY, 1:mary:OTHER, KEY",
+        "1:job:@file, 1:mary:OTHER, 1:job:@file",
         ":lifecycle:, 1:lifecycle:KEY, :lifecycle:"
     })
     void suggestedFilterSelectsNoOtherAuthor(String id, String other, String filter) {

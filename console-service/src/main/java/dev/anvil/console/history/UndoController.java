@@ -1,5 +1,7 @@
 package dev.anvil.console.history;
 
+import dev.anvil.client.history.DifferencePages;
+import java.util.List;
 import dev.anvil.api.v1.BucketChange;
 import dev.anvil.api.v1.GetHistoryRequest;
 import dev.anvil.client.MessageTimes;
@@ -32,12 +34,6 @@ final class UndoController {
         this.gateway = gateway;
     }
 
-    /** @param pending whether the undo is not visible yet, and continues in the background */
-    record UndoResult(long objects, long skipped, boolean pending, Reversal reversal) {}
-
-    /** The parameters that take back an undo, and no other change. */
-    record Reversal(String prefix, String by, String since, String until) {}
-
     /** Returns the dialog that lists what an undo would change, and its conflicts. */
     @GetMapping("/buckets/{bucket}/history/undo")
     @ReservesMemory
@@ -51,8 +47,11 @@ final class UndoController {
             ConsoleSession session,
             Model model) {
         ObjectSelection objects = new ObjectSelection(bucket, prefix, false);
-        model.addAttribute(
-                "summary", ChangeRunner.preview(plan(session, objects, by, since, until, keepNew), MAX_LISTED));
+        DifferencePages.Summary summary = ChangeRunner.preview(plan(session, objects, by, since, until, keepNew), MAX_LISTED);
+        model.addAttribute("summary", summary);
+        // An upload and its deletion cancel each other out, unless new files are kept.
+        model.addAttribute("deletedUploads", keepNew || summary.added() > 0 ? 0
+                : ChangeRunner.preview(plan(session, objects, by, since, until, true), 0).added());
         Instant earliest = MessageTimes.instant(gateway.history(session)
                 .getHistory(GetHistoryRequest.newBuilder().setBucket(bucket).build())
                 .getEarliest());
@@ -70,7 +69,7 @@ final class UndoController {
     @PostMapping("/buckets/{bucket}/history/undo")
     @ReservesMemory
     @ResponseBody
-    UndoResult undo(
+    ChangeResult undo(
             @PathVariable String bucket,
             @RequestParam(defaultValue = "") String prefix,
             @RequestParam String by,
@@ -82,11 +81,7 @@ final class UndoController {
         BucketChange change =
                 ChangeRunner.run(plan(session, new ObjectSelection(bucket, prefix, false), by, since, until, keepNew)
                         .keepingEncryption(keepEncryption));
-        return new UndoResult(
-                HistoryMessages.objects(change),
-                change.getSkipped(),
-                !HistoryMessages.isVisible(change),
-                new Reversal(prefix, change.getAuthor().getId(), change.getUndoAt(), change.getPublishedAt()));
+        return ChangeResult.of(List.of(change), List.of());
     }
 
     private PlannedChange plan(

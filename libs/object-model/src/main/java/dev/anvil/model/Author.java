@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.model;
 
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,7 @@ public record Author(String accountId, String name, String accessKeyId) {
 
     public static final int MAX_ID_LENGTH = 512;
 
+    private static final Set<String> SYSTEM_NAMES = Set.of(ANONYMOUS.name, LIFECYCLE.name, ACCESS_LOG.name);
     private static final Pattern FILTER = Pattern.compile("(?!arn:)[!-~]{1," + MAX_ID_LENGTH + "}");
 
     /** Reads an {@link #id()}. Returns null if there is none, as in the rows of releases that recorded no authors. */
@@ -46,6 +48,11 @@ public record Author(String accountId, String name, String accessKeyId) {
     /** Returns the id of an author that may be unknown. */
     public static @Nullable String idOf(@Nullable Author author) {
         return author == null ? null : author.id();
+    }
+
+    /** Returns the name, with the account if a user could otherwise pass for a part of Anvil. */
+    public String displayName() {
+        return !accountId.isEmpty() && SYSTEM_NAMES.contains(name) ? accountId + ":" + name : name;
     }
 
     /** Returns {@code ACCOUNT:NAME:ACCESS_KEY}. */

@@ -48,7 +48,7 @@ public final class MessageColumns {
         return Optional.ofNullable(Author.parse(row.getString("author")))
                 .map(author -> dev.anvil.api.v1.Author.newBuilder()
                         .setId(author.id())
-                        .setName(author.name())
+                        .setName(author.displayName())
                         .setAccessKeyId(author.accessKeyId())
                         .setAccountId(author.accountId())
                         .build());

@@ -55,6 +55,9 @@ class HistoryModelIT {
     private static final List<String> KEYS = List.of("a", "a/1", "a/2", "a/b/3", "b", "b/1", "c");
     private static final int STEPS = 180;
 
+    /** No key ever has this content. */
+    private static final Content CONFLICTING = new Content(-1, 0, "");
+
     /** Each author with the filters that select it. */
     private static final List<Map.Entry<Author, List<String>>> AUTHORS = List.of(
             Map.entry(new Author("1", "ci", "FIRST"), List.of("ci", "1:ci", "FIRST", "1:ci:FIRST")),
@@ -111,6 +114,9 @@ class HistoryModelIT {
 
         final List<ModelEdit> edits = new ArrayList<>();
 
+        /** When the edits of undos began. */
+        final Set<Instant> undos = new HashSet<>();
+
         /** Selects exactly the last change that was published. */
         @Nullable
         UndoFilter lastChange;
@@ -144,7 +150,10 @@ class HistoryModelIT {
             Map<String, Content> after = state();
             KEYS.stream()
                     .filter(key -> differ(before, after, key))
-                    .forEach(key -> edits.add(new ModelEdit(began, key, author, before.get(key), after.get(key))));
+                    .forEach(key -> {
+ edits.add(new ModelEdit(began, key, author, before.get(key), after.get(key)));
+ if (change != null && !published) { change.differed().add(key); }
+});
         }
 
         Map<String, Content> state() {
@@ -331,19 +340,51 @@ class HistoryModelIT {
         Map<String, Content> beforeRuns = new HashMap<>();
         Map<String, Content> afterRuns = new HashMap<>();
         for (String key : KEYS) {
-            List<ModelEdit> run = bucket.edits.reversed().stream()
+            List<ModelEdit> edits = bucket.edits.reversed().stream()
                     .filter(edit -> edit.key().equals(key) && !edit.began().isBefore(since))
-                    .dropWhile(edit -> !selects(filter, edit))
-                    .takeWhile(edit -> selects(filter, edit))
                     .toList();
-            if (!run.isEmpty()) {
-                Optional.ofNullable(run.getLast().before()).ifPresent(content -> beforeRuns.put(key, content));
-                Optional.ofNullable(run.getFirst().after()).ifPresent(content -> afterRuns.put(key, content));
+            List<ModelEdit> later = edits.stream().takeWhile(edit -> !selects(filter, edit)).toList();
+            if (later.size() == edits.size()) {
+                continue;
             }
+            Content before = beforeRun(filter, edits.subList(later.size(), edits.size()));
+            Content after = edits.get(later.size()).after();
+            Content present = bucket.state().get(key);
+            if (before != null && !sameContent(before, after) && sameContent(after, present)) {
+                after = present;
+            } else if (before != null && after == null
+                    && later.stream().anyMatch(edit -> edit.after() == null && !bucket.undos.contains(edit.began()))) {
+                after = CONFLICTING;
+            }
+            Optional.ofNullable(before).ifPresent(content -> beforeRuns.put(key, content));
+            Optional.ofNullable(after).ifPresent(content -> afterRuns.put(key, content));
         }
         String prefix = any(List.of("", "", "a/"));
         ChangeRequest request = ChangeRequest.undo(bucket.id, filter, prefix, false);
         start(bucket, request, key -> key.startsWith(prefix), afterRuns, beforeRuns, null);
+    }
+
+    /** Tags of others interrupt a run only if the author has replaced no content before them. */
+    private static @Nullable Content beforeRun(UndoFilter filter, List<ModelEdit> newestFirst) {
+        Content before = null;
+        boolean interrupted = false;
+        for (ModelEdit edit : newestFirst) {
+            boolean tagging = sameContent(edit.before(), edit.after());
+            if (!selects(filter, edit)) {
+                if (!tagging) {
+                    break;
+                }
+                interrupted = true;
+            } else if (!interrupted || (!tagging && edit.before() != null)) {
+                interrupted = false;
+                before = edit.before();
+            }
+        }
+        return before;
+    }
+
+    private static boolean sameContent(@Nullable Content first, @Nullable Content second) {
+        return first != null && second != null && first.id() == second.id();
     }
 
     private UndoFilter anyFilter(ModelBucket bucket, Instant earliest) {
@@ -417,7 +458,9 @@ class HistoryModelIT {
         List<String> written = change.wanted().keySet().stream()
                 .filter(key -> differ(before, change.atStart(), key))
                 .toList();
-        history.changes.advance(change.id(), 1 + random.nextInt(4), Duration.ofMillis(random.nextInt(2)));
+        // A step has no time or plenty, and no pause follows it, so that the seed alone decides how far it gets.
+        history.changes.advance(change.id(), 1 + random.nextInt(4), Duration.ofHours(random.nextInt(2)));
+        catalogue.database.update("update bucket_change set paused_until = null where change_id = ?", change.id());
         BucketChange actual = history.state(bucket.id, change.id());
         if (!bucket.published) {
             change.differed().addAll(written);
@@ -454,6 +497,9 @@ class HistoryModelIT {
             PointInTime.Time undoAt = (PointInTime.Time) PointInTime.parse(actual.getUndoAt());
             bucket.past.put(bucket.id.at(undoAt), before);
             bucket.noteEdits(undoAt.value(), Author.parse(actual.getAuthor().getId()), before);
+            if (actual.getKind() == BucketChange.Kind.UNDO) {
+                bucket.undos.add(undoAt.value());
+            }
             bucket.lastChange = new UndoFilter(
                     Author.idOf(Author.parse(actual.getAuthor().getId())),
                     undoAt,

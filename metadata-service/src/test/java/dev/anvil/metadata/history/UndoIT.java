@@ -203,11 +203,24 @@ class UndoIT {
     void aUserThatIsNamedLikeAnAccountDoesNotStandForItsUsers() {
         BucketId bucket = HISTORY.bucket(Versioning.OFF);
         HISTORY.put(bucket, "good", 1, ALICE);
-        HISTORY.put(bucket, "bad", 1, new Author("2", ALICE.accountId(), "KEY"));
+        HISTORY.put(bucket, "bad", 1, new Author("1", ALICE.accountId(), "KEY"));
 
         HISTORY.run(undo(bucket, ALICE.accountId(), null));
 
         assertThat(HISTORY.sizes(bucket)).containsOnlyKeys("good");
+    }
+
+    @Test
+    void aNameSelectsNoUserOfAnotherAccount() {
+        BucketId bucket = HISTORY.bucket(Versioning.OFF);
+        HISTORY.put(bucket, "own", 1, JOB);
+        HISTORY.put(bucket, "foreign", 1, new Author("2", "job", "KEY"));
+
+        HISTORY.run(undo(bucket, "job", null));
+        assertThat(HISTORY.sizes(bucket)).containsOnlyKeys("foreign");
+
+        HISTORY.run(undo(bucket, "2:job", null));
+        assertThat(HISTORY.sizes(bucket)).isEmpty();
     }
 
     @Test
@@ -224,6 +237,68 @@ class UndoIT {
 
         HISTORY.changes.await(bucket, change, Duration.ofMinutes(1));
         assertThat(HISTORY.sizes(bucket)).containsOnlyKeys("a", "b", "c");
+    }
+
+    @ParameterizedTest
+    @EnumSource(Versioning.class)
+    void laterDeletionsByOthersStay(Versioning versioning) {
+        BucketId bucket = HISTORY.bucket(versioning);
+        for (String key : List.of("before", "during")) {
+            HISTORY.put(bucket, key, 1, ALICE);
+            HISTORY.delete(bucket, key, null, JOB);
+        }
+        putAndDelete(bucket, "before", ALICE);
+        UUID change = HISTORY.changes.start(undo(bucket, "job", null), null);
+        putAndDelete(bucket, "during", ALICE);
+
+        assertThat(HISTORY.changes.await(bucket, change, Duration.ofMinutes(1)).getConflictsList())
+                .containsExactly("before", "during");
+        assertThat(HISTORY.sizes(bucket)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource(Versioning.class)
+    void keepingNewObjectsBringsBackThoseThatTheAuthorHasDeleted(Versioning versioning) {
+        BucketId bucket = HISTORY.bucket(versioning);
+        putAndDelete(bucket, "k", JOB);
+
+        HISTORY.run(undo(bucket, "job", null).with(List.of(ChangeRequest.Restriction.NO_DELETIONS)));
+
+        assertThat(HISTORY.sizes(bucket)).containsOnlyKeys("k");
+    }
+
+    @ParameterizedTest
+    @EnumSource(Versioning.class)
+    void theTagsOfAScannerDoNotProtectAnOverwrite(Versioning versioning) {
+        BucketId bucket = HISTORY.bucket(versioning);
+        List.of("once", "twice").forEach(key -> HISTORY.put(bucket, key, 1, ALICE));
+        for (String key : List.of("once", "twice", "twice")) {
+            HISTORY.put(bucket, key, 2, JOB);
+            HISTORY.tag(bucket, key, "scanned", ALICE);
+        }
+
+        HISTORY.run(undo(bucket, "job", null));
+
+        assertThat(HISTORY.sizes(bucket)).isEqualTo(Map.of("once", 1L, "twice", 1L));
+    }
+
+    @Test
+    void aMergeThatWasUndoneCanBeRepeated() {
+        BucketId bucket = HISTORY.bucket(Versioning.OFF);
+        BucketId branch = HISTORY.branch(bucket);
+        HISTORY.put(branch, "k", 1, ALICE);
+        for (int i = 0; i < 3; i++) {
+            BucketChange merge = HISTORY.run(ChangeRequest.merge(bucket, branch, false));
+            assertThat(merge.getAdded()).isOne();
+            var period = new ChangeRequest.UndoFilter(
+                    null, PointInTime.parse(merge.getUndoAt()), PointInTime.parse(merge.getPublishedAt()));
+            HISTORY.run(ChangeRequest.undo(bucket, period, "", false));
+        }
+    }
+
+    private static void putAndDelete(BucketId bucket, String key, Author author) {
+        HISTORY.put(bucket, key, 2, author);
+        HISTORY.delete(bucket, key, null, author);
     }
 
     private static ChangeRequest undo(BucketId bucket, String by, @Nullable PointInTime since) {

@@ -126,7 +126,7 @@ class BackupRestorationIT {
                 assertThat(verify(suite))
                         .contains("\"versionId\": \"null (history)\"")
                         .doesNotContain("\"versionId\": \"null\"");
-                suite.anvil("restore", BUCKET + "/in-snapshot", "--to", "first");
+                suite.anvil("restore", BUCKET + "/in-snapshot", "--to", "first", "--yes");
                 requireAll(s3, "in-snapshot");
                 put(s3, "new");
                 requireAll(s3, "new");

@@ -1155,9 +1155,9 @@ class ConsoleIT {
         click("Undo by author");
         page.getByLabel("User, role or access key").fill("wild+agent");
         clickInDialog("Preview");
-        assertThat(dialog.locator("td .badge")).hasText(new String[] {"Conflict", "Added", "Deleted"});
+        assertThat(dialog.locator("td .badge")).hasText(new String[] {"Conflict", "Will bring back", "Will delete"});
         page.getByLabel("Keep the files").check();
-        assertThat(dialog.locator("td .badge")).hasText(new String[] {"Conflict", "Added"});
+        assertThat(dialog.locator("td .badge")).hasText(new String[] {"Conflict", "Will bring back"});
         assertThat(page.locator(".htmx-settling")).hasCount(0);
         page.getByLabel("Keep the files").uncheck();
         assertThat(dialog).containsText("junk.txt");
@@ -1265,12 +1265,13 @@ class ConsoleIT {
         link("clean").click();
         assertNames("a.txt");
         click("Restore the bucket");
-        assertThat(page.getByRole(AriaRole.DIALOG)).containsText("1 deleted");
+        assertThat(page.getByRole(AriaRole.DIALOG)).containsText("1 to delete");
         clickInDialog("Restore");
         assertThat(page.getByText("You are looking at the past")).hasCount(0);
         assertNames("a.txt");
+        data.put("snapped", "c.txt", "text/plain", "after the restore");
         click("Undo");
-        assertNames("a.txt", "b.txt");
+        assertNames("a.txt", "b.txt", "c.txt");
     }
 
     @Test
