@@ -107,9 +107,11 @@ declare
 begin
     if 'NO_ACLS' = any (p_restrictions) then
         return without_acl(p_version);
-    elsif 'NO_PUBLIC_ACLS' = any (p_restrictions) then
+    elsif p_restrictions && '{NO_GRANTS, NO_PUBLIC_ACLS}' then
         acl := (p_version.attributes ->> 'acl')::jsonb;
-        allowed := jsonb_path_query_array(acl, '$.grants[*] ? (!exists(@.group) || @.group == "LOG_DELIVERY")');
+        allowed := case when 'NO_GRANTS' = any (p_restrictions)
+            then jsonb_path_query_array(acl, '$.grants[*] ? (@.user == $.owner)')
+            else jsonb_path_query_array(acl, '$.grants[*] ? (!exists(@.group) || @.group == "LOG_DELIVERY")') end;
         if allowed <> acl -> 'grants' then
             p_version.attributes :=
                 p_version.attributes || jsonb_build_object('acl', jsonb_set(acl, '{grants}', allowed)::text);

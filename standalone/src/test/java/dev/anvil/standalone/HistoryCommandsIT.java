@@ -418,6 +418,22 @@ class HistoryCommandsIT {
     }
 
     @Test
+    void writerUndeletesButCannotPublish() {
+        create("writable", Map.of());
+        s3.putObject(put -> put.bucket("writable").key("own/a").acl("public-read"), RequestBody.fromString("1"));
+        delete("writable", "own/a");
+        JsonObject key = Json.parseObject(anvil("user create undeleter --write writable/own --json"));
+
+        new Tool(up.data(), Map.of()).run("curl", "--silent", "--fail-with-body",
+ "--aws-sigv4", "aws:amz:" + s3.serviceClientConfiguration().region() + ":s3",
+ "--user", key.get("clientId").getAsString() + ":" + key.get("clientSecret").getAsString(),
+ "-H", "x-amz-content-sha256: UNSIGNED-PAYLOAD", "--json", "{\"prefix\": \"own/\"}",
+ s3.serviceClientConfiguration().endpointOverride().orElseThrow() + "/writable?anvil-history=Undelete").succeeded();
+
+        assertThat(grants("writable", "own/a")).containsExactly("FULL_CONTROL");
+    }
+
+    @Test
     void writerWithTheNameOfAPartOfAnvilIsAnotherAuthor() {
         create("namesake", Map.of());
         try (S3Client user = clientOf(Json.parseObject(anvil("user create lifecycle --write namesake --json")))) {

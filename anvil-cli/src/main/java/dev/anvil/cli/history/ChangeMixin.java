@@ -78,7 +78,7 @@ final class ChangeMixin {
                 + (summary.grantsRemoved() == 0
                         ? ""
                         : "\n" + HumanReadableText.count(summary.grantsRemoved(), "object")
-                                + " would return without the grants that the bucket now blocks");
+                                + " would return without the grants that the bucket blocks or you may not give");
     }
 
     /** Waits for the end of a change, so that the next command can change the bucket again. */

@@ -40,6 +40,9 @@ public record ChangeRequest(
         NO_PUBLIC_ACLS,
         NO_ACLS,
 
+        /** The caller may not set access control lists. */
+        NO_GRANTS,
+
         /** Not a setting, but the wish of the caller that a restore keeps new objects. */
         NO_DELETIONS
     }

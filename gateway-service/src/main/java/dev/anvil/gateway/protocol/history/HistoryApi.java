@@ -224,13 +224,12 @@ final class HistoryApi {
         } else {
             require(caller, selection.toBringBack(source, target));
             if (inPlace) {
-                requireFormerAcls(caller, target, selection);
                 require(caller, HistoryPermission.of(OBJECT_DELETE, selection.in(target)));
             } else {
                 requireObjectsOfOtherTenants(caller, source);
             }
         }
-        ChangeOptions options = options(caller, request.getOptions(), target);
+        ChangeOptions options = options(caller, request.getOptions(), target, selection);
         return forward(
                 caller,
                 stub -> stub.restore(request.toBuilder().setOptions(options).build()));
@@ -243,9 +242,8 @@ final class HistoryApi {
             require(caller, selection.toCompare(bucket));
         } else {
             require(caller, selection.toBringBack(bucket, bucket));
-            requireFormerAcls(caller, bucket, selection);
         }
-        ChangeOptions options = options(caller, request.getOptions(), bucket);
+        ChangeOptions options = options(caller, request.getOptions(), bucket, selection);
         return forward(
                 caller,
                 stub -> stub.undelete(request.toBuilder().setOptions(options).build()));
@@ -258,10 +256,9 @@ final class HistoryApi {
         require(caller, selection.toCompare(bucket));
         if (!request.getOptions().getDryRun()) {
             require(caller, selection.toBringBack(bucket, bucket));
-            requireFormerAcls(caller, bucket, selection);
             require(caller, HistoryPermission.of(OBJECT_DELETE, selection.in(bucket)));
         }
-        ChangeOptions options = options(caller, request.getOptions(), bucket);
+        ChangeOptions options = options(caller, request.getOptions(), bucket, selection);
         return forward(
                 caller,
                 stub -> stub.undo(request.toBuilder().setOptions(options).build()));
@@ -291,7 +288,7 @@ final class HistoryApi {
             require(caller, HistoryPermission.toWrite(allKeys(target)));
             require(caller, HistoryPermission.of(OBJECT_DELETE, allKeys(target)));
         }
-        ChangeOptions options = options(caller, request.getOptions(), target);
+        ChangeOptions options = options(caller, request.getOptions(), target, new Selection("", false));
         return forward(
                 caller,
                 stub -> stub.merge(request.toBuilder()
@@ -511,13 +508,6 @@ final class HistoryApi {
         return bucket;
     }
 
-    /** Objects return to their bucket with the access control lists of then, which may make them public again. */
-    private void requireFormerAcls(ApiCaller caller, Bucket bucket, Selection selection) {
-        if (!authorizer.accessControlOf(bucket).ignoresAcls()) {
-            require(caller, HistoryPermission.of(SET_ACL, selection.in(bucket)));
-        }
-    }
-
     /** A branch shows the access control lists of inherited objects if they are enabled there later. */
     private void requireInheritedAcls(ApiCaller caller, Bucket base) {
         if (!authorizer.accessControlOf(base).ignoresAcls()) {
@@ -567,7 +557,7 @@ final class HistoryApi {
     }
 
     /** Adds what the settings of the target demand of new objects, because only gateways interpret these settings. */
-    private ChangeOptions options(ApiCaller caller, ChangeOptions requested, Bucket target) {
+    private ChangeOptions options(ApiCaller caller, ChangeOptions requested, Bucket target, Selection selection) {
         requireOnlyOptionsOfClients(requested);
         ChangeOptions.Builder options =
                 requested.toBuilder().setAuthor(caller.user().author().id());
@@ -585,6 +575,9 @@ final class HistoryApi {
         BucketAccessControl control = authorizer.accessControlOf(target);
         if (control.ignoresAcls()) {
             options.addRestrictions(ChangeOptions.Restriction.NO_ACLS);
+        } else if (!caller.allows(authorizer, HistoryPermission.of(SET_ACL, selection.in(target)))) {
+            // The former access control lists could make objects public again.
+            options.addRestrictions(ChangeOptions.Restriction.NO_GRANTS);
         } else if (control.publicAccessBlock().blockPublicAcls()) {
             options.addRestrictions(ChangeOptions.Restriction.NO_PUBLIC_ACLS);
         }

@@ -151,16 +151,16 @@ class HistoryApiTest {
             s3:PutObject           | Restore            | true  | bucket: 'photos' target_bucket: 'other'
             s3:PutObject           | Restore            | false | bucket: 'other' target_bucket: 'photos'
             s3:DeleteObject        | Restore            | false | bucket: 'photos'
-            s3:PutObjectAcl        | Restore            | false | bucket: 'photos'
+            s3:PutObjectAcl        | Restore            | true  | bucket: 'photos'
             s3:DeleteObject        | Undo               | false | bucket: 'photos' by: 'job'
             s3:PutObject           | Undo               | false | bucket: 'photos' by: 'job'
-            s3:PutObjectAcl        | Undo               | false | bucket: 'photos' by: 'job'
+            s3:PutObjectAcl        | Undo               | true  | bucket: 'photos' by: 'job'
             s3:*                   | Undo               | true  | bucket: 'photos' by: 'job' prefix: 'open/'
             s3:*                   | Undo               | false | bucket: 'photos' by: 'job' options {dry_run: true}
             s3:GetObjectHistory    | Diff               | false | bucket: 'other' other_bucket: 'photos' other_at: 'a'
             s3:GetObjectHistory    | ListBursts         | false | bucket: 'photos'
             s3:GetObjectHistory    | ListEdits          | false | bucket: 'photos' key: 'secret/a'
-            s3:PutObjectAcl        | Undelete           | false | bucket: 'photos'
+            s3:PutObjectAcl        | Undelete           | true  | bucket: 'photos'
             s3:PutObjectAcl        | Restore            | true  | bucket: 'other' target_bucket: 'photos'
             s3:DeleteObject        | Undelete           | true  | bucket: 'photos'
             s3:PutObject           | Undelete           | false | bucket: 'photos'
@@ -454,6 +454,18 @@ class HistoryApiTest {
         assertThat(allows(caller, method, request)).isTrue();
         assertThatThrownBy(() -> call(caller, method, request + " options {keep_encryption: true}"))
                 .hasMessageContaining("s3:PutEncryptionConfiguration");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Restore", "Undelete", "Undo"})
+    void grantsReturnOnlyIfTheCallerMaySetThemForAllKeys(String method) {
+        ApiCaller caller = user(policy(ALLOW_ALL, statement("Deny", "s3:PutObjectAcl", "photos/secret/*")), null, null);
+
+        call(caller, method, "bucket: 'photos'");
+        assertThat(metadata.requests.getLast().toString()).contains("NO_GRANTS");
+
+        call(caller, method, "bucket: 'photos' prefix: 'open/'");
+        assertThat(metadata.requests.getLast().toString()).doesNotContain("NO_GRANTS");
     }
 
     @Test
