@@ -337,10 +337,7 @@ end $$;
 create or replace function show_staged_rows(c bucket_change) returns void
 language plpgsql as $$
 begin
-    update bucket set
-        published = c.published,
-        mass_deletion = case when c.kind in ('MERGE', 'EXTRACT') then mass_deletion end
-    where bucket_id = c.bucket_id;
+    update bucket set published = c.published where bucket_id = c.bucket_id;
     update bucket set merged_at = c.source_at where bucket_id = c.source_id and c.kind = 'MERGE';
     perform note_edits(
         c.bucket_id, c.author, c.published, p_written => (c.added + c.replaced)::integer,
@@ -411,8 +408,13 @@ declare
     deadline timestamptz;
     keys text[];
     staged_key text;
+    repaired boolean;
 begin
+    -- The first step of a large repair ends the report of a mass deletion at once. Writers do not wait for the check.
+    select is_mass_deletion_undone(k) into repaired from bucket k
+    where k.bucket_id = c.bucket_id and c.from_key = '' and c.added + c.replaced > k.mass_deletion_objects / 10;
     perform lock_bucket_exclusively(c.bucket_id);
+    perform clear_mass_deletion(c.bucket_id) where repaired;
     deadline := clock_timestamp() + p_step;
     select * into b from bucket where bucket_id = c.bucket_id;
     keys := array(

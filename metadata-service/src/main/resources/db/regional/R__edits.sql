@@ -214,44 +214,6 @@ begin
     from numbered group by author, burst order by 3 desc limit p_limit;
 end $$;
 
--- The author of two thirds of the removals in the busiest minute of a mass deletion's first hour, or null.
-create or replace function mass_deletion_author(b bucket) returns text language plpgsql stable as $$
-declare
-    peak removal_count;
-begin
-    select * into peak from removal_count
-    where bucket_id = b.bucket_id
-        and minute between date_trunc('minute', b.mass_deletion) and b.mass_deletion + interval '1 hour'
-    order by objects desc, minute limit 1;
-    return (
-        select nullif(author, '') from edit_count
-        where bucket_id = b.bucket_id and minute = peak.minute and 3 * removed >= 2 * peak.objects limit 1);
-end $$;
-
--- The last edit of a mass deletion so far, or null if it is unknown. It ends before the first hour without a minute
--- that note_mass_deletions would find unusual.
-create or replace function mass_deletion_end(b bucket) returns timestamptz language plpgsql stable as $$
-declare
-    first_minute timestamptz := date_trunc('minute', b.mass_deletion);
-    unusual_rate bigint;
-    last_minute timestamptz;
-begin
-    if b.mass_deletion is null then
-        return null;
-    end if;
-    select greatest(20, 5 * max(objects)) into unusual_rate from removal_count
-    where bucket_id = b.bucket_id and minute <= first_minute - interval '1 hour';
-    select min(minute) into last_minute from (
-        select minute, lead(minute) over (order by minute) as next_minute from removal_count
-        where bucket_id = b.bucket_id and minute >= first_minute and objects >= unusual_rate) as unusual
-    where next_minute is null or next_minute > minute + interval '1 hour';
-    -- The deletions may have ended in the first seconds of the minute after.
-    return (
-        select max(last_change) from edit_count
-        where bucket_id = b.bucket_id and removed > 0 and last_change >= b.mass_deletion
-            and minute between last_minute - interval '1 minute' and last_minute + interval '1 minute');
-end $$;
-
 create or replace function forget_edit_counts(p_memory interval, p_limit integer) returns integer
 language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 declare

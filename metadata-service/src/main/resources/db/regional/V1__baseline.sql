@@ -64,6 +64,11 @@ create table bucket (
     layered boolean not null generated always as (base_id is not null or change_id is not null) stored,
     -- When clients began to delete or overwrite unusually many objects.
     mass_deletion timestamptz,
+    -- The end of its period, and the highest number of objects that were lost in it.
+    mass_deletion_until timestamptz,
+    mass_deletion_objects bigint not null default 0,
+    -- Earlier removals were undone or dismissed, and are not reported again.
+    mass_deletion_cleared timestamptz not null default '-infinity',
     -- The times for which a wrong clock has made the history unreliable.
     unreliable_times tstzmultirange not null default '{}',
     -- Of a staging bucket: the bucket for which it counts.

@@ -127,7 +127,8 @@ class HistoryCommandsIT {
                         s3.serviceClientConfiguration().endpointOverride().orElseThrow())
                 .region(s3.serviceClientConfiguration().region())
                 .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create(
-                        key.get("clientId").getAsString(), key.get("clientSecret").getAsString())))
+                        key.get("clientId").getAsString(),
+                        key.get("clientSecret").getAsString())))
                 .httpClient(UrlConnectionHttpClient.create())
                 .forcePathStyle(true)
                 .build();
@@ -391,6 +392,12 @@ class HistoryCommandsIT {
 
         assertThat(content("emptied")).containsAllEntriesOf(objects).containsEntry("new", "of a colleague");
         assertThat(anvil("history emptied")).doesNotContain("warning");
+
+        anvil("rm --recursive emptied");
+        executeSql("begin; lock usage_delta; select fold_usage(1000000); commit; select note_mass_deletions()");
+        assertThat(anvil("history emptied")).contains("history emptied --dismiss");
+        assertThat(anvil("history emptied --dismiss")).doesNotContain("warning");
+        assertThat(anvil("admin audit")).containsPattern("history.dismiss +emptied");
     }
 
     @Test
@@ -424,11 +431,23 @@ class HistoryCommandsIT {
         delete("writable", "own/a");
         JsonObject key = Json.parseObject(anvil("user create undeleter --write writable/own --json"));
 
-        new Tool(up.data(), Map.of()).run("curl", "--silent", "--fail-with-body",
- "--aws-sigv4", "aws:amz:" + s3.serviceClientConfiguration().region() + ":s3",
- "--user", key.get("clientId").getAsString() + ":" + key.get("clientSecret").getAsString(),
- "-H", "x-amz-content-sha256: UNSIGNED-PAYLOAD", "--json", "{\"prefix\": \"own/\"}",
- s3.serviceClientConfiguration().endpointOverride().orElseThrow() + "/writable?anvil-history=Undelete").succeeded();
+        new Tool(up.data(), Map.of())
+                .run(
+                        "curl",
+                        "--silent",
+                        "--fail-with-body",
+                        "--aws-sigv4",
+                        "aws:amz:" + s3.serviceClientConfiguration().region() + ":s3",
+                        "--user",
+                        key.get("clientId").getAsString() + ":"
+                                + key.get("clientSecret").getAsString(),
+                        "-H",
+                        "x-amz-content-sha256: UNSIGNED-PAYLOAD",
+                        "--json",
+                        "{\"prefix\": \"own/\"}",
+                        s3.serviceClientConfiguration().endpointOverride().orElseThrow()
+                                + "/writable?anvil-history=Undelete")
+                .succeeded();
 
         assertThat(grants("writable", "own/a")).containsExactly("FULL_CONTROL");
     }

@@ -21,7 +21,10 @@ final class PermissionOptions {
     @Option(names = "--read", paramLabel = FOLDER, description = "List and download. '*' means all buckets.")
     private List<String> read = new ArrayList<>();
 
-    @Option(names = "--write", paramLabel = FOLDER, description = "List, download, upload, delete, and bring back from the history.")
+    @Option(
+            names = "--write",
+            paramLabel = FOLDER,
+            description = "List, download, upload, delete, and bring back from the history.")
     private List<String> write = new ArrayList<>();
 
     @Option(names = "--upload", paramLabel = FOLDER, description = "Only upload.")

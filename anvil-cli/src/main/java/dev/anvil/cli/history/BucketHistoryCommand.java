@@ -54,6 +54,9 @@ public final class BucketHistoryCommand implements Callable<Integer> {
     @Option(names = "--cancel", description = "Cancel the restore, undeletion, undo or merge that is being prepared.")
     private boolean cancel;
 
+    @Option(names = "--dismiss", description = "End the warning about a mass deletion without undoing it.")
+    private boolean dismiss;
+
     /** @param duration empty for the retention of the installation */
     private record HistoryRetention(Optional<Duration> duration) {
         static final class Converter implements ITypeConverter<HistoryRetention> {
@@ -75,7 +78,7 @@ public final class BucketHistoryCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         String cancelled = cancel ? history.send(this::cancelRunningChange) : "";
-        History state = history.send(this::applyRetention);
+        History state = history.send(this::applySettings);
         return history.show(
                 state,
                 () -> cancelled
@@ -84,16 +87,18 @@ public final class BucketHistoryCommand implements Callable<Integer> {
                         + (state.hasMassDeletion() ? massDeletion(state.getMassDeletion()) : ""));
     }
 
-    /** Sets the retention if the command names one, and returns the history. */
-    private History applyRetention(HistoryServiceBlockingStub server) {
-        if (retention == null) {
+    /** Makes the changes that the options ask for, and returns the history. */
+    private History applySettings(HistoryServiceBlockingStub server) {
+        if (retention == null && !dismiss) {
             return read(server);
         }
-        var request = PutHistorySettingsRequest.newBuilder().setBucket(bucket);
-        retention
-                .duration()
-                .map(MessageTimes::message)
-                .ifPresentOrElse(request::setRetention, () -> request.setDefaultRetention(true));
+        var request = PutHistorySettingsRequest.newBuilder().setBucket(bucket).setDismissMassDeletion(dismiss);
+        if (retention != null) {
+            retention
+                    .duration()
+                    .map(MessageTimes::message)
+                    .ifPresentOrElse(request::setRetention, () -> request.setDefaultRetention(true));
+        }
         return server.putHistorySettings(request.build());
     }
 
@@ -150,8 +155,7 @@ public final class BucketHistoryCommand implements Callable<Integer> {
     }
 
     private String changes(List<BucketChange> changes) {
-        Table table =
-                new Table("STARTED", "CHANGE", "PREFIX", "STATE", "ADDED", "REPLACED", "DELETED", "UNDO WITH");
+        Table table = new Table("STARTED", "CHANGE", "PREFIX", "STATE", "ADDED", "REPLACED", "DELETED", "UNDO WITH");
         for (BucketChange change : changes) {
             table.row(
                     HistoryOutputFormatter.time(change.getStarted()),
@@ -161,7 +165,9 @@ public final class BucketHistoryCommand implements Callable<Integer> {
                     change.getAdded(),
                     change.getReplaced(),
                     change.getDeleted(),
-                    change.getUndoAt().isEmpty() || HistoryMessages.objects(change) == 0 ? "-" : history.undoCommand(new ObjectSelection(bucket, change.getPrefix(), false), change));
+                    change.getUndoAt().isEmpty() || HistoryMessages.objects(change) == 0
+                            ? "-"
+                            : history.undoCommand(new ObjectSelection(bucket, change.getPrefix(), false), change));
         }
         return changes.isEmpty() ? "" : "\n" + table.render();
     }
@@ -176,7 +182,11 @@ public final class BucketHistoryCommand implements Callable<Integer> {
                 + " were deleted or overwritten since "
                 + HistoryOutputFormatter.time(deletion.getStarted())
                 + (deletion.hasAuthor() ? " by " + deletion.getAuthor().getName() : "")
-                + "\nto undo this: "
-                + undo;
+                + (deletion.getUndoAt().isEmpty()
+                        ? "\nthat is too long ago for a complete undo"
+                        : "\nto undo deletions and overwrites by "
+                                + (deletion.hasAuthor() ? "this author since then" : "all authors in that period")
+                                + ": " + undo)
+                + "\nto dismiss this warning: " + history.command("history", bucket, "--dismiss");
     }
 }

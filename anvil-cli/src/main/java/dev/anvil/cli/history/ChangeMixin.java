@@ -56,7 +56,8 @@ final class ChangeMixin {
      *
      * @param subject what would be done, for example "merging a into b"
      */
-    static int showPreview(HistoryCommandMixin history, DifferencePages.Summary summary, Wording wording, String subject) {
+    static int showPreview(
+            HistoryCommandMixin history, DifferencePages.Summary summary, Wording wording, String subject) {
         int status = history.show(summary, () -> previewText(summary, wording, "dry run: " + subject));
         if (summary.encryptionRefused() > 0) {
             throw new ClientFailure("this would be refused, because the encryption settings of the bucket do not allow "

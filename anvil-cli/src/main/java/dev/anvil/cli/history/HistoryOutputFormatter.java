@@ -53,13 +53,7 @@ final class HistoryOutputFormatter {
     }
 
     private static String totals(Wording wording, long added, long replaced, long deleted, long bytes) {
-        return String.format(
-                Locale.ROOT,
-                wording.totals,
-                added,
-                replaced,
-                new HumanReadableBytes(bytes),
-                deleted);
+        return String.format(Locale.ROOT, wording.totals, added, replaced, new HumanReadableBytes(bytes), deleted);
     }
 
     static String lowerCase(Enum<?> constant) {

@@ -1,12 +1,12 @@
 package dev.anvil.cli.history;
 
-import dev.anvil.cli.output.Terminal;
 import dev.anvil.api.v1.BucketChange;
 import dev.anvil.api.v1.CreateBucketRequest;
 import dev.anvil.api.v1.HistoryServiceGrpc.HistoryServiceBlockingStub;
 import dev.anvil.cli.argument.BucketNameConverter;
 import dev.anvil.cli.argument.ObjectReference;
 import dev.anvil.cli.argument.PointInTimeConverter;
+import dev.anvil.cli.output.Terminal;
 import dev.anvil.client.ClientFailure;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.history.DifferencePages;
@@ -122,7 +122,8 @@ public final class RestoreCommand implements Callable<Integer> {
             DifferencePages.Summary summary = change.preview(server.objects(), objects, to);
             return ChangeMixin.showPreview(
                     history,
-summary, Wording.WILL_COPY,
+                    summary,
+                    Wording.WILL_COPY,
                     "restoring " + objects + " as of " + HistoryOutputFormatter.point(to) + " into " + target);
         }
         if (target.equals(objects.bucket())) {

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.cli.history;
 
-import dev.anvil.model.HumanReadableText;
-import dev.anvil.api.v1.UndoRequest;
 import dev.anvil.api.v1.BucketChange;
 import dev.anvil.api.v1.Burst;
 import dev.anvil.api.v1.GetHistoryRequest;
@@ -10,6 +8,7 @@ import dev.anvil.api.v1.History;
 import dev.anvil.api.v1.HistoryServiceGrpc.HistoryServiceBlockingStub;
 import dev.anvil.api.v1.ListBurstsRequest;
 import dev.anvil.api.v1.ListBurstsResponse;
+import dev.anvil.api.v1.UndoRequest;
 import dev.anvil.cli.argument.ObjectReference;
 import dev.anvil.cli.argument.PointInTimeConverter;
 import dev.anvil.cli.output.Table;
@@ -19,6 +18,7 @@ import dev.anvil.client.MessageTimes;
 import dev.anvil.client.history.DifferencePages;
 import dev.anvil.client.history.ObjectSelection;
 import dev.anvil.client.history.PlannedChange;
+import dev.anvil.model.HumanReadableText;
 import dev.anvil.model.PointInTime;
 import java.time.Duration;
 import java.time.Instant;
@@ -85,7 +85,10 @@ public final class UndoCommand implements Callable<Integer> {
     @Option(names = "--single-key", description = "Only the object whose key is PREFIX.")
     private boolean singleKey;
 
-    @Option(names = "--keep-new", description = "Keep the objects that the author has added, and bring them back if the author has deleted them.")
+    @Option(
+            names = "--keep-new",
+            description =
+                    "Keep the objects that the author has added, and bring them back if the author has deleted them.")
     private boolean keepNew;
 
     @Option(names = "--yes", description = "Do not ask.")
@@ -163,9 +166,9 @@ public final class UndoCommand implements Callable<Integer> {
                 ? new PointInTime.Time(MessageTimes.instant(state.getNow()))
                 : until;
         UndoRequest request = objects.undo(by == null ? "" : by, first.toString())
-                        .setUntil(last == null ? "" : last.toString())
-                        .setKeepNew(keepNew)
-                        .build();
+                .setUntil(last == null ? "" : last.toString())
+                .setKeepNew(keepNew)
+                .build();
         PlannedChange planned = change.withOptions(PlannedChange.undo(server, request));
         String subject = "the changes by " + (by == null ? "all authors" : by) + " in " + objects + " since "
                 + HistoryOutputFormatter.point(first)

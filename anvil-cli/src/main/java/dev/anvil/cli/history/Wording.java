@@ -20,7 +20,8 @@ enum Wording {
 
     Wording(String heading, String particle, String added, String replaced, String deleted) {
         this.heading = heading;
-        this.totals = "%,d " + particle + added + " and %,d " + particle + replaced + " (%s), %,d " + particle + deleted;
+        this.totals =
+                "%,d " + particle + added + " and %,d " + particle + replaced + " (%s), %,d " + particle + deleted;
         this.added = added;
         this.replaced = replaced;
         this.deleted = deleted;

@@ -61,6 +61,7 @@ public record AuditSentence(String actor, List<Fragment> parts, AuditEntry entry
             Map.entry("bucket.undo", "started to undo changes in {subject}"),
             Map.entry("change.cancel", "cancelled a restore or a merge of {subject}"),
             Map.entry("object.purge", "deleted {detail} in {subject} permanently"),
+            Map.entry("history.dismiss", "dismissed the warning about a mass deletion in {subject}"),
             Map.entry("history.retention", "changed how long {subject} keeps its history"),
             Map.entry("snapshot.create", "took a snapshot of {subject}"),
             Map.entry("snapshot.lock", "locked a snapshot of {subject}"),

@@ -15,16 +15,19 @@ record ChangeResult(long objects, long skipped, List<Reversal> reversals, boolea
     /** The parameters of the undo that takes back one change, and no other. */
     record Reversal(String prefix, String by, String since, String until) {
         static Reversal of(BucketChange change) {
-            return new Reversal(change.getPrefix(), change.getAuthor().getId(), change.getUndoAt(), change.getPublishedAt());
+            return new Reversal(
+                    change.getPrefix(), change.getAuthor().getId(), change.getUndoAt(), change.getPublishedAt());
         }
     }
 
     static ChangeResult of(List<BucketChange> changes, List<String> remaining) {
         return new ChangeResult(
                 changes.stream().mapToLong(HistoryMessages::objects).sum(),
-changes.stream().mapToLong(BucketChange::getSkipped).sum(),
+                changes.stream().mapToLong(BucketChange::getSkipped).sum(),
                 changes.stream()
-.filter(change -> HistoryMessages.objects(change) > 0).map(Reversal::of).toList(),
+                        .filter(change -> HistoryMessages.objects(change) > 0)
+                        .map(Reversal::of)
+                        .toList(),
                 changes.stream().anyMatch(change -> !HistoryMessages.isVisible(change)),
                 remaining);
     }

@@ -55,6 +55,16 @@ final class HistoryRetentionController {
         return "history/retention";
     }
 
+    @PostMapping("/buckets/{bucket}/history/dismiss")
+    String dismissMassDeletion(@PathVariable String bucket, ConsoleSession session) {
+        var _ = gateway.history(session)
+                .putHistorySettings(PutHistorySettingsRequest.newBuilder()
+                        .setBucket(bucket)
+                        .setDismissMassDeletion(true)
+                        .build());
+        return "redirect:/buckets/{bucket}";
+    }
+
     /** @param seconds absent for the retention of the installation */
     @PostMapping("/buckets/{bucket}/settings/history")
     String save(

@@ -1,11 +1,9 @@
 package dev.anvil.console.history;
 
-import dev.anvil.client.history.DifferencePages;
-import java.util.List;
 import dev.anvil.api.v1.BucketChange;
 import dev.anvil.api.v1.GetHistoryRequest;
 import dev.anvil.client.MessageTimes;
-import dev.anvil.client.history.HistoryMessages;
+import dev.anvil.client.history.DifferencePages;
 import dev.anvil.client.history.ObjectSelection;
 import dev.anvil.client.history.PlannedChange;
 import dev.anvil.console.limit.ReservesMemory;
@@ -13,6 +11,7 @@ import dev.anvil.console.peer.GatewayClient;
 import dev.anvil.console.session.ConsoleSession;
 import dev.anvil.model.PointInTime;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
@@ -47,11 +46,16 @@ final class UndoController {
             ConsoleSession session,
             Model model) {
         ObjectSelection objects = new ObjectSelection(bucket, prefix, false);
-        DifferencePages.Summary summary = ChangeRunner.preview(plan(session, objects, by, since, until, keepNew), MAX_LISTED);
+        DifferencePages.Summary summary =
+                ChangeRunner.preview(plan(session, objects, by, since, until, keepNew), MAX_LISTED);
         model.addAttribute("summary", summary);
         // An upload and its deletion cancel each other out, unless new files are kept.
-        model.addAttribute("deletedUploads", keepNew || summary.added() > 0 ? 0
-                : ChangeRunner.preview(plan(session, objects, by, since, until, true), 0).added());
+        model.addAttribute(
+                "deletedUploads",
+                keepNew || summary.added() > 0
+                        ? 0
+                        : ChangeRunner.preview(plan(session, objects, by, since, until, true), 0)
+                                .added());
         Instant earliest = MessageTimes.instant(gateway.history(session)
                 .getHistory(GetHistoryRequest.newBuilder().setBucket(bucket).build())
                 .getEarliest());

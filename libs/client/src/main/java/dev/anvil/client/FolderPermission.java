@@ -128,7 +128,8 @@ public record FolderPermission(Level level, String bucket, String prefix) {
             case WRITE -> {
                 List<String> actions = new ArrayList<>(READ);
                 actions.addAll(UPLOAD);
-                actions.addAll(List.of("s3:PutObjectTagging", "s3:DeleteObject", "s3:GetObjectHistory", "s3:RestoreFromHistory"));
+                actions.addAll(List.of(
+                        "s3:PutObjectTagging", "s3:DeleteObject", "s3:GetObjectHistory", "s3:RestoreFromHistory"));
                 yield actions;
             }
         };

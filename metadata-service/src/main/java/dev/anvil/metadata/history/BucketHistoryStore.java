@@ -41,9 +41,8 @@ public final class BucketHistoryStore {
     private static final int MAX_BURSTS = 200;
     private static final int MAX_EDITS = 100;
 
-    private static final String REMOVED_OBJECTS = """
-            (select sum(objects) from removal_count r
-            where r.bucket_id = b.bucket_id and r.minute >= date_trunc('minute', b.mass_deletion)) as removed,
+    private static final String MASS_DELETION_COLUMNS = """
+            can_undo_mass_deletion(b) as undoable,
             mass_deletion_author(b) as author, mass_deletion_end(b) as ended""";
 
     private final RegionalDatabase database;
@@ -61,7 +60,7 @@ public final class BucketHistoryStore {
         return database.statement(jdbc -> jdbc.sql("""
                                 select b.*, extract(epoch from history_retention)::bigint as seconds, now(), %s,
                                     extract(epoch from max_history)::bigint as max_seconds
-                                from bucket b where bucket_id = ? and not closed""".formatted(REMOVED_OBJECTS))
+                                from bucket b where bucket_id = ? and not closed""".formatted(MASS_DELETION_COLUMNS))
                         .param(bucket.value())
                         .query(this::history)
                         .optional())
@@ -79,7 +78,7 @@ public final class BucketHistoryStore {
                 .setDefaultRetention(seconds == null)
                 .setEarliest(ProtoTimestamps.message(earliest))
                 .setNow(MessageColumns.timestamp(row, "now"));
-        if (deletion != null && deletion.isAfter(earliest)) {
+        if (deletion != null) {
             history.setMassDeletion(massDeletion(row));
         }
         return history.build();
@@ -142,23 +141,26 @@ public final class BucketHistoryStore {
         database.call("select check_clock()");
     }
 
-    /** Returns the latest mass deletions of all buckets that can still be undone. */
+    /** Returns the latest mass deletions of all buckets that are neither undone nor dismissed. */
     Map<BucketId, MassDeletion> massDeletions(int limit) {
         List<Map.Entry<BucketId, MassDeletion>> rows = database.list(
                 (row, _) -> Map.entry(new BucketId(row.getObject("bucket_id", UUID.class)), massDeletion(row)),
                 """
-                        select bucket_id, mass_deletion, %s from bucket b
-                        where mass_deletion is not null and mass_deletion > history_from and not closed
-                        order by mass_deletion desc limit ?""".formatted(REMOVED_OBJECTS),
+                        select bucket_id, mass_deletion, mass_deletion_objects, %s from bucket b
+                        where mass_deletion is not null and not closed
+                        order by mass_deletion desc limit ?""".formatted(MASS_DELETION_COLUMNS),
                 limit);
         return rows.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     private static MassDeletion massDeletion(ResultSet row) throws SQLException {
         MassDeletion.Builder deletion = MassDeletion.newBuilder()
-                .setUndoAt(justBefore(row, "mass_deletion"))
                 .setStarted(MessageColumns.timestamp(row, "mass_deletion"))
-                .setObjects(row.getLong("removed"));
+                .setObjects(row.getLong("mass_deletion_objects"));
+        if (!row.getBoolean("undoable")) {
+            return deletion.build();
+        }
+        deletion.setUndoAt(justBefore(row, "mass_deletion"));
         MessageColumns.author(row).ifPresent(deletion::setAuthor);
         Instant ended = SqlValues.instantOrNull(row, "ended");
         // The undo for one author has no end, because that author's later edits are undone too.
@@ -166,6 +168,10 @@ public final class BucketHistoryStore {
             deletion.setUndoUntil(new PointInTime.Time(ended).toString());
         }
         return deletion.build();
+    }
+
+    public void dismissMassDeletion(BucketId bucket) {
+        database.call("select clear_mass_deletion(?)", bucket.value());
     }
 
     public static void requireValidRetention(@Nullable Duration retention) {

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.springframework.stereotype.Component;
 
-/** Finds the latest mass deletions that can still be undone, with the names of their buckets. */
+/** Finds the latest mass deletions that are neither undone nor dismissed, with the names of their buckets. */
 @Component
 @ConditionalOnGlobalDatabase
 @ConditionalOnRegionalDatabase

@@ -168,6 +168,9 @@ final class BucketHistoryService extends HistoryServiceImplBase {
                         schedules.size() + " schedules",
                         () -> snapshots.setSchedules(bucket.id(), schedules));
             }
+            if (request.getDismissMassDeletion()) {
+                record("history.dismiss", bucket, "mass deletion", () -> histories.dismissMassDeletion(bucket.id()));
+            }
             if (request.hasRetention() || request.getDefaultRetention()) {
                 String detail = retention == null ? "default" : retention.toSeconds() + " s";
                 record("history.retention", bucket, detail, () -> histories.setRetention(bucket.id(), retention));

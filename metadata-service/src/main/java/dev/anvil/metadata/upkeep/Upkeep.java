@@ -18,7 +18,7 @@ import java.util.random.RandomGenerator;
 
 /** One round of upkeep of the regional catalogue. */
 public final class Upkeep {
-    /** A little longer than a mass deletion is reported. */
+    /** A little longer than the undo of a mass deletion is offered. */
     private static final Duration BURST_MEMORY = Duration.ofDays(8);
 
     private static final int ROWS_PER_BATCH = 5_000;

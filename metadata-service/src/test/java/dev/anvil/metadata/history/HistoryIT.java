@@ -640,7 +640,7 @@ class HistoryIT {
                 .sql("insert into removal_count values (?, now() - interval '1 day', now() - interval '1 day', 100)")
                 .param(bucket.value())
                 .update();
-        IntStream.range(0, 150).forEach(_ -> CATALOGUE.put(bucket, "k", 1));
+        IntStream.range(0, 220).forEach(i -> CATALOGUE.put(bucket, "k" + i % 110, 1));
 
         assertThat(massDeletion()).isNull();
     }

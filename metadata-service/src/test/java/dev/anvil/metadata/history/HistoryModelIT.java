@@ -148,12 +148,12 @@ class HistoryModelIT {
 
         void noteEdits(Instant began, @Nullable Author author, Map<String, Content> before) {
             Map<String, Content> after = state();
-            KEYS.stream()
-                    .filter(key -> differ(before, after, key))
-                    .forEach(key -> {
- edits.add(new ModelEdit(began, key, author, before.get(key), after.get(key)));
- if (change != null && !published) { change.differed().add(key); }
-});
+            KEYS.stream().filter(key -> differ(before, after, key)).forEach(key -> {
+                edits.add(new ModelEdit(began, key, author, before.get(key), after.get(key)));
+                if (change != null && !published) {
+                    change.differed().add(key);
+                }
+            });
         }
 
         Map<String, Content> state() {
@@ -343,7 +343,8 @@ class HistoryModelIT {
             List<ModelEdit> edits = bucket.edits.reversed().stream()
                     .filter(edit -> edit.key().equals(key) && !edit.began().isBefore(since))
                     .toList();
-            List<ModelEdit> later = edits.stream().takeWhile(edit -> !selects(filter, edit)).toList();
+            List<ModelEdit> later =
+                    edits.stream().takeWhile(edit -> !selects(filter, edit)).toList();
             if (later.size() == edits.size()) {
                 continue;
             }
@@ -352,7 +353,8 @@ class HistoryModelIT {
             Content present = bucket.state().get(key);
             if (before != null && !sameContent(before, after) && sameContent(after, present)) {
                 after = present;
-            } else if (before != null && after == null
+            } else if (before != null
+                    && after == null
                     && later.stream().anyMatch(edit -> edit.after() == null && !bucket.undos.contains(edit.began()))) {
                 after = CONFLICTING;
             }

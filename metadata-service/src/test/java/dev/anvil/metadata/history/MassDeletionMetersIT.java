@@ -50,7 +50,7 @@ class MassDeletionMetersIT {
         Gauge gauge = registry.get("anvil.bucket.mass.deletion.objects")
                 .tags("tenant", tenant, "bucket", name)
                 .gauge();
-        assertThat(gauge.value()).isEqualTo(140);
+        assertThat(gauge.value()).isEqualTo(120);
 
         PointInTime undoAt =
                 PointInTime.parse(Objects.requireNonNull(gauge.getId().getTag("undo_at")));

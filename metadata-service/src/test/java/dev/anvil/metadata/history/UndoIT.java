@@ -296,6 +296,70 @@ class UndoIT {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource(Versioning.class)
+    void aMassDeletionIsReportedUntilItsObjectsAreBack(Versioning versioning) {
+        BucketId bucket = HISTORY.bucket(versioning);
+        IntStream.range(0, 150).forEach(i -> HISTORY.put(bucket, "k" + i, 1, ALICE));
+        HISTORY.snapshot(bucket, "holding");
+        IntStream.range(0, 150).forEach(i -> HISTORY.delete(bucket, "k" + i, null, JOB));
+        for (String prefix : List.of("empty/", "k0", "k2")) {
+            HISTORY.run(ChangeRequest.undelete(bucket, null, prefix, false));
+            assertThat(hasMassDeletion(bucket)).as(prefix).isTrue();
+        }
+
+        HISTORY.run(ChangeRequest.undelete(bucket, null, "k", false));
+
+        assertThat(HISTORY.histories.describe(bucket).hasMassDeletion()).isFalse();
+        assertThat(hasMassDeletion(bucket)).isFalse();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"OFF", "ENABLED"})
+    void statusFilesAndLockFilesAreNoMassDeletion(Versioning versioning) {
+        BucketId bucket = HISTORY.bucket(versioning);
+        for (int i = 0; i < 105; i++) {
+            HISTORY.put(bucket, "status.json", 1, JOB);
+            putAndDelete(bucket, "lock" + i, JOB);
+        }
+
+        assertThat(hasMassDeletion(bucket)).isFalse();
+    }
+
+    @Test
+    void aMassDeletionOutlastsTheHistoryUntilItIsDismissed() {
+        BucketId bucket = HISTORY.bucket(Versioning.OFF);
+        IntStream.range(0, 260).forEach(i -> HISTORY.put(bucket, "k" + i % 130, 1, JOB));
+        assertThat(hasMassDeletion(bucket)).isTrue();
+
+        CATALOGUE.expiry.dropWhile(bucket, () -> true);
+        assertThat(hasMassDeletion(bucket)).isTrue();
+        assertThat(HISTORY.histories.describe(bucket).getMassDeletion().getUndoAt())
+                .isEmpty();
+
+        HISTORY.histories.dismissMassDeletion(bucket);
+        assertThat(hasMassDeletion(bucket)).isFalse();
+    }
+
+    @Test
+    void removalsThatAreTooManyToExamineCountUntilTheyAreRestored() {
+        BucketId bucket = HISTORY.bucket(Versioning.OFF);
+        IntStream.range(0, 5).forEach(i -> putAndDelete(bucket, "k" + i, JOB));
+        CATALOGUE.usage.aggregate();
+        String lost = "select lost_objects(b, history_from, now(), 3) from bucket b where bucket_id = ?";
+        assertThat(CATALOGUE.database.value(Long.class, lost, bucket.value())).isEqualTo(5);
+
+        HISTORY.run(ChangeRequest.undelete(bucket, null, "", false));
+
+        assertThat(CATALOGUE.database.value(Long.class, lost, bucket.value())).isZero();
+    }
+
+    private static boolean hasMassDeletion(BucketId bucket) {
+        CATALOGUE.usage.aggregate();
+        CATALOGUE.database.call("select note_mass_deletions()");
+        return HISTORY.histories.describe(bucket).hasMassDeletion();
+    }
+
     private static void putAndDelete(BucketId bucket, String key, Author author) {
         HISTORY.put(bucket, key, 2, author);
         HISTORY.delete(bucket, key, null, author);

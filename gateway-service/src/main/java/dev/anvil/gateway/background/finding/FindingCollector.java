@@ -253,15 +253,25 @@ public final class FindingCollector {
                 count(deletion.getObjects(), "object", "objects") + " in " + deletion.getBucket()
                         + " were deleted or overwritten",
                 "That is unusual for this bucket of the tenant " + deletion.getTenant()
-                        + (author == null ? "" : ", and was done by " + author.name())
-                        + ". To undo it, run `anvil undo " + deletion.getBucket()
-                        + (author == null ? "" : " --by " + author.id()) + " --since " + deletion.getUndoAt()
-                        + (deletion.getUndoUntil().isEmpty()
-                                ? " --keep-new`."
-                                : " --until " + deletion.getUndoUntil()
-                                        + " --keep-new`. If it has continued since, `anvil history "
-                                        + deletion.getBucket()
-                                        + "` prints the later end."),
+                        + (author == null ? "" : ", and was done by " + author.displayName())
+                        + ". " + undoAdvice(deletion) + " `anvil history " + deletion.getBucket()
+                        + " --dismiss` ends this warning.",
                 "/buckets/" + deletion.getBucket());
+    }
+
+    private static String undoAdvice(Deletion deletion) {
+        if (deletion.getUndoAt().isEmpty()) {
+            return "It is too long ago for a complete undo.";
+        }
+        boolean byAll = deletion.getAuthor().isEmpty();
+        boolean open = deletion.getUndoUntil().isEmpty();
+        return "To undo it, run `anvil undo " + deletion.getBucket() + (byAll ? "" : " --by " + deletion.getAuthor())
+                + " --since " + deletion.getUndoAt() + (open ? "" : " --until " + deletion.getUndoUntil())
+                + " --keep-new`. That takes back every deletion and overwrite by "
+                + (byAll ? "any author" : "this author")
+                + (open
+                        ? " since then."
+                        : " in that period. If it has continued, `anvil history " + deletion.getBucket()
+                                + "` prints the later end.");
     }
 }

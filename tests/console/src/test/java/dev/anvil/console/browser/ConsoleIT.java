@@ -1137,6 +1137,12 @@ class ConsoleIT {
         assertThat(link("100.txt")).isVisible();
         assertThat(link("0-new.txt")).isVisible();
         assertThat(page.getByText("That is unusual")).hasCount(0);
+
+        keys.forEach(key -> data.put("cleared", key, "text/plain", "on purpose"));
+        execute("begin; lock usage_delta; select fold_usage(1000000); commit; select note_mass_deletions()");
+        page.reload();
+        click("Dismiss the warning");
+        assertThat(page.getByText("That is unusual")).hasCount(0);
     }
 
     @Test

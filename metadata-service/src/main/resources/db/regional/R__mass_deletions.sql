@@ -1,0 +1,187 @@
+-- How a mass deletion is noticed, and when its report ends. Writes only count their removals (removal_count). If the
+-- counts are unusual, the background examines a limited number of rows to learn whether objects were really lost.
+
+-- The keys that may have lost their object in a period, or null if that takes reading more than p_limit rows.
+create or replace function removed_keys(b bucket, p_from timestamptz, p_until timestamptz, p_limit integer)
+returns text[] language plpgsql stable as $$
+declare
+    held timestamptz := '-infinity';
+    keys text[] := '{}';
+begin
+    -- With versioning, removed objects stay in the bucket, where no index has their time.
+    if b.versioning <> versioning_off() then
+        keys := array(select key from object_version where bucket_id = b.bucket_id and not latest limit p_limit);
+        p_limit := p_limit - cardinality(keys);
+        keys := array(
+            select key from object_version
+            where p_limit > 0 and bucket_id = b.bucket_id and latest and key = any (keys) and since >= p_from
+                and author is distinct from ':lifecycle:');
+    end if;
+    while held is not null and p_limit > 0 loop
+        select keys || array_agg(key) filter (where since < p_from and removed_by is distinct from ':lifecycle:'),
+            p_limit - count(*)::integer
+        into keys, p_limit
+        from (
+            select key, since, (version).removed_by from object_history
+            where bucket_id = b.bucket_id and held_at = held and until between p_from and p_until
+            order by until limit p_limit) as page;
+        select held_at into held from object_history
+        where bucket_id = b.bucket_id and held_at > held order by held_at limit 1;
+    end loop;
+    return case when p_limit > 0 then array(select distinct unnest(keys)) end;
+end $$;
+
+-- How many objects existed before a period, were deleted or overwritten in it, and are not back. Beyond the size of the
+-- sample it is an estimate. If there are too many rows, all removals count until most are restored.
+create or replace function lost_objects(b bucket, p_from timestamptz, p_until timestamptz, p_most_rows integer = 50000)
+returns bigint language plpgsql stable set jit = off as $$
+declare
+    sample_size constant integer := 2000;
+    keys text[] := removed_keys(b, p_from, p_until, p_most_rows);
+    sample text[] := array(select k from unnest(keys) as k order by md5(k || b.bucket_id::text) limit sample_size);
+    before object_version[] := versions_in(layers_of(b.bucket_id, p_from - interval '1 microsecond'), sample);
+    after object_version[] := versions_in(layers_of(b.bucket_id, p_until), sample);
+    present object_version[] := versions_in(layers_of(b.bucket_id, 'infinity'), sample);
+    lost bigint := 0;
+    restored bigint;
+begin
+    if keys is null then
+        select coalesce(sum(objects), 0) into lost from removal_count
+        where bucket_id = b.bucket_id and minute between date_trunc('minute', p_from) and p_until
+            and first_change >= p_from;
+        -- Changes of a prefix do not count, because the user of one folder could repeat them at will.
+        select sum(added + replaced) into restored from bucket_change
+        where bucket_id = b.bucket_id and kind in ('RESTORE', 'UNDELETE', 'UNDO') and prefix = ''
+            and published > p_from;
+        return case when restored >= 0.9 * lost then 0 else lost end;
+    end if;
+    for i in 1 .. cardinality(sample) loop
+        lost := lost + (loses_content(before[i], after[i]) and loses_content(before[i], present[i]))::integer;
+    end loop;
+    return lost * cardinality(keys) / greatest(cardinality(sample), 1);
+end $$;
+
+-- Whether the bucket has a mass deletion that its history and the counts of its edits still cover.
+create or replace function can_undo_mass_deletion(b bucket) returns boolean language sql stable
+as $$ select coalesce(b.mass_deletion > greatest(b.history_from, now() - interval '7 days'), false) $$;
+
+-- A few objects may stay lost, because an undo keeps the changes of other authors.
+create or replace function is_mass_deletion_undone(b bucket) returns boolean language plpgsql stable as $$
+begin
+    return can_undo_mass_deletion(b)
+        and lost_objects(b, b.mass_deletion, b.mass_deletion_until) <= least(99, b.mass_deletion_objects / 10);
+end $$;
+
+create or replace function clear_mass_deletion(p_bucket uuid) returns void language plpgsql as $$
+begin
+    update bucket set
+        mass_deletion = null, mass_deletion_until = null, mass_deletion_objects = 0,
+        mass_deletion_cleared = least(mass_deletion_until, clock_timestamp())
+    where bucket_id = p_bucket and mass_deletion is not null;
+end $$;
+
+-- Marks a bucket if clients have removed objects at five times the highest rate of the week before, and it has lost at
+-- least 1,000 objects, or 100 that were a tenth of it.
+create or replace function note_mass_deletion(b bucket, p_least_rate integer) returns void language plpgsql as $$
+declare
+    usual bigint;
+    unusual record;
+    threshold bigint;
+    began timestamptz;
+    lost bigint;
+begin
+    select coalesce(max(objects), 0) into usual from removal_count
+    where bucket_id = b.bucket_id and minute <= now() - interval '1 hour';
+    -- The deletions may have begun in the last seconds of the minute before, and ended in the minute after.
+    select coalesce(min(minute) filter (where first_change > b.mass_deletion_cleared), min(minute))
+            - interval '1 minute' as since,
+        max(minute) + interval '2 minutes' as until, sum(objects) as objects
+    into unusual from removal_count
+    where bucket_id = b.bucket_id and objects >= greatest(p_least_rate, 5 * usual)
+        and minute > greatest(now() - interval '1 hour', b.mass_deletion_cleared - interval '1 minute');
+    threshold := least(1000, greatest(100, (
+        select (objects + unusual.objects) / 10 from bucket_usage where bucket_id = b.bucket_id)));
+    select greatest(min(first_change), b.mass_deletion_cleared) into began from removal_count
+    where bucket_id = b.bucket_id and minute >= unusual.since;
+    if coalesce(unusual.objects, 0) < threshold or began <= b.history_from then
+        return;
+    elsif can_undo_mass_deletion(b) then
+        -- The first deletions may be counted after later ones, so a known beginning can still move back.
+        began := least(began, b.mass_deletion);
+    else
+        b.mass_deletion_objects := 0;
+    end if;
+    lost := lost_objects(b, began, unusual.until);
+    update bucket set
+        mass_deletion = began, mass_deletion_until = unusual.until,
+        mass_deletion_objects = greatest(lost, b.mass_deletion_objects)
+    where bucket_id = b.bucket_id and lost >= threshold and mass_deletion_cleared = b.mass_deletion_cleared
+        and (lost > mass_deletion_objects or mass_deletion <> began or mass_deletion_until <> unusual.until);
+end $$;
+
+-- Notes new mass deletions, and clears those that are undone. If the time is not sufficient for all buckets, chance
+-- decides which ones wait for the next call.
+create or replace function note_mass_deletions() returns void
+language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
+declare
+    least_rate constant integer := 20;
+    deadline timestamptz := clock_timestamp() + interval '1 second';
+    active uuid[] := array(
+        select distinct bucket_id from removal_count
+        where minute > now() - interval '5 minutes' and objects >= least_rate);
+    marked uuid[] := array(
+        select bucket_id from bucket join bucket_usage using (bucket_id)
+        where mass_deletion is not null and changed > now() - interval '5 minutes');
+    b bucket;
+begin
+    -- Two calls would lock the rows of buckets in different orders.
+    perform pg_advisory_xact_lock(hashtextextended('mass deletions', 0));
+    delete from removal_count where ctid = any (array(
+        select ctid from removal_count where minute < now() - interval '8 days' limit 100000));
+    for b in select * from bucket where bucket_id = any (active || marked) and not closed order by random() loop
+        if is_mass_deletion_undone(b) then
+            perform clear_mass_deletion(b.bucket_id);
+        elsif b.bucket_id = any (active) then
+            perform note_mass_deletion(b, least_rate);
+        end if;
+        exit when clock_timestamp() > deadline;
+    end loop;
+end $$;
+
+-- The author of two thirds of the removals in the busiest minute of a mass deletion's first hour, or null.
+create or replace function mass_deletion_author(b bucket) returns text language plpgsql stable as $$
+declare
+    peak removal_count;
+begin
+    select * into peak from removal_count
+    where bucket_id = b.bucket_id
+        and minute between date_trunc('minute', b.mass_deletion) and b.mass_deletion + interval '1 hour'
+    order by objects desc, minute limit 1;
+    return (
+        select nullif(author, '') from edit_count
+        where bucket_id = b.bucket_id and minute = peak.minute and 3 * removed >= 2 * peak.objects limit 1);
+end $$;
+
+-- The last edit of a mass deletion so far, or null if it is unknown. It ends before the first hour without a minute
+-- that note_mass_deletions would find unusual.
+create or replace function mass_deletion_end(b bucket) returns timestamptz language plpgsql stable as $$
+declare
+    first_minute timestamptz := date_trunc('minute', b.mass_deletion);
+    unusual_rate bigint;
+    last_minute timestamptz;
+begin
+    if b.mass_deletion is null then
+        return null;
+    end if;
+    select greatest(20, 5 * max(objects)) into unusual_rate from removal_count
+    where bucket_id = b.bucket_id and minute <= first_minute - interval '1 hour';
+    select min(minute) into last_minute from (
+        select minute, lead(minute) over (order by minute) as next_minute from removal_count
+        where bucket_id = b.bucket_id and minute >= first_minute and objects >= unusual_rate) as unusual
+    where next_minute is null or next_minute > minute + interval '1 hour';
+    -- The deletions may have ended in the first seconds of the minute after.
+    return (
+        select max(last_change) from edit_count
+        where bucket_id = b.bucket_id and removed > 0 and last_change >= b.mass_deletion
+            and minute between last_minute - interval '1 minute' and last_minute + interval '1 minute');
+end $$;
