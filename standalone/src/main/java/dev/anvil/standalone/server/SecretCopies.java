@@ -31,7 +31,7 @@ record SecretCopies(
         if (services.metadata().isEmpty()) {
             return;
         }
-        ManagedChannel channel = services.channels().open(services.metadata());
+        ManagedChannel channel = services.openMetadataChannel();
         try {
             Optional<InitialAccessKey> key = new InitialTenantCreator(channel).findAccessKey();
             adminKeyWatcher.watch(key.map(InitialAccessKey::id).orElse(""));

@@ -49,7 +49,7 @@ record StoreSetup(UpSettings settings, InstanceLaunch launch, RunningServices se
         if (services.metadata().isEmpty()) {
             return Optional.empty();
         }
-        ManagedChannel channel = services.channels().open(services.metadata());
+        ManagedChannel channel = services.openMetadataChannel();
         try {
             List<HostPort> remote = settings.roles().metadata();
             List<HostPort> shown = remote.isEmpty() ? services.metadata() : remote;

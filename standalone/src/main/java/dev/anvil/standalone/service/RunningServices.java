@@ -1,5 +1,6 @@
 package dev.anvil.standalone.service;
 
+import io.grpc.ManagedChannel;
 import static dev.anvil.standalone.service.HostedService.GATEWAY;
 import static dev.anvil.standalone.service.HostedService.GC_WORKER;
 import static dev.anvil.standalone.service.HostedService.MEMBERSHIP;
@@ -81,6 +82,11 @@ public final class RunningServices {
     /** The addresses of the catalogue; empty if this node does not need it. */
     public List<HostPort> metadata() {
         return running.containsKey(METADATA) ? List.of(localAddress(METADATA)) : remoteMetadata();
+    }
+
+    /** The caller shuts the channel down. */
+    public ManagedChannel openMetadataChannel() {
+        return channels.open(metadata());
     }
 
     List<HostPort> remoteMetadata() {

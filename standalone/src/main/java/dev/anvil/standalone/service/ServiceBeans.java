@@ -153,7 +153,7 @@ record ServiceBeans(
                 invitations,
                 () -> JoinVariables.forNewNode(
                         settings, secrets, databases.await().external()),
-                new AuditLogClient(() -> services.channels().open(services.metadata()))::nodeJoined,
+                new AuditLogClient(services::openMetadataChannel)::nodeJoined,
                 InstantSource.system());
         return new JoinGrpcService(admission::admit);
     }

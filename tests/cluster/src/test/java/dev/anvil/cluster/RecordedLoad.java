@@ -143,7 +143,7 @@ final class RecordedLoad implements AutoCloseable {
                 .toList();
     }
 
-    /** Adds a {@link FollowedBucket} before the start. Earlier releases have no change feed. */
+    /** Adds a {@link FollowedBucket} before the start. */
     RecordedLoad withChangeFeed() {
         followed = new FollowedBucket(this::writer, () -> gateway().requests());
         return this;

@@ -63,7 +63,10 @@ public final class BackgroundTask implements SmartLifecycle, AutoCloseable {
         this.work = work;
     }
 
-    /** Returns a task that runs at the start and after each pause. With a pause of zero it does nothing. */
+    /**
+     * Returns a task that runs at the start and after each pause. With a pause of zero it does nothing. A run that
+     * throws is repeated after a second, so expensive work has to handle its failures itself.
+     */
     public static BackgroundTask every(Duration pause, String name, Runnable work) {
         return new BackgroundTask(name, () -> {
             if (!pause.isZero()) {
@@ -178,7 +181,7 @@ public final class BackgroundTask implements SmartLifecycle, AutoCloseable {
         }
     }
 
-    /** Interrupts the work and waits until it has ended. */
+    /** Interrupts the work and waits for its end, but not for ever: it may hang on a disk. */
     @Override
     public synchronized void stop() {
         Thread current = thread;
@@ -187,7 +190,9 @@ public final class BackgroundTask implements SmartLifecycle, AutoCloseable {
             BackgroundTaskRegistry.remove(this);
             current.interrupt();
             try {
-                current.join(STOP_TIMEOUT);
+                if (!current.join(STOP_TIMEOUT)) {
+LOG.warn("Background task is still running {} s after it was stopped: {}", STOP_TIMEOUT.toSeconds(), name);
+}
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
