@@ -17,9 +17,5 @@
       <groupId>dev.anvil</groupId>
       <artifactId>object-model</artifactId>
     </dependency>
-    <dependency>
-      <groupId>dev.anvil</groupId>
-      <artifactId>client</artifactId>
-    </dependency>
   </dependencies>
 </project>

@@ -23,10 +23,6 @@
     </dependency>
     <dependency>
       <groupId>dev.anvil</groupId>
-      <artifactId>client</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.anvil</groupId>
       <artifactId>data-folder</artifactId>
     </dependency>
     <dependency>

@@ -1,8 +1,8 @@
 package dev.anvil.standalone;
 
 import dev.anvil.cli.output.CommandOutputMixin;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.InstanceVariables;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.RegionName;
 import dev.anvil.runtime.channel.InProcessServers;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
@@ -68,7 +68,7 @@ final class BootstrapCommand implements Callable<Integer> {
             if (e.getStatus().getCode() != Status.Code.UNAVAILABLE) {
                 throw e;
             }
-            throw new ClientFailure(
+            throw new CommandFailure(
                     "no metadata service is reachable at "
                             + metadata.stream().map(HostPort::toString).collect(Collectors.joining(", "))
                             + " (METADATA_ADDRS): start it, and run this command again when it is ready",

@@ -3,12 +3,12 @@ package dev.anvil.standalone;
 import dev.anvil.cli.output.CommandOutputMixin;
 import dev.anvil.cli.output.Table;
 import dev.anvil.cli.output.Terminal;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.DataFolderFormat;
 import dev.anvil.datafolder.DataFolderOwner;
 import dev.anvil.datafolder.EnvFile;
 import dev.anvil.datafolder.InstanceLock;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.runtime.setting.KnownSetting;
 import dev.anvil.runtime.setting.UnknownSetting;
@@ -85,7 +85,7 @@ final class ConfigCommands {
         /** A mistyped folder must not look like a node without settings. */
         SettingsFile existingFile() {
             if (!Files.isDirectory(data)) {
-                throw new ClientFailure(folder() + " does not exist: give the data folder with --data DIR");
+                throw new CommandFailure(folder() + " does not exist: give the data folder with --data DIR");
             }
             return SettingsFile.read(folder());
         }
@@ -183,7 +183,7 @@ final class ConfigCommands {
         public Integer call() throws IOException {
             Optional<KnownSetting> only = Optional.ofNullable(name)
                     .map(typed -> KnownSetting.named(typed)
-                            .orElseThrow(() -> new ClientFailure(new UnknownSetting(typed).message())));
+                            .orElseThrow(() -> new CommandFailure(new UnknownSetting(typed).message())));
             SettingsFile file = existingFile();
             SettingSources next = nextStart(file);
             Optional<SettingSources> running = SettingSources.ofRunningNode(folder());
@@ -329,7 +329,7 @@ final class ConfigCommands {
         private static String ask(String name, BufferedReader in) throws IOException {
             Optional<String> value =
                     Terminal.isPresent() ? Terminal.askSecret(name + ": ") : Optional.ofNullable(in.readLine());
-            return value.orElseThrow(() -> new ClientFailure("the standard input has no value for " + name));
+            return value.orElseThrow(() -> new CommandFailure("the standard input has no value for " + name));
         }
     }
 

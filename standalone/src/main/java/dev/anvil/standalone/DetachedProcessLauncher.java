@@ -1,10 +1,10 @@
 package dev.anvil.standalone;
 
-import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.EnvFile;
 import dev.anvil.datafolder.InstanceVariables;
 import dev.anvil.datafolder.InvokedCommandName;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.DurableFile;
 import dev.anvil.standalone.output.ReadyMessage;
 import dev.anvil.standalone.process.SelfLauncher;
@@ -85,7 +85,7 @@ final class DetachedProcessLauncher {
             }
             if (ended) {
                 if (process.exitValue() == 0) {
-                    throw new ClientFailure("anvil was stopped before it was ready: see " + folder.console());
+                    throw new CommandFailure("anvil was stopped before it was ready: see " + folder.console());
                 }
                 return process.exitValue();
             }

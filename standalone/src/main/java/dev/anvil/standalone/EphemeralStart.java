@@ -1,9 +1,9 @@
 package dev.anvil.standalone;
 
-import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.EphemeralFolders;
 import dev.anvil.datafolder.InstanceLock;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.EphemeralMode;
 import dev.anvil.standalone.process.FolderRemover;
 import dev.anvil.standalone.setting.EphemeralSettings;
@@ -46,7 +46,7 @@ final class EphemeralStart {
         EphemeralMode.enable();
         try {
             return UpCommand.run(settings, Optional.of(remover));
-        } catch (IOException | ClientFailure e) {
+        } catch (IOException | CommandFailure e) {
             printLog(folder);
             throw e;
         }
@@ -65,7 +65,7 @@ final class EphemeralStart {
         return folders.list().stream()
                 .filter(folder -> folder.toString().equals(path))
                 .findFirst()
-                .orElseThrow(() -> new ClientFailure(path + " is not the folder of an ephemeral store"));
+                .orElseThrow(() -> new CommandFailure(path + " is not the folder of an ephemeral store"));
     }
 
     /** Also deletes folders whose remover has ended together with their instance, as in a power failure. */

@@ -2,7 +2,6 @@ package dev.anvil.standalone;
 
 import dev.anvil.cli.argument.DurationConverter;
 import dev.anvil.cli.output.CommandOutputMixin;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.DataFolderFormat;
 import dev.anvil.datafolder.DataFolderOwner;
@@ -11,6 +10,7 @@ import dev.anvil.datafolder.InstanceVariables;
 import dev.anvil.datafolder.InvokedCommandName;
 import dev.anvil.datafolder.ServiceAddresses;
 import dev.anvil.datafolder.SupervisorPidFile;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.HumanDurationFormat;
 import dev.anvil.runtime.membership.NodeName;
 import dev.anvil.runtime.setting.HostPort;
@@ -79,14 +79,14 @@ final class InviteCommand implements Callable<Integer> {
         DataFolderFormat.require(folder);
         folder.requireNotEphemeral();
         if (!Files.exists(folder.env())) {
-            throw new ClientFailure("no running instance in " + folder + ": start it with `"
+            throw new CommandFailure("no running instance in " + folder + ": start it with `"
                     + InvokedCommandName.asTyped() + " up --detach --data " + folder + "`");
         }
         Optional<String> current = RestartForRemoteAccess.network(folder);
         if (current.isEmpty()) {
             joinNetwork(folder);
         } else if (network != null && !network.equals(current.get())) {
-            throw new ClientFailure("the instance already uses the address " + current.get()
+            throw new CommandFailure("the instance already uses the address " + current.get()
                     + ": to change it, restart it with `" + InvokedCommandName.asTyped() + " up --network " + network
                     + " --data " + folder + "`");
         }
@@ -112,12 +112,12 @@ final class InviteCommand implements Callable<Integer> {
     private void joinNetwork(DataFolder folder) throws IOException, InterruptedException {
         String address = Optional.ofNullable(network)
                 .or(OwnAddressDetector::find)
-                .orElseThrow(() -> new ClientFailure("this machine has several addresses: give the one at which other"
+                .orElseThrow(() -> new CommandFailure("this machine has several addresses: give the one at which other"
                         + " machines reach it with --network ADDRESS"));
         // An invalid address must not stop the instance.
         NetworkAddress.requireValid("--network", address);
         if (!SupervisorPidFile.isRunning(folder)) {
-            throw new ClientFailure("the instance in " + folder + " listens for this machine only. Stop it, start it"
+            throw new CommandFailure("the instance in " + folder + " listens for this machine only. Stop it, start it"
                     + " with `" + InvokedCommandName.asTyped() + " up --network " + address + " --data " + folder
                     + "`, and run this command again. For a service of systemd or a container, run"
                     + " `anvil config set ANVIL_NETWORK="
@@ -134,7 +134,7 @@ final class InviteCommand implements Callable<Integer> {
                         .get(service))
                 .map(address -> HostPort.parse(service, address).port())
                 .orElseThrow(
-                        () -> new ClientFailure("this node has no gateway: run the command on a node that has one"));
+                        () -> new CommandFailure("this node has no gateway: run the command on a node that has one"));
     }
 
     private static int clusterPort(EnvFile instance) {

@@ -2,7 +2,6 @@ package dev.anvil.standalone;
 
 import dev.anvil.cli.connection.ConnectionOptions;
 import dev.anvil.cli.output.RedundancyFormatter;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.Listings;
 import dev.anvil.client.StoreHealth;
@@ -12,6 +11,7 @@ import dev.anvil.datafolder.DataFolderOwner;
 import dev.anvil.datafolder.EnvFile;
 import dev.anvil.datafolder.InstanceVariables;
 import dev.anvil.datafolder.InvokedCommandName;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.HumanReadableText;
 import dev.anvil.model.redundancy.CatalogueServer;
 import dev.anvil.runtime.setting.HostPort;
@@ -132,7 +132,7 @@ final class JoinCommand implements Callable<Integer> {
     private static void start(DataFolder folder) throws IOException, InterruptedException {
         List<String> up = List.of("up", "--data", folder.toString());
         if (new DetachedProcessLauncher(folder, up, System.out).await() != 0) {
-            throw new ClientFailure("the node has the settings of the cluster, but did not start: see " + folder.log()
+            throw new CommandFailure("the node has the settings of the cluster, but did not start: see " + folder.log()
                     + ". Start it again with `" + InvokedCommandName.asTyped() + " up --data " + folder + "`");
         }
         EnvFile instance = EnvFile.read(folder.env());
@@ -146,7 +146,7 @@ final class JoinCommand implements Callable<Integer> {
             List<NodeInfo> nodes = Listings.nodes(server.administration());
             while (NodeInfo.counts(nodes).getOrDefault(NodeInfo.State.UP, 0L) < 2) {
                 if (System.nanoTime() > end) {
-                    throw new ClientFailure("the node runs, but found no other node of the cluster within "
+                    throw new CommandFailure("the node runs, but found no other node of the cluster within "
                             + VISIBLE_WITHIN.toSeconds() + " s: see " + folder.log());
                 }
                 Thread.sleep(POLL_INTERVAL_MILLIS);

@@ -1,13 +1,13 @@
 package dev.anvil.standalone;
 
 import dev.anvil.cli.output.Terminal;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.DataFolderFormat;
 import dev.anvil.datafolder.DataFolderOwner;
 import dev.anvil.datafolder.EnvFile;
 import dev.anvil.datafolder.InstanceLock;
 import dev.anvil.datafolder.InvokedCommandName;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.postgres.DatabaseUrls;
 import dev.anvil.postgres.database.DatabaseMove;
 import dev.anvil.postgres.database.LocalCatalogue;
@@ -72,7 +72,7 @@ final class MoveDatabaseCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (!namePrefix.matches("[a-z][a-z0-9_]{0,49}")) {
-            throw new ClientFailure("--name-prefix is '" + namePrefix + "': use up to 50 characters of a-z, 0-9 and _,"
+            throw new CommandFailure("--name-prefix is '" + namePrefix + "': use up to 50 characters of a-z, 0-9 and _,"
                     + " beginning with a letter");
         }
         DataFolder folder = new DataFolder(data);
@@ -121,20 +121,20 @@ final class MoveDatabaseCommand implements Callable<Integer> {
 
     private static DatabaseUrls includedDatabases(DataFolder folder) throws IOException {
         if (Files.notExists(folder.lock())) {
-            throw new ClientFailure(folder + " is not the data folder of an instance: give it with --data DIR");
+            throw new CommandFailure(folder + " is not the data folder of an instance: give it with --data DIR");
         }
         if (Files.exists(folder.databases())) {
-            throw new ClientFailure("the databases already have a server of their own: see " + folder.databases());
+            throw new CommandFailure("the databases already have a server of their own: see " + folder.databases());
         }
         if (!Files.exists(folder.env()) || InstanceLock.holder(folder).isEmpty()) {
-            throw new ClientFailure("no running instance in " + folder + ": start it with `"
+            throw new CommandFailure("no running instance in " + folder + ": start it with `"
                     + InvokedCommandName.asTyped() + " up --detach --data " + folder + "`");
         }
         DatabaseUrls urls = DatabaseUrls.of(EnvFile.read(folder.nodeEnv()).values())
-                .orElseThrow(() -> new ClientFailure(
+                .orElseThrow(() -> new CommandFailure(
                         "this node has no database: run the command on a node with the role metadata"));
         if (!new LocalCatalogue(folder).hasAddress(urls)) {
-            throw new ClientFailure("the instance does not use the included PostgreSQL, but the server at "
+            throw new CommandFailure("the instance does not use the included PostgreSQL, but the server at "
                     + PostgresServerUrl.parse(urls.regional()) + ": move its databases with the tools of PostgreSQL");
         }
         return urls;

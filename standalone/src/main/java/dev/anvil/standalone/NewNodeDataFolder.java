@@ -1,8 +1,8 @@
 package dev.anvil.standalone;
 
-import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.InvokedCommandName;
+import dev.anvil.model.CommandFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ record NewNodeDataFolder(Path root, Set<Path> existing) {
             return new NewNodeDataFolder(folder.root(), Set.of());
         }
         if (Files.exists(folder.secrets())) {
-            throw new ClientFailure(folder + " already contains a node: start it with `" + InvokedCommandName.asTyped()
+            throw new CommandFailure(folder + " already contains a node: start it with `" + InvokedCommandName.asTyped()
                     + " up --data " + folder + "`, or give a new folder with --data DIR");
         }
         try (Stream<Path> files = Files.walk(folder.root())) {
@@ -35,7 +35,7 @@ record NewNodeDataFolder(Path root, Set<Path> existing) {
                     .filter(file -> !file.equals(folder.settings()) && !file.equals(folder.settingsLock()))
                     .findFirst()
                     .ifPresent(file -> {
-                        throw new ClientFailure(folder + " is already in use (it contains "
+                        throw new CommandFailure(folder + " is already in use (it contains "
                                 + folder.root().relativize(file) + "): give a new folder with --data DIR");
                     });
             return new NewNodeDataFolder(folder.root(), existing);
@@ -49,7 +49,7 @@ record NewNodeDataFolder(Path root, Set<Path> existing) {
             existing = existing.getParent();
         }
         if (!Files.isWritable(existing)) {
-            throw new ClientFailure("this user cannot write to " + existing + ": create " + root
+            throw new CommandFailure("this user cannot write to " + existing + ": create " + root
                     + " for this user, or give another folder with --data DIR");
         }
     }

@@ -1,12 +1,12 @@
 package dev.anvil.standalone;
 
-import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.DataFolderFormat;
 import dev.anvil.datafolder.DataFolderOwner;
 import dev.anvil.datafolder.EnvFile;
 import dev.anvil.datafolder.InstanceLock;
 import dev.anvil.datafolder.InvokedCommandName;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.postgres.database.LocalCatalogue;
 import dev.anvil.postgres.drive.CatalogueRecovery;
 import dev.anvil.postgres.member.CatalogueTakeover;
@@ -96,14 +96,14 @@ final class RecoverCommand implements Callable<Integer> {
         ((ch.qos.logback.classic.Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME))
                 .setLevel(ch.qos.logback.classic.Level.WARN);
         if (Files.exists(folder.databases())) {
-            throw new ClientFailure(
+            throw new CommandFailure(
                     "the catalogue is on another server, which has no copies on the drives: see " + folder.databases());
         }
         List<Path> named = drives.isEmpty() ? List.of() : DriveSelection.parse("DRIVE", String.join(",", drives));
         DriveSelection.requireNoOtherFormat(folder, named);
         Files.createDirectories(folder.root());
         try (InstanceLock _ = InstanceLock.acquire(folder)
-                .orElseThrow(() -> new ClientFailure(
+                .orElseThrow(() -> new CommandFailure(
                         "anvil is running in " + folder + ": stop it with " + command("down", folder)))) {
             if (soleMember) {
                 return continueAlone(folder);
@@ -114,18 +114,19 @@ final class RecoverCommand implements Callable<Integer> {
 
     private static int continueAlone(DataFolder folder) throws IOException, InterruptedException {
         if (!new LocalCatalogue(folder).exists()) {
-            throw new ClientFailure(
+            throw new CommandFailure(
                     folder.postgres() + " has no catalogue: run this command on a member. If none is left,"
                             + " a folder data.before-* may be newer than your last backup: see \"In a cluster\" in"
                             + " docs/operations/recovery.md");
         }
         CatalogueTakeover takeover = DatabaseWiring.checkTakeover(folder, System.getenv(), System.out::println);
         if (!takeover.concernsOtherNodes() && !new LocalCatalogue(folder).isCopyOfMember()) {
-            throw new ClientFailure("this node has the only catalogue already: start it with " + command("up", folder));
+            throw new CommandFailure(
+                    "this node has the only catalogue already: start it with " + command("up", folder));
         }
         String password = EnvFile.read(folder.secrets())
                 .get(Secrets.POSTGRES_PASSWORD)
-                .orElseThrow(() -> new ClientFailure(folder.secrets() + " lacks " + Secrets.POSTGRES_PASSWORD));
+                .orElseThrow(() -> new CommandFailure(folder.secrets() + " lacks " + Secrets.POSTGRES_PASSWORD));
         takeover.promote(password, DatabaseWiring.DRIVES, System.getenv(), System.out::println);
         System.out.printf(
                 """
@@ -141,7 +142,7 @@ final class RecoverCommand implements Callable<Integer> {
 
     private static int discardCopies(DataFolder folder) throws IOException {
         if (!new LocalCatalogue(folder).exists()) {
-            throw new ClientFailure(
+            throw new CommandFailure(
                     "there is no catalogue in " + folder.postgres() + ", so the copies are all that is left of it");
         }
         Path marker = new LocalCatalogue(folder).discardCopies(DatabaseWiring.DRIVES, System.out::println);
@@ -154,7 +155,7 @@ final class RecoverCommand implements Callable<Integer> {
 
     private int recover(DataFolder folder, List<Path> named) throws IOException, InterruptedException {
         if (!dryRun && new LocalCatalogue(folder).isShared()) {
-            throw new ClientFailure(
+            throw new CommandFailure(
                     """
                     this node shares the catalogue with other nodes.
                       - If they run, move %s away. %s then gets the catalogue from them.
@@ -162,7 +163,7 @@ final class RecoverCommand implements Callable<Integer> {
                     """.formatted(folder.postgres(), command("up", folder), command("recover --sole-member", folder)));
         }
         if (new LocalCatalogue(folder).exists() && !replace && !dryRun) {
-            throw new ClientFailure(
+            throw new CommandFailure(
                     folder.postgres() + " has a catalogue: if it is damaged or outdated, add --replace");
         }
         CatalogueRecovery.Result result;

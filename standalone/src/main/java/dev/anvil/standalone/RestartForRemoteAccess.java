@@ -1,10 +1,10 @@
 package dev.anvil.standalone;
 
-import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.EnvFile;
 import dev.anvil.datafolder.InstanceLock;
 import dev.anvil.datafolder.SupervisorPidFile;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.standalone.setting.RememberedOptions;
 import dev.anvil.standalone.setting.SettingsFile;
 import java.io.IOException;
@@ -36,7 +36,7 @@ final class RestartForRemoteAccess {
     /** Returns when the instance is ready again. If it does not start with the address, its settings are restored. */
     void run(String address) throws IOException, InterruptedException {
         ProcessHandle instance = ProcessHandle.of(InstanceLock.holder(folder).orElseThrow())
-                .orElseThrow(() -> new ClientFailure("the instance in " + folder + " has ended"));
+                .orElseThrow(() -> new CommandFailure("the instance in " + folder + " has ended"));
         long printedBefore = Files.size(folder.console());
         remember(address);
         Files.deleteIfExists(folder.restart());
@@ -62,10 +62,10 @@ final class RestartForRemoteAccess {
                 failed = true;
                 SettingsFile.update(folder, file -> file.without(List.of(RememberedOptions.NETWORK)));
             } else if (failed && (ready || late || stopped)) {
-                throw new ClientFailure("the instance does not start with --network " + address
+                throw new CommandFailure("the instance does not start with --network " + address
                         + ", and has its earlier settings again: see " + folder.console());
             } else if (late || stopped) {
-                throw new ClientFailure("the instance " + (stopped ? "was stopped" : "is still restarting")
+                throw new CommandFailure("the instance " + (stopped ? "was stopped" : "is still restarting")
                         + ", and keeps the address " + address + ": repeat this command when it is ready, and see "
                         + folder.console());
             }

@@ -3,8 +3,8 @@ package dev.anvil.standalone;
 import dev.anvil.cli.manifest.ManifestFile;
 import dev.anvil.cli.manifest.ManifestReport;
 import dev.anvil.cli.output.ErrorMessageFormatter;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.GatewayConnection;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.standalone.peer.InitialTenantCreator.InitialAccessKey;
 import dev.anvil.standalone.setting.ServiceRole;
 import dev.anvil.standalone.setting.UpSettings;
@@ -43,7 +43,7 @@ final class StartManifest {
     private static GatewayConnection connect(UpSettings settings, Optional<InitialAccessKey> accessKey) {
         InitialAccessKey key = accessKey
                 .filter(_ -> settings.roles().runs(ServiceRole.GATEWAY))
-                .orElseThrow(() -> new ClientFailure(
+                .orElseThrow(() -> new CommandFailure(
                         "a start needs the role gateway and the user admin for this: run `anvil apply` instead"));
         return new GatewayConnection(
                 settings.localHost(settings.api()), settings.api().port(), false, key.id(), key.secret());

@@ -2,12 +2,12 @@ package dev.anvil.standalone;
 
 import dev.anvil.cli.output.ErrorMessageFormatter;
 import dev.anvil.cli.output.Terminal;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.DataFolderFormat;
 import dev.anvil.datafolder.DataFolderOwner;
 import dev.anvil.datafolder.InstanceLock;
 import dev.anvil.datafolder.InvokedCommandName;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.postgres.member.MetadataAdmission;
 import dev.anvil.standalone.join.JoinedNodeRoles;
 import dev.anvil.standalone.node.NodeNetwork;
@@ -138,7 +138,7 @@ final class UpCommand implements Callable<Integer> {
             throw alreadyRunning(folder, running);
         }
         if (Files.exists(folder.root().resolve(MINIO_FOLDER))) {
-            throw new ClientFailure(
+            throw new CommandFailure(
                     folder + " contains the data of MinIO, which Anvil does not read: use another folder,"
                             + " and copy the objects as described in docs/operations/moving-from-minio.md");
         }
@@ -149,7 +149,7 @@ final class UpCommand implements Callable<Integer> {
         try {
             Files.createDirectories(folder.root());
         } catch (IOException e) {
-            throw new ClientFailure(
+            throw new CommandFailure(
                     "cannot create the data folder " + folder + " (" + ErrorMessageFormatter.of(e)
                             + "): give a folder that you can write to with --data DIR",
                     e);
@@ -190,9 +190,9 @@ final class UpCommand implements Callable<Integer> {
                 : spec.commandLine().getParent().getParseResult().originalArgs();
     }
 
-    private static ClientFailure alreadyRunning(DataFolder folder, OptionalLong pid) {
+    private static CommandFailure alreadyRunning(DataFolder folder, OptionalLong pid) {
         String anvil = InvokedCommandName.asTyped();
-        return new ClientFailure("anvil is already running in " + folder
+        return new CommandFailure("anvil is already running in " + folder
                 + (pid.isPresent() ? " (process " + pid.getAsLong() + ")" : "") + ": `" + anvil + " status --data "
                 + folder
                 + "` shows its state, `" + anvil + " down --data " + folder

@@ -8,8 +8,8 @@ import dev.anvil.admin.v1.SetBucketPublicAccessRequest;
 import dev.anvil.admin.v1.UpdateBucketRequest;
 import dev.anvil.admin.v1.Usage;
 import dev.anvil.cli.output.Table;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.Listings;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.HumanReadableBytes;
 import dev.anvil.status.QuotaProtoConverter;
 import java.time.Instant;
@@ -124,7 +124,7 @@ final class AdminBucketCommands {
     int update(@Mixin AdminCommandMixin admin, @Mixin NameOption name, @Mixin QuotaOptions quota) {
         String bucketName = name.value();
         if (!quota.isPresent()) {
-            throw new ClientFailure("nothing to change: give --quota-bytes or --quota-objects");
+            throw new CommandFailure("nothing to change: give --quota-bytes or --quota-objects");
         }
         return admin.run(
                 server -> server.buckets()

@@ -10,9 +10,9 @@ import dev.anvil.admin.v1.SetNodeStateRequest;
 import dev.anvil.cli.output.StatusLine;
 import dev.anvil.cli.output.Terminal;
 import dev.anvil.client.AdminClient;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.DrainCosts;
 import dev.anvil.client.Listings;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.HumanReadableBytes;
 import dev.anvil.model.HumanReadableText;
 import dev.anvil.status.DrainDelays;
@@ -54,7 +54,7 @@ final class Drain {
         DrainCosts.sentences(preview, bytes -> new HumanReadableBytes(bytes).toString())
                 .forEach(sentence -> System.err.println(HumanReadableText.escaped(sentence)));
         if (!preview.getObstacle().isEmpty()) {
-            throw new ClientFailure(label + " cannot be drained. " + preview.getObstacle());
+            throw new CommandFailure(label + " cannot be drained. " + preview.getObstacle());
         }
         return preview.getNeedsConsent();
     }
@@ -73,7 +73,7 @@ final class Drain {
 
     private void ask() {
         if (!Terminal.confirm("Drain " + HumanReadableText.escaped(label) + "?")) {
-            throw new ClientFailure("nothing was changed: to drain " + label + ", repeat the command with --yes");
+            throw new CommandFailure("nothing was changed: to drain " + label + ", repeat the command with --yes");
         }
     }
 
@@ -95,7 +95,7 @@ final class Drain {
                 Set<String> drives =
                         counts.stream().map(DriveShards::getDriveId).collect(Collectors.toSet());
                 if (most > 0 && despiteHandover(() -> isCancelled(drives))) {
-                    throw new ClientFailure("the drain of " + label + " was cancelled");
+                    throw new CommandFailure("the drain of " + label + " was cancelled");
                 }
                 String delay = despiteHandover(() -> DrainDelays.read(server.tasks()::listTasks))
                         .ofAny(drives)

@@ -7,8 +7,8 @@ import dev.anvil.admin.v1.ReleaseDriveRequest;
 import dev.anvil.admin.v1.SetNodeStateRequest;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.AdminClient;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.Listings;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.DriveList;
 import dev.anvil.model.HumanReadableBytes;
 import dev.anvil.model.HumanReadableText;
@@ -63,7 +63,7 @@ final class DriveCommands {
                             || node.label().equals(name))
                     .toList();
             if (nodes.isEmpty() && !name.isEmpty()) {
-                throw new ClientFailure("there is no node '" + name + "' with drives: see `anvil admin nodes list`");
+                throw new CommandFailure("there is no node '" + name + "' with drives: see `anvil admin nodes list`");
             }
             return nodes;
         }
@@ -76,10 +76,10 @@ final class DriveCommands {
                             || listed.drive().folder().endsWith("/" + path))
                     .toList();
             return switch (found.size()) {
-                case 0 -> throw new ClientFailure("unknown drive '" + drive + "': see `anvil admin drives list`");
+                case 0 -> throw new CommandFailure("unknown drive '" + drive + "': see `anvil admin drives list`");
                 case 1 -> found.getFirst();
                 default ->
-                    throw new ClientFailure(found.size() + " drives match '" + drive
+                    throw new CommandFailure(found.size() + " drives match '" + drive
                             + "': add --node NODE, or give the id from `anvil admin drives list`");
             };
         }
@@ -130,7 +130,7 @@ final class DriveCommands {
                 server -> {
                     List<NodeInfo> nodes = filter.nodes(server);
                     if (nodes.size() != 1) {
-                        throw new ClientFailure(nodes.size()
+                        throw new CommandFailure(nodes.size()
                                 + " nodes could be meant: add --node with a name or id from `anvil admin nodes list`");
                     }
                     List<ListedDrive> added = new ArrayList<>();
@@ -146,7 +146,7 @@ final class DriveCommands {
         try {
             return DriveList.expand(paths);
         } catch (IllegalArgumentException e) {
-            throw new ClientFailure("invalid paths '" + paths + "': " + e.getMessage(), e);
+            throw new CommandFailure("invalid paths '" + paths + "': " + e.getMessage(), e);
         }
     }
 
@@ -176,7 +176,7 @@ final class DriveCommands {
             }
             Thread.sleep(POLL_INTERVAL);
         }
-        throw new ClientFailure(
+        throw new CommandFailure(
                 "the node has opened " + path + ", but does not report it as working: see `anvil status`");
     }
 
@@ -210,13 +210,13 @@ final class DriveCommands {
                             .normalize()
                             .toString()
                             .equals(old.drive().folder())) {
-                        throw new ClientFailure(
+                        throw new CommandFailure(
                                 "leave out NEW_PATH to replace the disk at " + newPath + " in its place");
                     } else if (takeUp(admin, server, old.nodeId(), newPath)
                             .drive()
                             .driveId()
                             .equals(old.drive().driveId())) {
-                        throw new ClientFailure(
+                        throw new CommandFailure(
                                 newPath + " is not a new disk: the drive has moved there, and stays in service");
                     } else {
                         drainAndRemove(admin, server, old, yes);

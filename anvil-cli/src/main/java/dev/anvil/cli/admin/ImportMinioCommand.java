@@ -5,7 +5,7 @@ import dev.anvil.cli.minio.MinioImport;
 import dev.anvil.cli.minio.MinioImport.Mode;
 import dev.anvil.client.AdminClient;
 import dev.anvil.client.CaFile;
-import dev.anvil.client.ClientFailure;
+import dev.anvil.model.CommandFailure;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -110,10 +110,10 @@ final class ImportMinioCommand implements Callable<Integer> {
         if (address.getHost() == null
                 || address.getScheme() == null
                 || !address.getScheme().startsWith("http")) {
-            throw new ClientFailure("'" + address + "' is not the address of MinIO, such as http://127.0.0.1:9000");
+            throw new CommandFailure("'" + address + "' is not the address of MinIO, such as http://127.0.0.1:9000");
         }
         if (concurrency < 1) {
-            throw new ClientFailure("--concurrency " + concurrency + ": give at least 1");
+            throw new CommandFailure("--concurrency " + concurrency + ": give at least 1");
         }
         S3Profile minio = new S3Profile(
                 address,
@@ -132,7 +132,7 @@ final class ImportMinioCommand implements Callable<Integer> {
 
     private Mode mode() {
         if (withoutMissing && !mode.finish) {
-            throw new ClientFailure("--without-missing is only possible with --finish");
+            throw new CommandFailure("--without-missing is only possible with --finish");
         }
         return withoutMissing ? Mode.FINISH_WITHOUT_MISSING : mode.mode();
     }
@@ -149,7 +149,7 @@ final class ImportMinioCommand implements Callable<Integer> {
     private static String required(String variable) {
         String value = System.getenv(variable);
         if (value == null || value.isEmpty()) {
-            throw new ClientFailure(variable + " is not set: export the name and the password of MinIO's root user as"
+            throw new CommandFailure(variable + " is not set: export the name and the password of MinIO's root user as"
                     + " MINIO_ROOT_USER and MINIO_ROOT_PASSWORD");
         }
         return value;

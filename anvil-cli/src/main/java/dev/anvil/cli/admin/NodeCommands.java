@@ -8,9 +8,9 @@ import dev.anvil.admin.v1.NodeState;
 import dev.anvil.admin.v1.SetNodeStateRequest;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.AdminClient;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.Listings;
 import dev.anvil.client.StoreHealth;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.HumanReadableBytes;
 import dev.anvil.model.HumanReadableText;
 import dev.anvil.model.redundancy.CatalogueMembers;
@@ -93,10 +93,10 @@ final class NodeCommands {
         List<NodeInfo> found = matching(server, id);
         return switch (found.size()) {
             case 0 ->
-                throw new ClientFailure("unknown node '" + id + "': list the nodes with `anvil admin nodes list`");
+                throw new CommandFailure("unknown node '" + id + "': list the nodes with `anvil admin nodes list`");
             case 1 -> found.getFirst();
             default ->
-                throw new ClientFailure(
+                throw new CommandFailure(
                         found.size() + " nodes have the name '" + id + "': give the id from `anvil admin nodes list`");
         };
     }
@@ -168,7 +168,7 @@ final class NodeCommands {
                     if (wait) {
                         drain.awaitEmpty();
                         if (!Drain.despiteHandover(() -> awaitSuccessor(server, drained.nodeId()))) {
-                            throw new ClientFailure("node " + node + " has no shards left, but " + NO_SUCCESSOR);
+                            throw new CommandFailure("node " + node + " has no shards left, but " + NO_SUCCESSOR);
                         }
                         System.err.println("Redundancy now: "
                                 + HumanReadableText.escaped(Drain.despiteHandover(() -> StoreHealth.redundancy(server))
@@ -200,7 +200,7 @@ final class NodeCommands {
             idlePolls = unknown || members.replacement().isPresent() ? 0 : idlePolls + 1;
             silentPolls = unknown ? silentPolls + 1 : 0;
             if (silentPolls > POLLS_WITHOUT_ANSWER) {
-                throw new ClientFailure("the catalogue does not say whether it needs the node: see `anvil status`");
+                throw new CommandFailure("the catalogue does not say whether it needs the node: see `anvil status`");
             }
             if (idlePolls > POLLS_WITHOUT_SUCCESSOR
                     && !(members.addresses().size() == 1 && hasOtherCandidate(server, nodeId))) {

@@ -1,7 +1,7 @@
 package dev.anvil.cli.admin;
 
 import dev.anvil.cli.output.Terminal;
-import dev.anvil.client.ClientFailure;
+import dev.anvil.model.CommandFailure;
 import java.net.URI;
 import picocli.CommandLine.Option;
 
@@ -37,7 +37,7 @@ final class OtherStoreOptions {
         }
         String input = Terminal.askSecret("Secret key: ").orElse("");
         if (input.isEmpty()) {
-            throw new ClientFailure("the secret key is missing: enter it when asked, or set " + SECRET);
+            throw new CommandFailure("the secret key is missing: enter it when asked, or set " + SECRET);
         }
         return input;
     }

@@ -1,8 +1,8 @@
 package dev.anvil.cli.admin;
 
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.FolderPermission;
 import dev.anvil.client.Json;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.ShortPolicy;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,12 +49,12 @@ final class PermissionOptions {
             manage.forEach(place -> all.add(folder(FolderPermission.Level.MANAGE, place)));
             policies.forEach(policy -> all.add(policy(policy)));
         } catch (IllegalArgumentException e) {
-            throw new ClientFailure(String.valueOf(e.getMessage()), e);
+            throw new CommandFailure(String.valueOf(e.getMessage()), e);
         }
         Set<String> names = new HashSet<>();
         for (UserPolicies.Requested policy : Set.copyOf(all)) {
             if (!names.add(policy.name())) {
-                throw new ClientFailure("two different policies are named " + policy.name() + ": rename one file");
+                throw new CommandFailure("two different policies are named " + policy.name() + ": rename one file");
             }
         }
         return all;
@@ -63,7 +63,7 @@ final class PermissionOptions {
     List<UserPolicies.Requested> atLeastOnePolicy() {
         List<UserPolicies.Requested> all = policies();
         if (all.isEmpty()) {
-            throw new ClientFailure("nothing to change: give --read, --write, --upload, --manage or --policy");
+            throw new CommandFailure("nothing to change: give --read, --write, --upload, --manage or --policy");
         }
         return all;
     }
@@ -85,10 +85,10 @@ final class PermissionOptions {
         try {
             document = Files.readString(file);
         } catch (IOException e) {
-            throw new ClientFailure("the policy file " + file + " does not exist or cannot be read", e);
+            throw new CommandFailure("the policy file " + file + " does not exist or cannot be read", e);
         }
         if (!Json.parseObject(document).has("Statement")) {
-            throw new ClientFailure(file + " is not a policy of IAM, which is a JSON object with a Statement");
+            throw new CommandFailure(file + " is not a policy of IAM, which is a JSON object with a Statement");
         }
         String name = String.valueOf(file.getFileName());
         return new UserPolicies.Inline(name.substring(0, name.length() - JSON.length()), document);

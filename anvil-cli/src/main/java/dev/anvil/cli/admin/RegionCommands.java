@@ -7,7 +7,7 @@ import dev.anvil.admin.v1.Region;
 import dev.anvil.admin.v1.UpdateRegionRequest;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.AdminClient;
-import dev.anvil.client.ClientFailure;
+import dev.anvil.model.CommandFailure;
 import java.time.Instant;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -68,7 +68,7 @@ final class RegionCommands {
         return server.regions().listRegions(ListRegionsRequest.getDefaultInstance()).getRegionsList().stream()
                 .filter(region -> region.getName().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new ClientFailure(
+                .orElseThrow(() -> new CommandFailure(
                         "unknown region '" + name + "': list the regions with `anvil admin regions list`"));
     }
 

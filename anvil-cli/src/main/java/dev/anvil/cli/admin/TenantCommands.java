@@ -9,9 +9,9 @@ import dev.anvil.admin.v1.Tenant;
 import dev.anvil.admin.v1.UpdateTenantRequest;
 import dev.anvil.admin.v1.Usage;
 import dev.anvil.cli.output.Table;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.Listings;
 import dev.anvil.client.RetentionLimitParser;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.HumanReadableBytes;
 import dev.anvil.status.QuotaProtoConverter;
 import java.time.Instant;
@@ -142,10 +142,10 @@ final class TenantCommands {
         try {
             limits = RetentionLimitParser.change(maxHistory, maxLock);
         } catch (IllegalArgumentException e) {
-            throw new ClientFailure(String.valueOf(e.getMessage()), e);
+            throw new CommandFailure(String.valueOf(e.getMessage()), e);
         }
         if (displayName == null && email == null && !quota.isPresent() && maxHistory == null && maxLock == null) {
-            throw new ClientFailure("nothing to change: give --display-name, --email, --quota-bytes, --quota-objects,"
+            throw new CommandFailure("nothing to change: give --display-name, --email, --quota-bytes, --quota-objects,"
                     + " --max-history or --max-lock");
         }
         var request = UpdateTenantRequest.newBuilder().setName(tenantName).setQuota(quota.toUpdate());

@@ -16,10 +16,10 @@ import dev.anvil.cli.argument.DurationConverter;
 import dev.anvil.cli.argument.Expiry;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.AdminClient;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.Listings;
 import dev.anvil.client.MessageFields;
 import dev.anvil.client.ShortPolicies;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.ShortPolicy;
 import dev.anvil.status.EnumWords;
 import io.grpc.Status;
@@ -297,7 +297,7 @@ public final class UserCommands {
                     Expiry expires) {
         String user = name.value();
         if (state == null && role == null && expires == null) {
-            throw new ClientFailure("nothing to change: give --enable, --disable, --role or --expires");
+            throw new CommandFailure("nothing to change: give --enable, --disable, --role or --expires");
         }
         var request = UpdateUserRequest.newBuilder().setName(user);
         if (state != null) {

@@ -2,11 +2,11 @@ package dev.anvil.cli.admin;
 
 import dev.anvil.admin.v1.PolicyRequest;
 import dev.anvil.client.AdminClient;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.FolderPermission;
 import dev.anvil.client.IamCalls;
 import dev.anvil.client.ShortPolicies;
 import dev.anvil.client.XmlResponseElement;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.ShortPolicy;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -64,7 +64,7 @@ final class UserPolicies {
                                 .build());
             case Named(String name) -> {
                 String arn = find(list("ListPolicies", "Policies"), "Arn", name)
-                        .orElseThrow(() -> new ClientFailure(
+                        .orElseThrow(() -> new CommandFailure(
                                 "there is no policy '" + name + "'; the name of a file must end with .json"));
                 yield () -> call("AttachUserPolicy", Map.of(ARN, arn));
             }
@@ -81,7 +81,7 @@ final class UserPolicies {
             return () -> call("DeleteUserPolicy", Map.of(NAME, requested.name()));
         }
         String arn = find(attached(), ARN, requested.name())
-                .orElseThrow(() -> new ClientFailure("user " + user + " does not have the permission '"
+                .orElseThrow(() -> new CommandFailure("user " + user + " does not have the permission '"
                         + (requested instanceof Inline inline ? inWords(inline) : requested.name())
                         + "'; its permissions: " + text(inWords(), ", ")));
         return () -> call("DetachUserPolicy", Map.of(ARN, arn));
@@ -116,7 +116,7 @@ final class UserPolicies {
                 .map(policy -> policy.text(arnField))
                 .toList();
         if (arns.size() > 1) {
-            throw new ClientFailure("several policies are named " + nameOrArn + ": give " + String.join(" or ", arns));
+            throw new CommandFailure("several policies are named " + nameOrArn + ": give " + String.join(" or ", arns));
         }
         return arns.stream().findFirst();
     }

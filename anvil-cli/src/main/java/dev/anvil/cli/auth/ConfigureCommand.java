@@ -2,10 +2,10 @@ package dev.anvil.cli.auth;
 
 import dev.anvil.cli.connection.Profiles;
 import dev.anvil.cli.output.Terminal;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.EnvFile;
 import dev.anvil.datafolder.InstanceVariables;
+import dev.anvil.model.CommandFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,7 +82,7 @@ public final class ConfigureCommand implements Callable<Integer> {
     private static Map<String, String> readInstance(Path data) throws IOException {
         Path file = new DataFolder(data).env();
         if (!Files.exists(file)) {
-            throw new ClientFailure(
+            throw new CommandFailure(
                     "no running instance in " + data + ": start it with `anvil up --data " + data + "`");
         }
         return EnvFile.read(file).values();
@@ -110,7 +110,7 @@ public final class ConfigureCommand implements Callable<Integer> {
 
     private static String required(@Nullable String value, String variable) {
         if (value == null || value.isBlank()) {
-            throw new ClientFailure(variable + " is missing: enter it when asked, or set it in the environment");
+            throw new CommandFailure(variable + " is missing: enter it when asked, or set it in the environment");
         }
         return value;
     }

@@ -2,10 +2,10 @@ package dev.anvil.cli.auth;
 
 import dev.anvil.cli.connection.Profiles;
 import dev.anvil.cli.signin.SignInSession;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.Json;
 import dev.anvil.datafolder.EnvFile;
 import dev.anvil.datafolder.InstanceVariables;
+import dev.anvil.model.CommandFailure;
 import java.io.PrintWriter;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -35,7 +35,7 @@ final class CredentialProcessCommand implements Callable<Integer> {
     public Integer call() {
         EnvFile saved = Profiles.of(System.getenv())
                 .find(profile)
-                .orElseThrow(() -> new ClientFailure(
+                .orElseThrow(() -> new CommandFailure(
                         "unknown profile '" + profile + "': create it with `anvil login --profile " + profile + "`"));
         Map<String, Object> credentials = new LinkedHashMap<>();
         credentials.put("Version", 1);

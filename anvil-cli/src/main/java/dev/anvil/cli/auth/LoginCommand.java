@@ -4,13 +4,13 @@ import dev.anvil.cli.connection.Profiles;
 import dev.anvil.cli.signin.SignInSession;
 import dev.anvil.cli.signin.TerminalOidcSignIn;
 import dev.anvil.client.CaFile;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.signin.OpenIdClient;
 import dev.anvil.client.signin.SignInProvider;
 import dev.anvil.client.signin.SignInTokens;
 import dev.anvil.client.signin.StsClient;
 import dev.anvil.datafolder.EnvFile;
 import dev.anvil.datafolder.InstanceVariables;
+import dev.anvil.model.CommandFailure;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.nio.file.Path;
@@ -113,7 +113,7 @@ public final class LoginCommand implements Callable<Integer> {
         Profiles profiles = Profiles.of(System.getenv());
         Optional<EnvFile> savedProfile = profiles.read(profile);
         if (savedProfile.isPresent() && SignInSession.of(savedProfile.get()).isEmpty()) {
-            throw new ClientFailure("the profile '" + profile
+            throw new CommandFailure("the profile '" + profile
                     + "' contains permanent credentials: choose another name with --profile NAME");
         }
         String gateway = endpoint != null
@@ -121,7 +121,7 @@ public final class LoginCommand implements Callable<Integer> {
                 : savedProfile
                         .flatMap(saved -> saved.get(InstanceVariables.ENDPOINT))
                         .or(() -> Optional.ofNullable(System.getenv(InstanceVariables.ENDPOINT)))
-                        .orElseThrow(() -> new ClientFailure("give the address of the gateway with --endpoint"));
+                        .orElseThrow(() -> new CommandFailure("give the address of the gateway with --endpoint"));
         URI sts = url(
                 s3Endpoint != null || endpoint != null
                         ? Objects.requireNonNullElse(s3Endpoint, gateway)
@@ -156,14 +156,14 @@ public final class LoginCommand implements Callable<Integer> {
             URI url = URI.create(text.contains("://") ? text : "http://" + text);
             return url.getRawPath().isEmpty() ? url.resolve("/") : url;
         } catch (IllegalArgumentException e) {
-            throw new ClientFailure("'" + text + "' is not a valid endpoint: give https://HOST:PORT", e);
+            throw new CommandFailure("'" + text + "' is not a valid endpoint: give https://HOST:PORT", e);
         }
     }
 
     private SignInProvider provider(URI s3, @Nullable Path ca) {
         if (issuer != null) {
             if (clientId == null) {
-                throw new ClientFailure("--issuer needs --client-id");
+                throw new CommandFailure("--issuer needs --client-id");
             }
             return new SignInProvider(issuer, issuer, clientId, "", SignInProvider.DEFAULT_SCOPES);
         }
@@ -175,7 +175,7 @@ public final class LoginCommand implements Callable<Integer> {
                 .filter(candidate -> provider == null || candidate.name().equals(provider))
                 .toList();
         if (matching.size() != 1) {
-            throw new ClientFailure(
+            throw new CommandFailure(
                     offered.isEmpty()
                             ? "the gateway offers no identity provider: give --issuer and --client-id"
                             : "choose the identity provider with --provider: "

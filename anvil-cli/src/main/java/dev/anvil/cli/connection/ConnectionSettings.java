@@ -1,9 +1,9 @@
 package dev.anvil.cli.connection;
 
 import dev.anvil.client.CaFile;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.datafolder.InstanceVariables;
+import dev.anvil.model.CommandFailure;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -39,7 +39,7 @@ record ConnectionSettings(
             boolean tls = "https".equals(uri.getScheme());
             if (uri.getHost() != null && (tls || "http".equals(uri.getScheme()))) {
                 if (!tls && caFile.isPresent()) {
-                    throw new ClientFailure("--ca-file (or " + InstanceVariables.CA_FILE + ") needs TLS, but '"
+                    throw new CommandFailure("--ca-file (or " + InstanceVariables.CA_FILE + ") needs TLS, but '"
                             + endpoint + "' does not use it: give https://HOST:PORT, or omit the option");
                 }
                 int port = uri.getPort() >= 0 ? uri.getPort() : tls ? 443 : 80;
@@ -52,8 +52,8 @@ record ConnectionSettings(
         throw invalidEndpoint(endpoint);
     }
 
-    private static ClientFailure invalidEndpoint(String endpoint) {
-        return new ClientFailure(
+    private static CommandFailure invalidEndpoint(String endpoint) {
+        return new CommandFailure(
                 "'" + endpoint + "' is not a valid endpoint: give HOST:PORT, or https://HOST:PORT for TLS");
     }
 

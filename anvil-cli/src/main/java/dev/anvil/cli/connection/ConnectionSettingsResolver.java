@@ -1,10 +1,10 @@
 package dev.anvil.cli.connection;
 
 import dev.anvil.client.CaFile;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.EnvFile;
 import dev.anvil.datafolder.InstanceVariables;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.FailureMessage;
 import java.io.IOException;
 import java.net.URI;
@@ -76,7 +76,7 @@ final class ConnectionSettingsResolver {
         Profiles profiles = Profiles.of(environment);
         if (profile != null) {
             return profiles.find(profile)
-                    .orElseThrow(() -> new ClientFailure("unknown profile '" + profile + "' (" + profiles.file(profile)
+                    .orElseThrow(() -> new CommandFailure("unknown profile '" + profile + "' (" + profiles.file(profile)
                             + "): create it with `anvil configure --profile " + profile + "`"));
         }
         if (endpoint != null || environment.containsKey(InstanceVariables.ENDPOINT)) {
@@ -85,12 +85,12 @@ final class ConnectionSettingsResolver {
         return profiles.find(Profiles.DEFAULT).or(this::readDefaultInstance).orElseThrow(this::noServer);
     }
 
-    private ClientFailure noServer() {
+    private CommandFailure noServer() {
         if (Files.isDirectory(defaultData)) {
-            return new ClientFailure("no running instance in " + defaultData + ": start it with `anvil up`, or choose"
+            return new CommandFailure("no running instance in " + defaultData + ": start it with `anvil up`, or choose"
                     + " another store with --data DIR or --profile NAME");
         }
-        return new ClientFailure(
+        return new CommandFailure(
                 "no server is configured: start one with `anvil up`, or give --data DIR for an instance"
                         + " on this machine, or --profile NAME after `anvil configure`, or set ANVIL_ENDPOINT,"
                         + " AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY");
@@ -130,18 +130,18 @@ final class ConnectionSettingsResolver {
         try {
             return Files.exists(folder.env()) ? Optional.of(EnvFile.read(file)) : Optional.empty();
         } catch (IOException e) {
-            throw new ClientFailure(file + " cannot be read: " + FailureMessage.of(e), e);
+            throw new CommandFailure(file + " cannot be read: " + FailureMessage.of(e), e);
         }
     }
 
-    private static ClientFailure notRunning(Path data) {
-        return new ClientFailure("no running instance in " + data + ": start it with `anvil up --data " + data + "`");
+    private static CommandFailure notRunning(Path data) {
+        return new CommandFailure("no running instance in " + data + ": start it with `anvil up --data " + data + "`");
     }
 
     private static String required(EnvFile source, String name) {
         return source.get(name)
                 .filter(value -> !value.isBlank())
-                .orElseThrow(() -> new ClientFailure(
+                .orElseThrow(() -> new CommandFailure(
                         name + " is not set: use --data DIR, or --profile NAME after `anvil configure`, or set it"));
     }
 }

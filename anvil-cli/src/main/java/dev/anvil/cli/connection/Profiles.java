@@ -1,8 +1,8 @@
 package dev.anvil.cli.connection;
 
 import dev.anvil.cli.signin.SignInSession;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.EnvFile;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.FailureMessage;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -35,7 +35,7 @@ public final class Profiles {
 
     public Path file(String name) {
         if (!name.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,62}")) {
-            throw new ClientFailure(
+            throw new CommandFailure(
                     "'" + name + "' is not a valid profile name: use letters, digits, '.', '_' and '-'");
         }
         return folder.resolve(name + ".env");
@@ -52,7 +52,7 @@ public final class Profiles {
         try {
             return Files.exists(file) ? Optional.of(EnvFile.read(file)) : Optional.empty();
         } catch (IOException e) {
-            throw new ClientFailure("the profile " + file + " cannot be read: " + FailureMessage.of(e), e);
+            throw new CommandFailure("the profile " + file + " cannot be read: " + FailureMessage.of(e), e);
         }
     }
 
@@ -78,7 +78,7 @@ public final class Profiles {
             renewed.write(file);
             return renewed;
         } catch (IOException e) {
-            throw new ClientFailure("the profile " + file + " cannot be renewed: " + FailureMessage.of(e), e);
+            throw new CommandFailure("the profile " + file + " cannot be renewed: " + FailureMessage.of(e), e);
         }
     }
 
@@ -89,7 +89,7 @@ public final class Profiles {
             profile.write(file);
             return file;
         } catch (IOException e) {
-            throw new ClientFailure("the profile " + file + " cannot be written: " + FailureMessage.of(e), e);
+            throw new CommandFailure("the profile " + file + " cannot be written: " + FailureMessage.of(e), e);
         }
     }
 }

@@ -12,10 +12,10 @@ import dev.anvil.cli.argument.PointInTimeConverter;
 import dev.anvil.cli.argument.SizeLimitConverter;
 import dev.anvil.cli.connection.S3Profile;
 import dev.anvil.cli.output.Table;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.MessageTimes;
 import dev.anvil.client.ShellArgumentQuoter;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.PointInTime;
 import java.time.Duration;
 import java.util.List;
@@ -89,7 +89,7 @@ public final class BranchCommands {
                                     "Print credentials that can only read and write this branch, as commands for a shell. Needs --expires.")
                     boolean credentials) {
         if (credentials && expires == null) {
-            throw new ClientFailure("--credentials needs --expires, for example --expires 2h");
+            throw new CommandFailure("--credentials needs --expires, for example --expires 2h");
         }
         var request = CreateBranchRequest.newBuilder()
                 .setBucket(bucket)

@@ -11,11 +11,11 @@ import dev.anvil.api.v1.PutHistorySettingsRequest;
 import dev.anvil.api.v1.UnreliablePeriod;
 import dev.anvil.cli.argument.BucketNameConverter;
 import dev.anvil.cli.output.Table;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.MessageTimes;
 import dev.anvil.client.history.HistoryMessages;
 import dev.anvil.client.history.ObjectSelection;
 import dev.anvil.client.history.SnapshotSchedule;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.HumanDurationFormat;
 import dev.anvil.model.HumanReadableBytes;
 import dev.anvil.model.HumanReadableText;
@@ -112,7 +112,7 @@ public final class BucketHistoryCommand implements Callable<Integer> {
         BucketChange running = read(server).getChangesList().stream()
                 .filter(change -> !HistoryMessages.hasEnded(change))
                 .findFirst()
-                .orElseThrow(() -> new ClientFailure("nothing was cancelled: no restore or merge of " + bucket
+                .orElseThrow(() -> new CommandFailure("nothing was cancelled: no restore or merge of " + bucket
                         + " is running. `" + history.command("history", bucket) + "` shows how to undo the last ones"));
         var _ = server.cancelChange(CancelChangeRequest.newBuilder()
                 .setBucket(bucket)

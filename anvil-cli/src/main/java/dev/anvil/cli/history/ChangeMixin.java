@@ -2,12 +2,12 @@ package dev.anvil.cli.history;
 
 import dev.anvil.api.v1.BucketChange;
 import dev.anvil.cli.output.StatusLine;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.ObjectServiceClient;
 import dev.anvil.client.history.DifferencePages;
 import dev.anvil.client.history.HistoryMessages;
 import dev.anvil.client.history.ObjectSelection;
 import dev.anvil.client.history.PlannedChange;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.HumanReadableText;
 import dev.anvil.model.PointInTime;
 import io.grpc.Status;
@@ -60,10 +60,11 @@ final class ChangeMixin {
             HistoryCommandMixin history, DifferencePages.Summary summary, Wording wording, String subject) {
         int status = history.show(summary, () -> previewText(summary, wording, "dry run: " + subject));
         if (summary.encryptionRefused() > 0) {
-            throw new ClientFailure("this would be refused, because the encryption settings of the bucket do not allow "
-                    + HumanReadableText.count(summary.encryptionRefused(), "object")
-                    + ". Copy such objects from their branch or from BUCKET--at-POINT, which encrypts them anew,"
-                    + " or add --keep-encryption");
+            throw new CommandFailure(
+                    "this would be refused, because the encryption settings of the bucket do not allow "
+                            + HumanReadableText.count(summary.encryptionRefused(), "object")
+                            + ". Copy such objects from their branch or from BUCKET--at-POINT, which encrypts them anew,"
+                            + " or add --keep-encryption");
         }
         return status;
     }
@@ -101,7 +102,7 @@ final class ChangeMixin {
                 // The change has ended: it was refused or cancelled.
                 throw e;
             }
-            throw new ClientFailure(
+            throw new CommandFailure(
                     "the change continues on the server, but its progress is not available (" + e.getMessage()
                             + "). `anvil history " + bucket + "` shows its state",
                     e);

@@ -6,10 +6,10 @@ import dev.anvil.api.v1.GetHistoryRequest;
 import dev.anvil.api.v1.History;
 import dev.anvil.api.v1.HistoryServiceGrpc.HistoryServiceBlockingStub;
 import dev.anvil.cli.argument.BucketNameConverter;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.history.DifferencePages;
 import dev.anvil.client.history.ObjectSelection;
 import dev.anvil.client.history.PlannedChange;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.HumanReadableText;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -51,7 +51,7 @@ public final class MergeCommand implements Callable<Integer> {
                 server.getHistory(GetHistoryRequest.newBuilder().setBucket(name).build());
         Branch branch = state.getBranch();
         if (!state.hasBranch()) {
-            throw new ClientFailure(
+            throw new CommandFailure(
                     "bucket " + name + " is not a branch: `anvil branch list " + name + "` lists its branches");
         }
         String target = branch.getBaseBucket();
@@ -61,7 +61,7 @@ public final class MergeCommand implements Callable<Integer> {
             DifferencePages.Summary summary = change.preview(planned);
             var _ = ChangeMixin.showPreview(history, summary, Wording.WILL_COPY, "merging " + subject);
             if (summary.conflicts() > 0 && !overwrite) {
-                throw new ClientFailure("the merge would be refused because of "
+                throw new CommandFailure("the merge would be refused because of "
                         + HumanReadableText.count(summary.conflicts(), "conflict") + ". " + advice(target));
             }
             return 0;
@@ -73,7 +73,7 @@ public final class MergeCommand implements Callable<Integer> {
                     () -> merged.getConflictsList().stream()
                             .map(key -> "conflict: " + HumanReadableText.escaped(key))
                             .collect(Collectors.joining("\n")));
-            throw new ClientFailure(
+            throw new CommandFailure(
                     name + " was not merged because of conflicts; --dry-run lists all of them. " + advice(target));
         }
         return ChangeMixin.report(

@@ -3,8 +3,8 @@ package dev.anvil.cli.history;
 import dev.anvil.api.v1.PurgeObjectRequest;
 import dev.anvil.api.v1.PurgeObjectResponse;
 import dev.anvil.cli.argument.ObjectReference;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.MessageTimes;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.HumanReadableText;
 import java.time.Instant;
 import java.util.List;
@@ -51,7 +51,7 @@ public final class PurgeObjectCommand implements Callable<Integer> {
                 .build()));
         List<String> remaining = result.getRemainingBranchesList();
         if (result.getVersions() == 0 && remaining.isEmpty()) {
-            throw new ClientFailure(
+            throw new CommandFailure(
                     "nothing was purged: neither bucket " + object.bucket() + " nor its history has the key '"
                             + object.key() + "'. Check its spelling; a prefix is not sufficient");
         }
@@ -63,7 +63,7 @@ public final class PurgeObjectCommand implements Callable<Integer> {
                         : "purged " + object + ": " + HumanReadableText.count(result.getVersions(), "version")
                                 + " deleted for good\n" + describeWipe(wipedBy));
         if (!remaining.isEmpty()) {
-            throw new ClientFailure("branches still have another object with this key, which may be an edited copy."
+            throw new CommandFailure("branches still have another object with this key, which may be an edited copy."
                     + " To purge it as well:"
                     + remaining.stream()
                             .map(branch -> "\n  " + history.command("object", "purge", branch + "/" + object.key()))

@@ -7,11 +7,11 @@ import dev.anvil.cli.argument.BucketNameConverter;
 import dev.anvil.cli.argument.ObjectReference;
 import dev.anvil.cli.argument.PointInTimeConverter;
 import dev.anvil.cli.output.Terminal;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.history.DifferencePages;
 import dev.anvil.client.history.ObjectSelection;
 import dev.anvil.client.history.PlannedChange;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.HumanReadableBytes;
 import dev.anvil.model.HumanReadableText;
 import dev.anvil.model.PointInTime;
@@ -77,7 +77,7 @@ public final class RestoreCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (singleKey && location.key().isEmpty()) {
-            throw new ClientFailure("--single-key needs an object: write BUCKET/KEY");
+            throw new CommandFailure("--single-key needs an object: write BUCKET/KEY");
         }
         ObjectSelection objects = new ObjectSelection(location.bucket(), location.key(), singleKey);
         try (GatewayConnection server = history.open()) {
@@ -112,7 +112,7 @@ public final class RestoreCommand implements Callable<Integer> {
         history.print(ChangeMixin.previewText(summary, Wording.WILL_REVERT, "restoring " + subject));
         String newer = HumanReadableText.count(summary.deleted(), "newer object");
         if (!Terminal.confirm("Restore, and delete " + newer + "?")) {
-            throw new ClientFailure("nothing was changed, because the restore would delete " + newer
+            throw new CommandFailure("nothing was changed, because the restore would delete " + newer
                     + ": repeat the command with --yes or --keep-new");
         }
     }
@@ -127,7 +127,7 @@ public final class RestoreCommand implements Callable<Integer> {
                     "restoring " + objects + " as of " + HistoryOutputFormatter.point(to) + " into " + target);
         }
         if (target.equals(objects.bucket())) {
-            throw new ClientFailure("--into needs the name of a new bucket; omit it to restore " + target + " itself");
+            throw new CommandFailure("--into needs the name of a new bucket; omit it to restore " + target + " itself");
         }
         // An invalid bucket or point in time is refused here, before an empty bucket is left behind.
         var _ = PlannedChange.restore(

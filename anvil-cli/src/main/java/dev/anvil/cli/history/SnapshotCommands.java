@@ -12,11 +12,11 @@ import dev.anvil.cli.argument.BucketNameConverter;
 import dev.anvil.cli.argument.Expiry;
 import dev.anvil.cli.argument.PointInTimeConverter;
 import dev.anvil.cli.output.Table;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.MessageTimes;
 import dev.anvil.client.history.DifferencePages;
 import dev.anvil.client.history.SnapshotSchedule;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.PointInTime;
 import java.time.Instant;
 import java.util.List;
@@ -87,7 +87,7 @@ public final class SnapshotCommands {
     }
 
     private static Instant endOf(Expiry lock) {
-        return lock.at().orElseThrow(() -> new ClientFailure("a lock needs an end: give " + LOCK_END));
+        return lock.at().orElseThrow(() -> new CommandFailure("a lock needs an end: give " + LOCK_END));
     }
 
     @Command(

@@ -8,10 +8,10 @@ import dev.anvil.api.v1.UndeleteBucketRequest;
 import dev.anvil.cli.argument.BucketNameConverter;
 import dev.anvil.cli.argument.PointInTimeConverter;
 import dev.anvil.cli.output.Table;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.RefusalReasonTrailer;
 import dev.anvil.client.history.ObjectSelection;
 import dev.anvil.client.history.PlannedChange;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.HumanReadableBytes;
 import dev.anvil.model.HumanReadableText;
 import dev.anvil.model.PointInTime;
@@ -80,7 +80,7 @@ public final class UndeleteBucketCommand implements Callable<Integer> {
                             server, ObjectSelection.wholeBucket(name), since == null ? "" : since.toString()),
                     name);
         } catch (StatusRuntimeException e) {
-            throw new ClientFailure(
+            throw new CommandFailure(
                     "bucket " + name + " is back, but still empty (" + e.getMessage()
                             + "). To bring its objects back, run: "
                             + history.command("undelete", "--recursive", name)

@@ -4,11 +4,11 @@ import dev.anvil.api.v1.BucketChange;
 import dev.anvil.api.v1.HistoryServiceGrpc.HistoryServiceBlockingStub;
 import dev.anvil.cli.argument.ObjectReference;
 import dev.anvil.cli.argument.PointInTimeConverter;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.history.DifferencePages;
 import dev.anvil.client.history.HistoryMessages;
 import dev.anvil.client.history.ObjectSelection;
 import dev.anvil.client.history.PlannedChange;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.HumanReadableBytes;
 import dev.anvil.model.HumanReadableText;
 import dev.anvil.model.PointInTime;
@@ -62,7 +62,7 @@ public final class UndeleteObjectsCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (!recursive && location.key().isEmpty()) {
-            throw new ClientFailure(
+            throw new CommandFailure(
                     "'" + location.bucket() + "' is a bucket: use --recursive to bring back all its deleted"
                             + " objects, or `anvil bucket undelete` if the bucket itself was deleted");
         }
@@ -79,7 +79,7 @@ public final class UndeleteObjectsCommand implements Callable<Integer> {
         }
         BucketChange undeleted = ChangeMixin.run(planned, objects.bucket());
         if (HistoryMessages.objects(undeleted) == 0) {
-            throw new ClientFailure(nothingFound(objects));
+            throw new CommandFailure(nothingFound(objects));
         }
         String undo = history.undoCommand(objects, undeleted);
         return history.show(

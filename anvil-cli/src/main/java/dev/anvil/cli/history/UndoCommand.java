@@ -13,11 +13,11 @@ import dev.anvil.cli.argument.ObjectReference;
 import dev.anvil.cli.argument.PointInTimeConverter;
 import dev.anvil.cli.output.Table;
 import dev.anvil.cli.output.Terminal;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.MessageTimes;
 import dev.anvil.client.history.DifferencePages;
 import dev.anvil.client.history.ObjectSelection;
 import dev.anvil.client.history.PlannedChange;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.HumanReadableText;
 import dev.anvil.model.PointInTime;
 import java.time.Duration;
@@ -100,18 +100,18 @@ public final class UndoCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (singleKey && location.key().isEmpty()) {
-            throw new ClientFailure("--single-key needs an object: write BUCKET/KEY");
+            throw new CommandFailure("--single-key needs an object: write BUCKET/KEY");
         }
         if (by != null && by.isEmpty()) {
             // An empty variable in a script must not select all authors.
-            throw new ClientFailure("--by is empty: name a user, an access key or a role");
+            throw new CommandFailure("--by is empty: name a user, an access key or a role");
         }
         ObjectSelection objects = new ObjectSelection(location.bucket(), location.key(), singleKey);
         if (by != null || since != null) {
             return history.send(server -> undo(server, objects));
         }
         if (confirmed || keepNew || until != null) {
-            throw new ClientFailure("nothing was changed: choose what to undo with --by or --since");
+            throw new CommandFailure("nothing was changed: choose what to undo with --by or --since");
         }
         ListBurstsResponse bursts = history.send(server -> server.listBursts(
                 ListBurstsRequest.newBuilder().setBucket(objects.bucket()).build()));
@@ -177,7 +177,7 @@ public final class UndoCommand implements Callable<Integer> {
         String advice = keepNew || summary.added() > 0 ? "" : adviceForDeletedUploads(server, request);
         if (!advice.isEmpty()) {
             if (summary.objects() + summary.skipped() == 0 && !change.isDryRun()) {
-                throw new ClientFailure("nothing was changed: " + advice);
+                throw new CommandFailure("nothing was changed: " + advice);
             }
             history.print(advice);
         }
@@ -186,13 +186,13 @@ public final class UndoCommand implements Callable<Integer> {
         }
         history.print(ChangeMixin.previewText(summary, Wording.WILL_REVERT, "undoing " + subject));
         if (summary.objects() == 0 && summary.skipped() > 0) {
-            throw new ClientFailure("nothing was changed, because these objects have later changes: undo those first");
+            throw new CommandFailure("nothing was changed, because these objects have later changes: undo those first");
         } else if (summary.objects() == 0) {
-            throw new ClientFailure("there is nothing to undo: `" + history.command("undo", objects.bucket())
+            throw new CommandFailure("there is nothing to undo: `" + history.command("undo", objects.bucket())
                     + "` lists who has changed the bucket");
         }
         if (!confirmed && !Terminal.confirm("Undo these changes?")) {
-            throw new ClientFailure("nothing was changed: to undo these changes, repeat the command with --yes");
+            throw new CommandFailure("nothing was changed: to undo these changes, repeat the command with --yes");
         }
         BucketChange done = ChangeMixin.run(planned, objects.bucket());
         String redo = history.undoCommand(objects, done);

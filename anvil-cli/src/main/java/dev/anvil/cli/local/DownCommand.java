@@ -1,12 +1,12 @@
 package dev.anvil.cli.local;
 
-import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.DataFolderOwner;
 import dev.anvil.datafolder.EphemeralFolders;
 import dev.anvil.datafolder.InstanceLock;
 import dev.anvil.datafolder.PostgresProcesses;
 import dev.anvil.datafolder.SupervisorPidFile;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.FailureMessage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -104,13 +104,13 @@ public final class DownCommand implements Callable<Integer> {
                 return;
             } catch (TimeoutException _) {
                 if (isHeldByKernel(process) && ++secondsInKernel > MAX_EXIT_SECONDS) {
-                    throw new ClientFailure("the instance has stopped, but process " + process.pid()
+                    throw new CommandFailure("the instance has stopped, but process " + process.pid()
                             + " cannot end while the kernel waits for a disk that hangs; `anvil logs` names the drive."
                             + " It can be started again when that disk answers or is detached");
                 }
             }
         }
-        throw new ClientFailure("process " + process.pid() + " is still completing requests after " + timeoutSeconds
+        throw new CommandFailure("process " + process.pid() + " is still completing requests after " + timeoutSeconds
                 + " s: wait longer with --timeout, check `anvil logs`, or kill it with `kill -9 " + process.pid()
                 + "` (completed writes are not lost)");
     }

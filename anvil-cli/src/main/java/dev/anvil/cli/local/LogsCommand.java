@@ -1,7 +1,7 @@
 package dev.anvil.cli.local;
 
 import dev.anvil.cli.argument.DurationConverter;
-import dev.anvil.client.ClientFailure;
+import dev.anvil.model.CommandFailure;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -67,7 +67,7 @@ public final class LogsCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         Path log = data.folder().log();
         if (!Files.exists(log)) {
-            throw new ClientFailure("log file not found: " + log + ": select the instance with --data DIR");
+            throw new CommandFailure("log file not found: " + log + ": select the instance with --data DIR");
         }
         int limit = lines != null ? lines : since == null && request == null ? DEFAULT_LINES : Integer.MAX_VALUE;
         if (!errors && since == null && request == null) {
@@ -107,7 +107,7 @@ public final class LogsCommand implements Callable<Integer> {
             return follow(tail(log, "+" + (linesOfFile + 1)), filter, out);
         }
         if (found == 0 && request != null) {
-            throw new ClientFailure("no line of " + log + " matches the request " + request
+            throw new CommandFailure("no line of " + log + " matches the request " + request
                     + ": another gateway may have served it; the page Requests of the console has those of all");
         }
         return 0;

@@ -14,10 +14,10 @@ import dev.anvil.admin.v1.UpdateBucketRequest;
 import dev.anvil.api.v1.History;
 import dev.anvil.api.v1.PutHistorySettingsRequest;
 import dev.anvil.cli.manifest.ManifestPlan.Phase;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.Listings;
 import dev.anvil.client.MessageTimes;
 import dev.anvil.client.history.SnapshotSchedule;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.HistoryLimits;
 import dev.anvil.model.HumanDurationFormat;
 import dev.anvil.model.PointInTime;
@@ -244,7 +244,7 @@ record BucketSection(ManifestTenant tenant, ManifestPlan plan, ManifestReference
         Map<String, String> problems =
                 tenant.server().buckets().configureBucket(request.build()).getProblemsMap();
         if (!problems.isEmpty()) {
-            throw new ClientFailure(String.join(" ", problems.values()));
+            throw new CommandFailure(String.join(" ", problems.values()));
         }
     }
 

@@ -7,9 +7,9 @@ import dev.anvil.cli.connection.ConnectionOptions;
 import dev.anvil.cli.manifest.StoredIdentities.Kind;
 import dev.anvil.cli.output.CommandOutputMixin;
 import dev.anvil.client.AdminClient;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.Listings;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.crypto.LossConfirmation;
 import dev.anvil.s3.xml.UrlEncoding;
 import java.io.IOException;
@@ -72,7 +72,7 @@ public final class ExportCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         for (String part : parts) {
             if (!PARTS.contains(part)) {
-                throw new ClientFailure("'" + part + "' is not one of " + String.join(", ", PARTS)
+                throw new CommandFailure("'" + part + "' is not one of " + String.join(", ", PARTS)
                         + ". To write a file: anvil export > FILE");
             }
         }

@@ -11,9 +11,9 @@ import dev.anvil.admin.v1.Tenant;
 import dev.anvil.admin.v1.UpdateTenantRequest;
 import dev.anvil.cli.manifest.ManifestPlan.Phase;
 import dev.anvil.client.AdminClient;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.Listings;
 import dev.anvil.client.RetentionLimitParser;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.model.HumanDurationFormat;
 import dev.anvil.model.RetentionLimits;
@@ -75,12 +75,12 @@ public final class ManifestFile {
         if (file.toString().equals("-")) {
             return new ManifestFile("standard input", Path.of(""), environment, System.in);
         } else if (Files.isDirectory(file)) {
-            throw new ClientFailure(file + " is a folder, not a file");
+            throw new CommandFailure(file + " is a folder, not a file");
         }
         try (InputStream content = Files.newInputStream(file)) {
             return new ManifestFile(file.toString(), file.resolveSibling(""), environment, content);
         } catch (IOException e) {
-            throw new ClientFailure(FailureMessage.of(e), e);
+            throw new CommandFailure(FailureMessage.of(e), e);
         }
     }
 
@@ -108,7 +108,7 @@ public final class ManifestFile {
     static void requireSuperAdmin(AdminClient server) {
         if (server.users().getCaller(GetCallerRequest.getDefaultInstance()).getAdminRole()
                 != AdminRole.ADMIN_ROLE_SUPER_ADMIN) {
-            throw new ClientFailure("this command needs the access key of a super-admin");
+            throw new CommandFailure("this command needs the access key of a super-admin");
         }
     }
 
@@ -227,8 +227,8 @@ public final class ManifestFile {
         return limit == null ? UNSET : HumanDurationFormat.format(limit);
     }
 
-    private static ClientFailure failure(String file, List<ManifestProblem> problems, String consequence) {
-        return new ClientFailure(problems.stream()
+    private static CommandFailure failure(String file, List<ManifestProblem> problems, String consequence) {
+        return new CommandFailure(problems.stream()
                 .sorted(Comparator.comparingInt(ManifestProblem::line))
                 .map(problem -> file + ":" + problem.line() + ": " + problem.getMessage())
                 .distinct()

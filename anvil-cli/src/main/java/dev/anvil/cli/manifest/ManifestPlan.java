@@ -7,7 +7,7 @@ import static dev.anvil.cli.manifest.PlainValues.toLine;
 import static dev.anvil.cli.manifest.PlainValues.withoutUnset;
 
 import dev.anvil.cli.output.ErrorMessageFormatter;
-import dev.anvil.client.ClientFailure;
+import dev.anvil.model.CommandFailure;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.ArrayList;
@@ -207,7 +207,7 @@ final class ManifestPlan {
         for (Step step : steps) {
             try {
                 step.work().run();
-            } catch (StatusRuntimeException | ClientFailure e) {
+            } catch (StatusRuntimeException | CommandFailure e) {
                 throw step.source().problem(redact(ErrorMessageFormatter.of(e)));
             }
         }

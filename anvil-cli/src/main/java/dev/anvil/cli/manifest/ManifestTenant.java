@@ -6,9 +6,9 @@ import dev.anvil.admin.v1.IamBatchRequest;
 import dev.anvil.admin.v1.IamBatchResponse;
 import dev.anvil.admin.v1.Tenant;
 import dev.anvil.client.AdminClient;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.IamCalls;
 import dev.anvil.client.XmlResponseElement;
+import dev.anvil.model.CommandFailure;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +43,7 @@ record ManifestTenant(
         request.addActionsBuilder().setName(action).putAllParameters(parameters);
         IamBatchResponse response = server.iam().callIamBatch(request.build());
         if (response.getResultsCount() == 0) {
-            throw new ClientFailure(response.getErrorMessage());
+            throw new CommandFailure(response.getErrorMessage());
         }
         return IamCalls.parse("<Result>" + response.getResults(0) + "</Result>");
     }

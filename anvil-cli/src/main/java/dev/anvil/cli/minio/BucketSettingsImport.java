@@ -5,8 +5,8 @@ import dev.anvil.admin.v1.QuotaChange;
 import dev.anvil.admin.v1.UpdateBucketRequest;
 import dev.anvil.cli.minio.S3Store.RefusedException;
 import dev.anvil.client.AdminClient;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.Json;
+import dev.anvil.model.CommandFailure;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -104,7 +104,7 @@ final class BucketSettingsImport {
                 // It was deleted in MinIO since the last import, for example to close a public bucket.
                 anvil.deleteSetting(bucket, setting);
             }
-        } catch (ClientFailure e) {
+        } catch (CommandFailure e) {
             problems.add("bucket " + bucket + ": " + setting + ": " + e.getMessage());
         }
     }

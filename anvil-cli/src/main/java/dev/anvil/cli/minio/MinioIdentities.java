@@ -2,8 +2,8 @@ package dev.anvil.cli.minio;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.Json;
+import dev.anvil.model.CommandFailure;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -73,7 +73,7 @@ record MinioIdentities(
             }
         }
         if (!files.containsKey("users.json")) {
-            throw new ClientFailure("MinIO has sent no users: is the address that of MinIO?");
+            throw new CommandFailure("MinIO has sent no users: is the address that of MinIO?");
         }
         return new MinioIdentities(
                 documents(files.getOrDefault("policies.json", Map.of())),

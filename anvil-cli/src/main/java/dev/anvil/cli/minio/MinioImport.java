@@ -6,8 +6,8 @@ import dev.anvil.cli.connection.S3Profile;
 import dev.anvil.cli.minio.S3Store.RefusedException;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.AdminClient;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.IamCalls;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.HumanReadableText;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -166,7 +166,7 @@ public final class MinioImport implements AutoCloseable {
             throws IOException, InterruptedException {
         List<String> buckets = buckets(mode == Mode.BACK ? anvil : minio);
         if (!buckets.containsAll(only)) {
-            throw new ClientFailure("there is no bucket with one of the names " + only + ", but " + buckets);
+            throw new CommandFailure("there is no bucket with one of the names " + only + ", but " + buckets);
         }
         List<String> selected = only.isEmpty() ? buckets : only;
         if (mode == Mode.BACK) {

@@ -2,7 +2,7 @@ package dev.anvil.cli.minio;
 
 import dev.anvil.cli.minio.MinioImport.Mode;
 import dev.anvil.cli.minio.S3Store.RefusedException;
-import dev.anvil.client.ClientFailure;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.s3.http.ReplicaHeaders;
 import dev.anvil.s3.http.Rfc2047HeaderCodec;
 import java.io.IOException;
@@ -273,7 +273,7 @@ final class ObjectVersionTransfer {
             to.client()
                     .abortMultipartUpload(
                             abort -> abort.bucket(bucket).key(version.key()).uploadId(upload));
-        } catch (ClientFailure e) {
+        } catch (CommandFailure e) {
             cause.addSuppressed(e);
         }
     }
@@ -445,7 +445,7 @@ final class ObjectVersionTransfer {
                             .key(copy.key())
                             .versionId(copy.hyphenatedId())
                             .bypassGovernanceRetention(true));
-        } catch (ClientFailure e) {
+        } catch (CommandFailure e) {
             throw new IOException("the outdated copy in Anvil cannot be deleted: " + e.getMessage(), e);
         }
     }

@@ -2,7 +2,7 @@ package dev.anvil.cli.minio;
 
 import dev.anvil.cli.connection.S3Profile;
 import dev.anvil.client.CaFile;
-import dev.anvil.client.ClientFailure;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.s3.xml.UrlEncoding;
 import java.io.UncheckedIOException;
@@ -55,10 +55,10 @@ import software.amazon.awssdk.services.s3.endpoints.S3EndpointProvider;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.S3Request;
 
-/** MinIO or Anvil, with the clients of AWS's SDK for it. Their failures are thrown as {@link ClientFailure}. */
+/** MinIO or Anvil, with the clients of AWS's SDK for it. Their failures are thrown as {@link CommandFailure}. */
 final class S3Store implements AutoCloseable {
     /** An error response of the store. */
-    static final class RefusedException extends ClientFailure {
+    static final class RefusedException extends CommandFailure {
         private final SdkHttpResponse response;
 
         RefusedException(String message, S3Exception cause) {
@@ -232,7 +232,7 @@ final class S3Store implements AutoCloseable {
                         code + " from " + profile.endpoint().getRawAuthority() + "/" + bucket + ": " + reason, e);
             } catch (SdkException | UncheckedIOException e) {
                 String reason = FailureMessage.of(Objects.requireNonNullElse(e.getCause(), e));
-                throw new ClientFailure(profile.endpoint() + " cannot be reached, or is no S3 store: " + reason, e);
+                throw new CommandFailure(profile.endpoint() + " cannot be reached, or is no S3 store: " + reason, e);
             }
         }
     }

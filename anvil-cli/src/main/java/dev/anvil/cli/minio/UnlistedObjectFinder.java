@@ -1,6 +1,6 @@
 package dev.anvil.cli.minio;
 
-import dev.anvil.client.ClientFailure;
+import dev.anvil.model.CommandFailure;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -29,7 +29,7 @@ final class UnlistedObjectFinder {
     static List<String> find(Path drive, String bucket) throws IOException {
         Path root = drive.resolve(bucket);
         if (!Files.isDirectory(drive.resolve(".minio.sys"))) {
-            throw new ClientFailure(drive + " is no drive of MinIO: it has no folder .minio.sys");
+            throw new CommandFailure(drive + " is no drive of MinIO: it has no folder .minio.sys");
         }
         List<String> keys = new ArrayList<>();
         Deque<Path> objects = new ArrayDeque<>();

@@ -1,6 +1,6 @@
 package dev.anvil.cli.object;
 
-import dev.anvil.client.ClientFailure;
+import dev.anvil.model.CommandFailure;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -38,7 +38,7 @@ public final class CopyCommand extends TransferCommand {
             return transfers.copyOne(source, version.id(), target, bulkOptions.isDryRun());
         }
         if (!version.id().isEmpty()) {
-            throw new ClientFailure("--version-id applies to one object: omit -r");
+            throw new CommandFailure("--version-id applies to one object: omit -r");
         }
         return transferFolder("copied", FolderTransfer::copy);
     }

@@ -2,8 +2,8 @@ package dev.anvil.cli.object;
 
 import dev.anvil.cli.output.ErrorMessageFormatter;
 import dev.anvil.cli.output.ProgressBar;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.RefusalReasonTrailer;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.HumanReadableBytes;
 import dev.anvil.model.HumanReadableText;
 import io.grpc.Status;
@@ -41,7 +41,7 @@ final class FolderTransfer implements AutoCloseable {
     private final ProgressBar progress;
     private final ExecutorService workers;
     private final Semaphore backlog = new Semaphore(BACKLOG);
-    private final AtomicReference<@Nullable ClientFailure> fatal = new AtomicReference<>();
+    private final AtomicReference<@Nullable CommandFailure> fatal = new AtomicReference<>();
     private final AtomicLong copied = new AtomicLong();
     private final AtomicLong bytes = new AtomicLong();
     private final AtomicLong deleted = new AtomicLong();
@@ -110,7 +110,7 @@ final class FolderTransfer implements AutoCloseable {
         TransferFolder.Cursor entries = source.list(settings.excluded());
         TransferFolder.Entry entry = entries.next();
         if (entry == null) {
-            throw new ClientFailure(source + " is empty or does not exist");
+            throw new CommandFailure(source + " is empty or does not exist");
         }
         for (; entry != null; entry = entries.next()) {
             submitCopy(source, entry, target, move);
@@ -166,7 +166,8 @@ final class FolderTransfer implements AutoCloseable {
 
     private static void requireSeparate(TransferFolder source, TransferFolder target) {
         if (source instanceof BucketFolder from && target instanceof BucketFolder to && from.overlaps(to)) {
-            throw new ClientFailure(source + " and " + target + " overlap: use a folder that is outside the other one");
+            throw new CommandFailure(
+                    source + " and " + target + " overlap: use a folder that is outside the other one");
         }
     }
 
@@ -178,7 +179,7 @@ final class FolderTransfer implements AutoCloseable {
                 return;
             }
         }
-        throw new ClientFailure(source + " has only empty folders, so nothing is deleted");
+        throw new CommandFailure(source + " has only empty folders, so nothing is deleted");
     }
 
     private static boolean isSame(SyncSkipCheck skipCheck, TransferItem source, TransferItem target) {
@@ -206,12 +207,12 @@ final class FolderTransfer implements AutoCloseable {
         TransferFolder.Entry other = others.next();
         // The usual causes are a typing error and a disk that is not mounted.
         if ((source.equals(first) ? entry : other) == null) {
-            throw new ClientFailure(source + " is empty or does not exist, so nothing is copied or deleted");
+            throw new CommandFailure(source + " is empty or does not exist, so nothing is copied or deleted");
         }
         for (; entry != null; entry = entries.next()) {
             while (other != null && TransferFolder.ORDER.compare(other.name(), entry.name()) < 0) {
                 if (source.equals(second) && other.item() instanceof TransferItem.Unusable unusable) {
-                    throw new ClientFailure(unusable.path() + " cannot be read any more: " + unusable.reason());
+                    throw new CommandFailure(unusable.path() + " cannot be read any more: " + unusable.reason());
                 }
                 other = others.next();
             }
@@ -280,7 +281,7 @@ final class FolderTransfer implements AutoCloseable {
                 || FATAL.contains(Status.fromThrowable(cause).getCode())
                 || (cause instanceof StatusRuntimeException refused
                         && RefusalReasonTrailer.reasonOf(refused).equals("NO_SUCH_BUCKET"))) {
-            fatal.compareAndSet(null, new ClientFailure(HumanReadableText.escaped(message), cause));
+            fatal.compareAndSet(null, new CommandFailure(HumanReadableText.escaped(message), cause));
         } else {
             settings.failures().accept(message);
         }
@@ -294,7 +295,7 @@ final class FolderTransfer implements AutoCloseable {
     }
 
     private void requireNoFatalFailure() {
-        ClientFailure failure = fatal.get();
+        CommandFailure failure = fatal.get();
         if (failure != null) {
             throw failure;
         }

@@ -1,6 +1,6 @@
 package dev.anvil.cli.object;
 
-import dev.anvil.client.ClientFailure;
+import dev.anvil.model.CommandFailure;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -29,7 +29,7 @@ public final class MoveCommand extends TransferCommand {
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (source instanceof TransferLocation.Pipe || target instanceof TransferLocation.Pipe) {
-            throw new ClientFailure("mv cannot know whether a pipe has stored the data: use cp");
+            throw new CommandFailure("mv cannot know whether a pipe has stored the data: use cp");
         }
         return recursive
                 ? transferFolder("moved", FolderTransfer::move)

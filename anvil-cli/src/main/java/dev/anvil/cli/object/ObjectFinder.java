@@ -2,10 +2,10 @@ package dev.anvil.cli.object;
 
 import dev.anvil.api.v1.ListObjectsResponse;
 import dev.anvil.cli.output.ErrorMessageFormatter;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.ObjectServiceClient;
 import dev.anvil.client.RefusalReasonTrailer;
 import dev.anvil.client.ShellArgumentQuoter;
+import dev.anvil.model.CommandFailure;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 
@@ -22,7 +22,7 @@ record ObjectFinder(ObjectServiceClient objects) {
             throw switch (RefusalReasonTrailer.reasonOf(e)) {
                 case "NO_SUCH_KEY", "NO_SUCH_VERSION" -> missing(location, versionId);
                 case "METHOD_NOT_ALLOWED" ->
-                    new ClientFailure(
+                    new CommandFailure(
                             "version " + versionId + " of " + location + " is a delete marker, which has no content",
                             e);
                 default -> failure(location, e);
@@ -30,14 +30,14 @@ record ObjectFinder(ObjectServiceClient objects) {
         }
     }
 
-    ClientFailure missing(TransferLocation.Remote location, String versionId) {
+    CommandFailure missing(TransferLocation.Remote location, String versionId) {
         if (!versionId.isEmpty()) {
-            return new ClientFailure(location + " has no version " + versionId + ": `anvil ls --versions "
+            return new CommandFailure(location + " has no version " + versionId + ": `anvil ls --versions "
                     + ShellArgumentQuoter.of(location.toString()) + "` lists them");
         }
         return hasContent(location.asFolder())
                 ? needsRecursive(location)
-                : new ClientFailure(location + " does not exist");
+                : new CommandFailure(location + " does not exist");
     }
 
     private boolean hasContent(TransferLocation.Remote folder) {
@@ -53,11 +53,11 @@ record ObjectFinder(ObjectServiceClient objects) {
         }
     }
 
-    static ClientFailure needsRecursive(TransferLocation location) {
-        return new ClientFailure(location + " is a folder: cp, mv and rm need -r for it");
+    static CommandFailure needsRecursive(TransferLocation location) {
+        return new CommandFailure(location + " is a folder: cp, mv and rm need -r for it");
     }
 
-    static ClientFailure failure(Object subject, Exception cause) {
-        return new ClientFailure(subject + ": " + ErrorMessageFormatter.of(cause), cause);
+    static CommandFailure failure(Object subject, Exception cause) {
+        return new CommandFailure(subject + ": " + ErrorMessageFormatter.of(cause), cause);
     }
 }

@@ -3,8 +3,8 @@ package dev.anvil.cli.object;
 import dev.anvil.api.v1.UploadedPart;
 import dev.anvil.cli.output.ErrorMessageFormatter;
 import dev.anvil.cli.output.ProgressBar;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.ObjectServiceClient;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.io.BulkInputStream;
 import io.github.resilience4j.core.IntervalFunction;
 import io.github.resilience4j.retry.Retry;
@@ -137,8 +137,8 @@ final class ParallelUpload {
         });
     }
 
-    private static ClientFailure resumableFailure(Throwable cause) {
-        return new ClientFailure(
+    private static CommandFailure resumableFailure(Throwable cause) {
+        return new CommandFailure(
                 "the upload was interrupted (" + ErrorMessageFormatter.of(cause)
                         + "); run the same command again to continue",
                 cause);

@@ -4,9 +4,9 @@ import dev.anvil.cli.argument.ObjectReference;
 import dev.anvil.cli.connection.ConnectionOptions;
 import dev.anvil.cli.output.CommandOutputMixin;
 import dev.anvil.cli.output.ProgressBar;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.ObjectServiceClient;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.HumanReadableText;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -66,7 +66,7 @@ public final class RemoveObjectsCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (!version.id().isEmpty() && (recursive || targets.size() > 1)) {
-            throw new ClientFailure("--version-id applies to one object");
+            throw new CommandFailure("--version-id applies to one object");
         }
         try (ProgressBar progress = ProgressBar.start("deleting");
                 GatewayConnection server = connection.open()) {

@@ -5,8 +5,8 @@ import dev.anvil.cli.argument.DurationConverter;
 import dev.anvil.cli.argument.ObjectReference;
 import dev.anvil.cli.connection.ConnectionOptions;
 import dev.anvil.cli.output.CommandOutputMixin;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.GatewayConnection;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.HumanReadableText;
 import dev.anvil.s3.xml.UrlEncoding;
 import java.net.URI;
@@ -76,13 +76,13 @@ public final class ShareCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (validity.isZero() || validity.compareTo(MAX_VALIDITY) > 0) {
-            throw new ClientFailure("--expires must be between 1s and 7d");
+            throw new CommandFailure("--expires must be between 1s and 7d");
         }
         URI endpoint = url == null ? connection.linkEndpoint() : url;
         if (endpoint.getHost() == null
                 || !String.valueOf(endpoint.getScheme()).matches("https?")
                 || endpoint.getPath().length() > 1) {
-            throw new ClientFailure(
+            throw new CommandFailure(
                     "'" + endpoint + "' is not an address of S3: write for example https://s3.example.com");
         }
         ObjectInfo entry;

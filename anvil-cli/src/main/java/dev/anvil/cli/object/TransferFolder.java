@@ -1,7 +1,7 @@
 package dev.anvil.cli.object;
 
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.ObjectServiceClient;
+import dev.anvil.model.CommandFailure;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -28,7 +28,7 @@ sealed interface TransferFolder permits LocalFolder, BucketFolder {
         return switch (location) {
             case TransferLocation.Local local -> new LocalFolder(local.path());
             case TransferLocation.Remote remote -> new BucketFolder(objects, remote.asFolder());
-            case TransferLocation.Pipe _ -> throw new ClientFailure("a folder cannot be copied from or to a pipe");
+            case TransferLocation.Pipe _ -> throw new CommandFailure("a folder cannot be copied from or to a pipe");
         };
     }
 

@@ -4,9 +4,9 @@ import dev.anvil.cli.argument.SizeLimitConverter;
 import dev.anvil.cli.connection.ConnectionOptions;
 import dev.anvil.cli.output.CommandOutputMixin;
 import dev.anvil.cli.output.ProgressBar;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.ShellArgumentQuoter;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.HumanReadableBytes;
 import dev.anvil.model.HumanReadableText;
 import io.grpc.StatusRuntimeException;
@@ -83,7 +83,7 @@ final class TransferMixin {
             throws IOException, InterruptedException {
         requireOneInBucket(source, target);
         if (!versionId.isEmpty() && !(source instanceof TransferLocation.Remote)) {
-            throw new ClientFailure("--version-id needs an object as the source, not " + source);
+            throw new CommandFailure("--version-id needs an object as the source, not " + source);
         }
         TransferLocation to = inFolder(source, target);
         TransferItem item;
@@ -104,7 +104,7 @@ final class TransferMixin {
                 if (!dryRun) {
                     etag = move ? transfer.move(item, to) : transfer.copy(item, to);
                 }
-            } catch (IOException | StatusRuntimeException | ClientFailure e) {
+            } catch (IOException | StatusRuntimeException | CommandFailure e) {
                 throw ObjectFinder.failure(source + " to " + to, e);
             }
         }
@@ -141,7 +141,7 @@ final class TransferMixin {
                 object.key().substring(object.key().lastIndexOf('/') + 1);
             case TransferLocation.Local file -> String.valueOf(file.path().getFileName());
             case TransferLocation.Pipe _ ->
-                throw new ClientFailure("standard input has no name: give the whole key of the object");
+                throw new CommandFailure("standard input has no name: give the whole key of the object");
         };
     }
 
@@ -152,7 +152,7 @@ final class TransferMixin {
         requireOneInBucket(source, target);
         for (TransferLocation location : List.of(source, target)) {
             if (location instanceof TransferLocation.Local file && Files.isRegularFile(file.path())) {
-                throw new ClientFailure(file + " is a file, not a folder");
+                throw new CommandFailure(file + " is a file, not a folder");
             }
         }
         FolderTransfer.Totals totals;
@@ -173,7 +173,7 @@ final class TransferMixin {
     private static void requireOneInBucket(TransferLocation source, TransferLocation target) {
         if (!(source instanceof TransferLocation.Remote || target instanceof TransferLocation.Remote)) {
             boolean upload = !(source instanceof TransferLocation.Local local) || Files.exists(local.path());
-            throw new ClientFailure("both " + source + " and " + target + " are on this machine. For a bucket write "
+            throw new CommandFailure("both " + source + " and " + target + " are on this machine. For a bucket write "
                     + ShellArgumentQuoter.of(TransferLocation.SCHEME + (upload ? target : source)));
         }
     }

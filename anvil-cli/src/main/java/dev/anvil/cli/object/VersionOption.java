@@ -1,6 +1,6 @@
 package dev.anvil.cli.object;
 
-import dev.anvil.client.ClientFailure;
+import dev.anvil.model.CommandFailure;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -16,7 +16,7 @@ final class VersionOption {
     String id() {
         // The cause is usually a variable that is not set, and the current version is not what was meant.
         if (id != null && id.isEmpty()) {
-            throw new ClientFailure("--version-id is empty");
+            throw new CommandFailure("--version-id is empty");
         }
         return id == null ? "" : id;
     }

@@ -9,9 +9,9 @@ import dev.anvil.cli.argument.ObjectReference;
 import dev.anvil.cli.argument.PointInTimeConverter;
 import dev.anvil.cli.connection.ConnectionOptions;
 import dev.anvil.cli.output.CommandOutputMixin;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.MessageTimes;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.HumanReadableBytes;
 import dev.anvil.model.HumanReadableText;
 import dev.anvil.model.PointInTime;
@@ -133,9 +133,9 @@ final class WatchCommand implements Callable<Integer> {
                 .filter(listed -> listed.getName().equals(name))
                 .findFirst()
                 .orElseThrow(
-                        () -> new ClientFailure("bucket '" + objects.bucket() + "' has no snapshot '" + name + "'"));
+                        () -> new CommandFailure("bucket '" + objects.bucket() + "' has no snapshot '" + name + "'"));
         if (snapshot.getCursor().isEmpty()) {
-            throw new ClientFailure(
+            throw new CommandFailure(
                     "the change feed was off when the snapshot '" + name + "' was created: create one with --cursor");
         }
         return snapshot.getCursor();

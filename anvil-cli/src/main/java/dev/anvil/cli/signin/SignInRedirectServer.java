@@ -2,8 +2,8 @@ package dev.anvil.cli.signin;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.signin.OpenIdClient;
+import dev.anvil.model.CommandFailure;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -35,7 +35,7 @@ final class SignInRedirectServer implements AutoCloseable {
             server = HttpServer.create(
                     new InetSocketAddress(InetAddress.getLoopbackAddress(), Math.max(0, registered.getPort())), 0);
         } catch (IOException e) {
-            throw new ClientFailure(
+            throw new CommandFailure(
                     "port " + registered.getPort() + " is in use: end the other process, or give another --redirect",
                     e);
         }
@@ -60,17 +60,17 @@ final class SignInRedirectServer implements AutoCloseable {
             Map<String, String> parameters = received.get(limit.toMillis(), TimeUnit.MILLISECONDS);
             String code = parameters.get("code");
             if (code == null) {
-                throw new ClientFailure("the sign-in was refused: " + parameters.getOrDefault("error", "no code") + " "
+                throw new CommandFailure("the sign-in was refused: " + parameters.getOrDefault("error", "no code") + " "
                         + parameters.getOrDefault("error_description", ""));
             }
             return code;
         } catch (TimeoutException e) {
-            throw new ClientFailure("no sign-in within " + limit.toMinutes() + " minutes", e);
+            throw new CommandFailure("no sign-in within " + limit.toMinutes() + " minutes", e);
         } catch (ExecutionException e) {
             throw new IllegalStateException(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ClientFailure("interrupted", e);
+            throw new CommandFailure("interrupted", e);
         }
     }
 

@@ -1,7 +1,6 @@
 package dev.anvil.cli.signin;
 
 import dev.anvil.client.CaFile;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.signin.OpenIdClient;
 import dev.anvil.client.signin.SignInProvider;
 import dev.anvil.client.signin.SignInTokens;
@@ -9,6 +8,7 @@ import dev.anvil.client.signin.StsClient;
 import dev.anvil.client.signin.TemporaryCredentials;
 import dev.anvil.datafolder.EnvFile;
 import dev.anvil.datafolder.InstanceVariables;
+import dev.anvil.model.CommandFailure;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.DateTimeException;
@@ -75,7 +75,7 @@ public record SignInSession(
                             Instant.parse(value(profile, EXPIRES)),
                             value(profile, ARN))));
         } catch (DateTimeException | IllegalArgumentException e) {
-            throw new ClientFailure("the profile is damaged: sign in again with `anvil login`", e);
+            throw new CommandFailure("the profile is damaged: sign in again with `anvil login`", e);
         }
     }
 
@@ -113,13 +113,13 @@ public record SignInSession(
     /** Returns a session with new credentials. Uses the refresh token, so the person need not sign in again. */
     public SignInSession renew() {
         if (refreshToken.isEmpty()) {
-            throw new ClientFailure("the session has expired: sign in again with `anvil login`");
+            throw new CommandFailure("the session has expired: sign in again with `anvil login`");
         }
         SignInTokens tokens;
         try (OpenIdClient client = new OpenIdClient(provider, CaFile.context(null))) {
             tokens = client.refresh(refreshToken);
-        } catch (ClientFailure e) {
-            throw new ClientFailure(
+        } catch (CommandFailure e) {
+            throw new CommandFailure(
                     "the session cannot be renewed: " + e.getMessage() + ". Sign in again with `anvil login`", e);
         }
         return open(endpoint, sts, caFile, provider, role, duration, tokens);

@@ -1,8 +1,8 @@
 package dev.anvil.cli.signin;
 
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.signin.OpenIdClient;
 import dev.anvil.client.signin.SignInTokens;
+import dev.anvil.model.CommandFailure;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -49,7 +49,7 @@ public final class TerminalOidcSignIn {
 
     public SignInTokens withOtherDevice() {
         if (!client.supportsDevices()) {
-            throw new ClientFailure(
+            throw new CommandFailure(
                     "the provider does not support signing in on another device: use a machine with a browser");
         }
         OpenIdClient.DeviceSignIn signIn = client.beginDeviceSignIn();
@@ -62,7 +62,7 @@ public final class TerminalOidcSignIn {
                 Thread.sleep(interval);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new ClientFailure("interrupted", e);
+                throw new CommandFailure("interrupted", e);
             }
             OpenIdClient.DevicePoll answer = client.poll(signIn);
             if (answer.tokens().isPresent()) {
@@ -72,7 +72,7 @@ public final class TerminalOidcSignIn {
                 interval = interval.plus(SLOW_DOWN);
             }
         }
-        throw new ClientFailure("the code was not confirmed in time");
+        throw new CommandFailure("the code was not confirmed in time");
     }
 
     /** Returns whether a browser on this machine is likely. */

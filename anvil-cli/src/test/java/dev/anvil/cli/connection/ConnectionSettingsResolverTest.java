@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.client.CaFile;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.EnvFile;
+import dev.anvil.model.CommandFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -105,18 +105,18 @@ class ConnectionSettingsResolverTest {
         environment.putAll(lines("https://s3.example.com", "me").values());
         Path empty = Files.writeString(home.resolve("ca.pem"), "no certificate");
         assertThatThrownBy(() -> search().find(null, null, null, empty).connect())
-                .isInstanceOf(ClientFailure.class)
+                .isInstanceOf(CommandFailure.class)
                 .hasMessageContainingAll("--ca-file", empty.toString());
         assertThatThrownBy(() -> search().find(null, null, null, home.resolve("none.pem"))
                         .connect())
-                .isInstanceOf(ClientFailure.class)
+                .isInstanceOf(CommandFailure.class)
                 .hasMessageContaining("cannot be read");
     }
 
     @Test
     void errorNamesTheMissingSettingAndTheRemedy() {
         assertThatThrownBy(() -> search().find(null, null, null, null))
-                .isInstanceOf(ClientFailure.class)
+                .isInstanceOf(CommandFailure.class)
                 .hasMessageContainingAll("--data", "anvil configure", "ANVIL_ENDPOINT");
         assertThatThrownBy(() -> search().find(null, "work", null, null))
                 .hasMessageContaining("anvil configure --profile work");

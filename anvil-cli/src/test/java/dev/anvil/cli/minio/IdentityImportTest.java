@@ -3,7 +3,7 @@ package dev.anvil.cli.minio;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.anvil.client.ClientFailure;
+import dev.anvil.model.CommandFailure;
 import io.grpc.Status;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -161,7 +161,7 @@ class IdentityImportTest {
     void exportWithoutUsersIsRefused() throws IOException {
         files.remove("users");
         assertThatThrownBy(() -> run(Optional.empty()))
-                .isInstanceOf(ClientFailure.class)
+                .isInstanceOf(CommandFailure.class)
                 .hasMessageContaining("no users");
     }
 

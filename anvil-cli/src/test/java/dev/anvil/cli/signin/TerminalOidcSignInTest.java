@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.anvil.cli.connection.Profiles;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.signin.OpenIdClient;
 import dev.anvil.client.signin.SignInProvider;
 import dev.anvil.client.signin.SignInTokens;
 import dev.anvil.client.signin.StsClient;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.crypto.Hashes;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -189,7 +189,7 @@ class TerminalOidcSignInTest {
                     Map<String, String> query = parameters(url.getRawQuery());
                     visit(URI.create(query.get("redirect_uri") + "?error=access_denied&state=" + query.get("state")));
                 }))
-                .isInstanceOf(ClientFailure.class)
+                .isInstanceOf(CommandFailure.class)
                 .hasMessageContaining("access_denied");
     }
 
@@ -259,7 +259,7 @@ class TerminalOidcSignInTest {
                         "",
                         Duration.ofHours(1),
                         new SignInTokens("other", "")))
-                .isInstanceOf(ClientFailure.class)
+                .isInstanceOf(CommandFailure.class)
                 .hasMessageContaining("InvalidIdentityToken: no");
     }
 }

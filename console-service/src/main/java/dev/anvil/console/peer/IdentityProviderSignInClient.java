@@ -3,12 +3,12 @@ package dev.anvil.console.peer;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import dev.anvil.client.CaFile;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.signin.SignInProvider;
 import dev.anvil.client.signin.SignInTokens;
 import dev.anvil.client.signin.StsClient;
 import dev.anvil.client.signin.TemporaryCredentials;
 import dev.anvil.console.session.IdentityProviderSignIn;
+import dev.anvil.model.CommandFailure;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -37,7 +37,7 @@ final class IdentityProviderSignInClient implements IdentityProviderSignIn, Auto
         try {
             return new SignInOptions(
                     sts.providers().stream().map(clientSecrets::addTo).toList(), sts.hasLdap());
-        } catch (ClientFailure _) {
+        } catch (CommandFailure _) {
             return new SignInOptions(List.of(), false);
         }
     }

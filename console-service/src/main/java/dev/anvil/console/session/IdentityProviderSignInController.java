@@ -1,12 +1,12 @@
 package dev.anvil.console.session;
 
 import dev.anvil.client.CaFile;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.signin.OpenIdClient;
 import dev.anvil.client.signin.OpenIdClient.BrowserSignIn;
 import dev.anvil.client.signin.SignInProvider;
 import dev.anvil.client.signin.SignInRefusedException;
 import dev.anvil.client.signin.TemporaryCredentials;
+import dev.anvil.model.CommandFailure;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.net.URI;
@@ -64,7 +64,7 @@ final class IdentityProviderSignInController {
                 return showProblem("This provider is not available. Wait a minute, then try again.", model, response);
             }
             return redirectTo(chosen.get(), request, response);
-        } catch (ClientFailure e) {
+        } catch (CommandFailure e) {
             return showProblem("The provider cannot be reached: " + e.getMessage(), model, response);
         }
     }
@@ -112,7 +112,7 @@ final class IdentityProviderSignInController {
             }
             try (OpenIdClient client = new OpenIdClient(provider.get(), CaFile.context(null))) {
                 beginSession(personSignIn.exchange(client.redeem(signIn, code)), parts[2], request, response);
-            } catch (ClientFailure e) {
+            } catch (CommandFailure e) {
                 attempt.fail();
                 return showProblem("The sign-in was refused: " + e.getMessage(), model, response);
             }
@@ -166,7 +166,7 @@ final class IdentityProviderSignInController {
                 } catch (SignInRefusedException e) {
                     attempt.fail();
                     problem = e.reason() + ".";
-                } catch (ClientFailure _) {
+                } catch (CommandFailure _) {
                     problem = "The store does not answer. Try again in a moment.";
                 }
             } else {

@@ -1,5 +1,6 @@
 package dev.anvil.client;
 
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.FailureMessage;
 import io.grpc.ChannelCredentials;
 import io.grpc.TlsChannelCredentials;
@@ -30,7 +31,7 @@ public record CaFile(Path file) {
                     .trustManager(file.toFile())
                     .build();
         } catch (IOException e) {
-            throw new ClientFailure("--ca-file " + file + " cannot be read: " + FailureMessage.of(e), e);
+            throw new CommandFailure("--ca-file " + file + " cannot be read: " + FailureMessage.of(e), e);
         }
     }
 
@@ -74,13 +75,13 @@ public record CaFile(Path file) {
         } catch (CertificateException e) {
             throw noCertificate(e);
         } catch (IOException e) {
-            throw new ClientFailure("--ca-file " + file + " cannot be read: " + FailureMessage.of(e), e);
+            throw new CommandFailure("--ca-file " + file + " cannot be read: " + FailureMessage.of(e), e);
         }
     }
 
-    private ClientFailure noCertificate(@Nullable Exception cause) {
+    private CommandFailure noCertificate(@Nullable Exception cause) {
         String message = "--ca-file " + file
                 + " contains no certificate: give a PEM file with the CA that signed the certificate of the server";
-        return cause == null ? new ClientFailure(message) : new ClientFailure(message, cause);
+        return cause == null ? new CommandFailure(message) : new CommandFailure(message, cause);
     }
 }

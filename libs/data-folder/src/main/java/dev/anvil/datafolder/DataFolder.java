@@ -1,6 +1,6 @@
 package dev.anvil.datafolder;
 
-import dev.anvil.client.ClientFailure;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.DriveList;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -66,7 +66,7 @@ public record DataFolder(Path root) {
     /** Refuses a command that would make other machines or lasting data depend on an ephemeral store. */
     public void requireNotEphemeral() {
         if (Files.exists(ephemeralMark())) {
-            throw new ClientFailure(root + " belongs to an ephemeral store, which keeps nothing: this command needs a"
+            throw new CommandFailure(root + " belongs to an ephemeral store, which keeps nothing: this command needs a"
                     + " store that was started without --ephemeral");
         }
     }

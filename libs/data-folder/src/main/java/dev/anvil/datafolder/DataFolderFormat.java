@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.datafolder;
 
-import dev.anvil.client.ClientFailure;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.DataFormat;
 import dev.anvil.model.DurableFile;
 import java.io.IOException;
@@ -19,7 +19,7 @@ public final class DataFolderFormat {
     /** Refuses a folder with another format. Commands call this before they write to the folder. */
     public static void require(DataFolder folder) throws IOException {
         DataFormat.refusal("the data folder " + folder, read(folder)).ifPresent(refusal -> {
-            throw new ClientFailure(refusal);
+            throw new CommandFailure(refusal);
         });
     }
 
@@ -42,7 +42,7 @@ public final class DataFolderFormat {
         } catch (NoSuchFileException _) {
             return UNRECORDED;
         } catch (NumberFormatException e) {
-            throw new ClientFailure(
+            throw new CommandFailure(
                     folder.format() + " is damaged: if this version of Anvil has used the folder last,"
                             + " write the number " + DataFormat.CURRENT + " into that file",
                     e);

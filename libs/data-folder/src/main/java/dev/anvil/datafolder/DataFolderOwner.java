@@ -2,7 +2,7 @@ package dev.anvil.datafolder;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
-import dev.anvil.client.ClientFailure;
+import dev.anvil.model.CommandFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ public final class DataFolderOwner {
         Optional<Path> foreign = foreignFile(folder, currentUser());
         if (foreign.isPresent()) {
             String owner = Files.getOwner(foreign.get(), NOFOLLOW_LINKS).getName();
-            throw new ClientFailure(foreign.get() + " belongs to the user " + owner
+            throw new CommandFailure(foreign.get() + " belongs to the user " + owner
                     + ", and only the owner of a data folder may change it: repeat the command with `sudo -u "
                     + (owner.matches("[0-9]+") ? "'#" + owner + "'" : owner) + "` in front of it");
         }

@@ -2,7 +2,7 @@ package dev.anvil.datafolder;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
-import dev.anvil.client.ClientFailure;
+import dev.anvil.model.CommandFailure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -52,7 +52,7 @@ public final class EphemeralFolders {
     public DataFolder create() throws IOException {
         Files.createDirectories(parent, PosixFilePermissions.asFileAttribute(PRIVATE));
         if (!isPrivate()) {
-            throw new ClientFailure(
+            throw new CommandFailure(
                     parent + " is not a private folder of this user: delete it, or set TMPDIR to another folder");
         }
         DataFolder folder = new DataFolder(Files.createTempDirectory(parent, ""));

@@ -1,7 +1,7 @@
 package dev.anvil.postgres;
 
-import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.EnvFile;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.runtime.setting.PostgresUrl;
 import java.io.IOException;
@@ -26,7 +26,7 @@ public record DatabaseUrls(String global, String regional) {
             return Optional.empty();
         }
         return Optional.of(of(EnvFile.read(file).values())
-                .orElseThrow(() -> new ClientFailure(file + " must contain " + GLOBAL + " and " + REGIONAL)));
+                .orElseThrow(() -> new CommandFailure(file + " must contain " + GLOBAL + " and " + REGIONAL)));
     }
 
     public Map<String, String> variables() {

@@ -2,13 +2,13 @@ package dev.anvil.standalone.backup;
 
 import dev.anvil.cli.output.CommandOutputMixin;
 import dev.anvil.cli.output.Table;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.DataFolderFormat;
 import dev.anvil.datafolder.DataFolderOwner;
 import dev.anvil.datafolder.InstanceLock;
 import dev.anvil.datafolder.InstanceVariables;
 import dev.anvil.datafolder.InvokedCommandName;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.model.HumanReadableBytes;
 import dev.anvil.postgres.backup.BackupInfo;
@@ -92,7 +92,7 @@ public final class BackupCommands {
             try {
                 return run(InstanceLock.holder(folder).isPresent() ? environment.ofRunningInstance() : environment);
             } catch (SQLException | FlywayException | SdkException e) {
-                throw new ClientFailure(FailureMessage.of(e), e);
+                throw new CommandFailure(FailureMessage.of(e), e);
             }
         }
 
@@ -116,7 +116,7 @@ public final class BackupCommands {
         Optional<BackupInfo.Recorded> readCatalogue(BackupVariables environment) throws InterruptedException {
             try {
                 return Optional.of(new Backups(environment).readCatalogue());
-            } catch (IOException | SQLException | ClientFailure | InvalidSettingException e) {
+            } catch (IOException | SQLException | CommandFailure | InvalidSettingException e) {
                 output.remark("The states of backups are unknown, because the catalogue cannot be read: "
                         + FailureMessage.of(e));
                 return Optional.empty();
@@ -246,7 +246,7 @@ public final class BackupCommands {
         private void restore(Backups backups, DataFolder folder, String address)
                 throws IOException, SQLException, InterruptedException {
             if (!confirmed) {
-                throw new ClientFailure("""
+                throw new CommandFailure("""
                         a restore undoes every change since the backup, in all buckets, and replaces the copies of the \
                         catalogue on the drives.
                           - If the system disk has died, `anvil recover` gets the latest catalogue from the drives.
@@ -257,7 +257,7 @@ public final class BackupCommands {
             DriveSelection.requireNoOtherFormat(folder, named);
             Files.createDirectories(folder.root());
             try (InstanceLock _ = InstanceLock.acquire(folder)
-                    .orElseThrow(() -> new ClientFailure("anvil is running in " + folder + ": stop it with `"
+                    .orElseThrow(() -> new CommandFailure("anvil is running in " + folder + ": stop it with `"
                             + InvokedCommandName.withFolder("down", folder) + "`, and all other nodes too"))) {
                 backups.restore(address, name, named, output::line);
             }

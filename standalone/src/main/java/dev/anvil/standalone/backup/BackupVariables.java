@@ -1,9 +1,9 @@
 package dev.anvil.standalone.backup;
 
-import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.EnvFile;
 import dev.anvil.datafolder.InstanceVariables;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.postgres.CatalogueSchemas;
 import dev.anvil.postgres.DatabaseSecrets;
 import dev.anvil.postgres.DriveAccess;
@@ -65,7 +65,7 @@ record BackupVariables(DataFolder folder, Map<String, String> variables) impleme
         SecretState stored = SecretState.in(Secrets.readFile(folder), SecretKind.ENCRYPTION_KEY);
         boolean hasBegun = !stored.rotating().isEmpty() && !stored.rotating().equals(known.rotating());
         if (hasBegun || !known.replaced().containsAll(stored.replaced())) {
-            throw new ClientFailure("the encryption key was rotated while the backup began: create another backup");
+            throw new CommandFailure("the encryption key was rotated while the backup began: create another backup");
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.anvil.standalone.join;
 
-import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.EnvFile;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.postgres.DatabaseUrls;
 import dev.anvil.postgres.database.MetadataRoleCheck;
 import dev.anvil.runtime.setting.HostPort;
@@ -49,13 +49,13 @@ public final class ClusterJoin {
             case UdpResult.Answered _ -> {}
             case UdpResult.NoAnswer _ -> blocked.add(token.clusterPort() + "/udp");
             case UdpResult.AnsweredFrom(String other) ->
-                throw new ClientFailure(token.host() + " answers at port " + token.clusterPort()
+                throw new CommandFailure(token.host() + " answers at port " + token.clusterPort()
                         + "/udp from its other address " + other + ", and nodes ignore such answers. Restart that node"
                         + " with `anvil up --network " + other + "` (or ANVIL_NETWORK=" + other
                         + "), and create a new invitation");
         }
         if (!blocked.isEmpty()) {
-            throw new ClientFailure("this machine does not reach " + token.host() + " at " + String.join(", ", blocked)
+            throw new CommandFailure("this machine does not reach " + token.host() + " at " + String.join(", ", blocked)
                     + ": check that anvil runs there, and open these ports in its firewall for this machine");
         }
     }
@@ -76,13 +76,13 @@ public final class ClusterJoin {
             Map<String, String> answer = key.decrypt(
                             Sender.INVITING_NODE,
                             JoinClient.join(new HostPort(token.host(), token.apiPort()), key.id(), request))
-                    .orElseThrow(() -> new ClientFailure("the answer of " + token.host()
+                    .orElseThrow(() -> new CommandFailure("the answer of " + token.host()
                             + " does not belong to this invitation: it was changed on the" + " way"))
                     .values();
             String unreachable = answer.get(JoinRequestHandler.UNREACHABLE);
             if (unreachable != null) {
                 String address = settings.network().orElseThrow().host();
-                throw new ClientFailure(token.host() + " does not reach this machine at " + address + ", port "
+                throw new CommandFailure(token.host() + " does not reach this machine at " + address + ", port "
                         + unreachable + ": open these ports in the firewall of this machine, or give the right address"
                         + " with --network. The invitation is still valid");
             }

@@ -1,7 +1,7 @@
 package dev.anvil.standalone.join;
 
-import dev.anvil.client.ClientFailure;
 import dev.anvil.gateway.admin.NodeInviter;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.standalone.setting.UpSettings;
 import java.io.IOException;
@@ -22,7 +22,7 @@ public record ConsoleInvitations(UpSettings settings, Invitations invitations) i
                             settings.cluster().listen().port(),
                             invitations.create(Instant.now(), validity, actor, stillPermitted))
                     .command();
-        } catch (ClientFailure e) {
+        } catch (CommandFailure e) {
             throw new ServiceFailure(
                     ServiceFailure.Kind.PRECONDITION, "TOO_MANY_INVITATIONS", String.valueOf(e.getMessage()));
         } catch (IOException e) {

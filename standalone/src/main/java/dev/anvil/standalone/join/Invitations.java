@@ -1,8 +1,8 @@
 package dev.anvil.standalone.join;
 
-import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.EnvFile;
+import dev.anvil.model.CommandFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -67,7 +67,7 @@ public final class Invitations {
     private byte[] store(Instant now, Duration validity, String invitedBy, boolean conditional) throws IOException {
         createFolder();
         if (valid(now).size() >= MAX_VALID) {
-            throw new ClientFailure(
+            throw new CommandFailure(
                     "there are " + MAX_VALID + " unused invitations: use one of them, or delete " + folder);
         }
         byte[] code = new byte[JoinToken.CODE_BYTES];
@@ -85,7 +85,7 @@ public final class Invitations {
     /** A link is refused, because every file in the folder that is not a valid invitation is deleted. */
     private void createFolder() throws IOException {
         if (Files.isSymbolicLink(folder)) {
-            throw new ClientFailure(folder + " is a symbolic link: delete it, and invite again");
+            throw new CommandFailure(folder + " is a symbolic link: delete it, and invite again");
         }
         Files.createDirectories(folder);
     }

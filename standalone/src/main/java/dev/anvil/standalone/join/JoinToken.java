@@ -1,6 +1,6 @@
 package dev.anvil.standalone.join;
 
-import dev.anvil.client.ClientFailure;
+import dev.anvil.model.CommandFailure;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -24,7 +24,7 @@ public record JoinToken(String host, int apiPort, int s3Port, int clusterPort, b
         int length = bytes.length - CHECKSUM_BYTES;
         if (length <= HEAD_BYTES
                 || checksum(bytes, length) != ByteBuffer.wrap(bytes).getInt(length)) {
-            throw new ClientFailure("the token is incomplete: copy the whole line that `anvil admin nodes invite`"
+            throw new CommandFailure("the token is incomplete: copy the whole line that `anvil admin nodes invite`"
                     + " printed on the other machine");
         }
         ByteBuffer buffer = ByteBuffer.wrap(bytes, 0, length);

@@ -3,8 +3,8 @@ package dev.anvil.standalone.peer;
 import dev.anvil.api.v1.BucketServiceGrpc.BucketServiceBlockingStub;
 import dev.anvil.api.v1.CreateBucketRequest;
 import dev.anvil.api.v1.SetPublicAccessRequest;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.GatewayConnection;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.runtime.failure.GrpcStatusConverter;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.setting.HostPort;
@@ -36,7 +36,7 @@ public record InitialBucketCreator(HostPort gateway, InitialTenantCreator.Initia
             if (GrpcStatusConverter.fromStatus(e).is(RefusalReason.BUCKET_ALREADY_OWNED)) {
                 return;
             }
-            throw new ClientFailure(
+            throw new CommandFailure(
                     "the bucket '" + bucket.name() + "' cannot be created: "
                             + e.getStatus().getDescription(),
                     e);

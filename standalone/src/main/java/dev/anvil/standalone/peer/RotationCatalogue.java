@@ -4,11 +4,11 @@ package dev.anvil.standalone.peer;
 import dev.anvil.admin.v1.ListKeysRequest;
 import dev.anvil.admin.v1.ListRegionsRequest;
 import dev.anvil.admin.v1.RotateKeysRequest;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.metadata.v1.AuditLogGrpc;
 import dev.anvil.metadata.v1.KeyRingGrpc;
 import dev.anvil.metadata.v1.NoteChangeRequest;
 import dev.anvil.metadata.v1.RegionCatalogueGrpc;
+import dev.anvil.model.CommandFailure;
 import io.grpc.Channel;
 import java.time.Duration;
 
@@ -34,7 +34,7 @@ public record RotationCatalogue(Channel metadata) {
                 return changed;
             }
         }
-        throw new ClientFailure("some secrets in the catalogue still have a former key: repeat the command");
+        throw new CommandFailure("some secrets in the catalogue still have a former key: repeat the command");
     }
 
     public void noteRotation(String secret) {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.standalone.rotation;
 
-import dev.anvil.client.ClientFailure;
 import dev.anvil.gateway.operation.encryption.DataKeyFactory;
 import dev.anvil.metadata.object.ProtectionJsonCodec;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.postgres.database.PostgresSession;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -68,7 +68,7 @@ final class DataKeyRewrapper {
                 .collect(Collectors.joining(" or "));
         for (int pass = 0; session.isTrue(anyLeft); pass++) {
             if (pass == MAX_PASSES) {
-                throw new ClientFailure("some objects still have a former key, because they are being changed, or a"
+                throw new CommandFailure("some objects still have a former key, because they are being changed, or a"
                         + " gateway still encrypts with it: repeat the command");
             }
             Thread.sleep(PAUSE_BETWEEN_PASSES.multipliedBy(pass));

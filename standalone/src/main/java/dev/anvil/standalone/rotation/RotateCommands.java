@@ -3,8 +3,8 @@ package dev.anvil.standalone.rotation;
 
 import dev.anvil.cli.argument.DurationConverter;
 import dev.anvil.cli.output.Terminal;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.DataFolder;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.crypto.AesGcm;
 import dev.anvil.postgres.DatabaseUrls;
 import dev.anvil.postgres.database.PostgresSession;
@@ -113,14 +113,14 @@ public final class RotateCommands {
             InitialTenantCreator admin = new InitialTenantCreator(metadata);
             boolean intact = admin.isAdministrator(Instant.now());
             if (!intact && !recreate) {
-                throw new ClientFailure("the user admin is deleted, disabled or expired, or has lost its role: add"
+                throw new CommandFailure("the user admin is deleted, disabled or expired, or has lost its role: add"
                         + " --recreate to create it anew with all permissions");
             }
             InitialTenantCreator.InitialAccessKey key = intact ? admin.replaceSecret(overlap) : admin.createAgain();
             for (Rotation.Node node : nodes) {
                 try {
                     node.holder().refreshAdminKey();
-                } catch (StatusRuntimeException | ClientFailure _) {
+                } catch (StatusRuntimeException | CommandFailure _) {
                     System.out.println(
                             node.name() + " was not reached. It reads the new key at its next start at the latest.");
                 }
@@ -159,8 +159,9 @@ public final class RotateCommands {
             StartupProgress progress = new StartupProgress(System.out);
             RotationCatalogue catalogue = new RotationCatalogue(metadata);
             if (catalogue.regions() > 1 && kind != SecretKind.CLUSTER_SECRET) {
-                throw new ClientFailure("all regions share the " + kind.label() + ", but this command reaches only one:"
-                        + " see \"Secrets in variables\" in docs/operations/rotation.md");
+                throw new CommandFailure(
+                        "all regions share the " + kind.label() + ", but this command reaches only one:"
+                                + " see \"Secrets in variables\" in docs/operations/rotation.md");
             }
             List<Rotation.Node> nodes = cluster.allExcept(without);
             Rotation rotation = new Rotation(nodes, cluster.state(kind), store, new SecureRandom());
@@ -177,7 +178,7 @@ public final class RotateCommands {
                 return;
             }
             if (!idsOf(nodes).containsAll(idsOf(cluster.running()))) {
-                throw new ClientFailure("a node has joined or started in the meantime: repeat the command");
+                throw new CommandFailure("a node has joined or started in the meantime: repeat the command");
             }
             cluster.followSecret();
             rotation.use();
@@ -266,13 +267,13 @@ public final class RotateCommands {
                     kind);
             Optional<DatabaseUrls> databases = DatabaseUrls.of(System.getenv());
             if (databases.isEmpty() || keys.current().isEmpty() || keys.others().isEmpty()) {
-                throw new ClientFailure("set the four variables that --help names");
+                throw new CommandFailure("set the four variables that --help names");
             }
             try (PostgresSession global = PostgresSession.open(databases.get().global())) {
                 // With a key that the services lack, the objects would become unreadable.
                 String id = AesGcm.idOf(HexFormat.of().parseHex(keys.current()));
                 if (!global.text("select key_id from key_check").equals(id)) {
-                    throw new ClientFailure(kind.variable() + " is not the current key of the catalogue: correct it,"
+                    throw new CommandFailure(kind.variable() + " is not the current key of the catalogue: correct it,"
                             + " or run `anvil admin keys rotate` first");
                 }
             }

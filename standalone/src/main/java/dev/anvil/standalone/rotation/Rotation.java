@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.standalone.rotation;
 
-import dev.anvil.client.ClientFailure;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.standalone.rotation.rpc.SecretHolder;
 import dev.anvil.standalone.rotation.rpc.SecretHolder.Description;
@@ -56,7 +56,7 @@ final class Rotation {
                 .map(node -> node.getKey().name())
                 .toList();
         if (!differing.isEmpty() && inUse.flatMap(own::find).isEmpty()) {
-            throw new ClientFailure("this node has another " + kind.label() + " than " + String.join(", ", differing)
+            throw new CommandFailure("this node has another " + kind.label() + " than " + String.join(", ", differing)
                     + ": see \"A node is down\" in docs/operations/rotation.md");
         }
         this.unfinished = own.find(inUse.orElse(own.rotating()));
@@ -68,7 +68,7 @@ final class Rotation {
         try {
             found = node.holder().describe(kind);
         } catch (IOException | StatusRuntimeException e) {
-            throw new ClientFailure(
+            throw new CommandFailure(
                     "nothing was changed, because " + node.name()
                             + (Status.fromThrowable(e).getCode() == Status.Code.UNIMPLEMENTED
                                     ? " lacks the role membership"
@@ -76,10 +76,10 @@ final class Rotation {
                     e);
         }
         if (!found.nodeId().equals(node.id())) {
-            throw new ClientFailure("nothing was changed, because another node answers in place of " + node.name());
+            throw new CommandFailure("nothing was changed, because another node answers in place of " + node.name());
         }
         if (!found.stored() && !store) {
-            throw new ClientFailure("nothing was changed, because " + node.name() + " has " + kind.variable()
+            throw new CommandFailure("nothing was changed, because " + node.name() + " has " + kind.variable()
                     + " from its environment. With --store, secrets.env takes the place of that variable. To keep the"
                     + " secret out of the data folder, see \"Secrets in variables\" in docs/operations/rotation.md");
         }
@@ -121,8 +121,8 @@ final class Rotation {
         }
     }
 
-    static ClientFailure interrupted(String place, Exception cause) {
-        return new ClientFailure(
+    static CommandFailure interrupted(String place, Exception cause) {
+        return new CommandFailure(
                 "the rotation has stopped at " + place + " (" + FailureMessage.of(cause)
                         + "). Nothing is lost: repeat the command to finish it",
                 cause);

@@ -4,7 +4,6 @@ package dev.anvil.standalone.rotation;
 import dev.anvil.admin.v1.ClusterView;
 import dev.anvil.admin.v1.Node;
 import dev.anvil.admin.v1.Role;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.DataFolderFormat;
 import dev.anvil.datafolder.DataFolderOwner;
@@ -13,6 +12,7 @@ import dev.anvil.datafolder.InstanceLock;
 import dev.anvil.datafolder.ServiceAddresses;
 import dev.anvil.libp2p.address.Multiaddr;
 import dev.anvil.membership.peer.OwnNodeId;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.postgres.DatabaseUrls;
 import dev.anvil.postgres.database.LocalCatalogue;
 import dev.anvil.runtime.channel.InProcessServers;
@@ -65,7 +65,7 @@ final class RunningCluster implements AutoCloseable {
         DataFolderOwner.require(folder);
         DataFolderFormat.require(folder);
         if (!Files.exists(folder.env()) || InstanceLock.holder(folder).isEmpty()) {
-            throw new ClientFailure("no running instance in " + folder + ": give the data folder of a node with --data"
+            throw new CommandFailure("no running instance in " + folder + ": give the data folder of a node with --data"
                     + " DIR. For separate services and Kubernetes, see docs/operations/rotation.md");
         }
         this.folder = folder;
@@ -121,7 +121,7 @@ final class RunningCluster implements AutoCloseable {
         }
         for (List<String> names : stopped) {
             if (Collections.disjoint(names, without)) {
-                throw new ClientFailure(names.getFirst() + " is down, and could not return without the new secret:"
+                throw new CommandFailure(names.getFirst() + " is down, and could not return without the new secret:"
                         + " start it first. If the rotation cannot wait, add --without " + names.getFirst());
             }
         }
@@ -158,7 +158,7 @@ final class RunningCluster implements AutoCloseable {
         SecretHolder own = new RotationClient(() -> ownService("membership"));
         String ownId = own.describe(SecretKind.CLUSTER_SECRET).nodeId();
         if (NodeInfo.active(view).stream().noneMatch(node -> node.nodeId().equals(ownId))) {
-            throw new ClientFailure("this node is not part of the cluster: run the command on another one");
+            throw new CommandFailure("this node is not part of the cluster: run the command on another one");
         }
         return NodeInfo.active(view).stream()
                 .filter(node -> node.nodeId().equals(ownId) || !STOPPED.contains(node.state()))
@@ -190,14 +190,14 @@ final class RunningCluster implements AutoCloseable {
     private ManagedChannel ownService(String role) {
         String address = services.get(role);
         if (address == null) {
-            throw new ClientFailure("run this command on a node with the role " + role);
+            throw new CommandFailure("run this command on a node with the role " + role);
         }
         return channels.computeIfAbsent(address, _ -> toOwnNode.open(HostPort.parse(role, address)));
     }
 
     private Channel otherNode(String address) {
         if (!isInNetwork()) {
-            throw new ClientFailure("nodes without --network have no encrypted connection for a new secret: see"
+            throw new CommandFailure("nodes without --network have no encrypted connection for a new secret: see"
                     + " \"Secrets in variables\" in docs/operations/rotation.md");
         }
         return channels.computeIfAbsent(address, _ -> toOtherNodes.obtain().open(HostPort.parse("node", address)));

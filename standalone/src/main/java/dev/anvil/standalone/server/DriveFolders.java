@@ -1,8 +1,8 @@
 package dev.anvil.standalone.server;
 
-import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.InvokedCommandName;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.storage.drive.DriveCandidate;
 import dev.anvil.storage.engine.StorageFailure.DriveRefused;
@@ -40,7 +40,7 @@ public final class DriveFolders {
             }
         }
         // Not an invalid setting, after which systemd would not try again: the disks may be mounted in a moment.
-        throw new ClientFailure(
+        throw new CommandFailure(
                 "all drives in " + place() + " are empty, but an earlier start used them: mount the disks, or"
                         + " delete " + folder.drivesUsed() + " to start with new drives");
     }
@@ -59,7 +59,7 @@ public final class DriveFolders {
     public void requireNew() {
         for (Path drive : drives) {
             if (new DriveCandidate(drive).drive().isPresent()) {
-                throw new ClientFailure(drive
+                throw new CommandFailure(drive
                         + " has a drive of another store or node: give empty disks, or bring that node back with `"
                         + InvokedCommandName.asTyped() + " recover`");
             }
@@ -84,7 +84,7 @@ public final class DriveFolders {
         List<Path> used =
                 drives.stream().filter(DriveFolders::belongsToACatalogue).toList();
         if (!used.isEmpty()) {
-            throw new ClientFailure("""
+            throw new CommandFailure("""
                     the catalogue in %s is missing, but %d of the drives in %s belong to it. \
                     Their objects cannot be read without it, so Anvil does not start with an empty one.
                       - If the catalogue is on another disk, mount that disk.
@@ -113,7 +113,7 @@ public final class DriveFolders {
                     .flatMap(Superblock::catalogue)
                     .isPresent();
         } catch (IOException | DriveRefused e) {
-            throw new ClientFailure(
+            throw new CommandFailure(
                     "Anvil creates a catalogue only if all drives are unused, but it cannot read " + drive + ": "
                             + FailureMessage.inFull(e),
                     e);

@@ -1,7 +1,7 @@
 package dev.anvil.standalone.server;
 
 import dev.anvil.admin.v1.ClusterView;
-import dev.anvil.client.ClientFailure;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.DriveId;
 import dev.anvil.standalone.output.StartupProgress;
 import dev.anvil.standalone.peer.MembershipClient;
@@ -62,7 +62,7 @@ final class ReadinessWaiter {
         // A node announces all of its drives at once.
         while (drives.isEmpty() && expected > 0) {
             if (System.nanoTime() > end) {
-                throw new ClientFailure("the cluster does not know the drives of this node after "
+                throw new CommandFailure("the cluster does not know the drives of this node after "
                         + TIMEOUT.toSeconds() + " s: " + reason(settings) + "see "
                         + settings.folder().log());
             }

@@ -1,6 +1,5 @@
 package dev.anvil.standalone.service;
 
-import io.grpc.ManagedChannel;
 import static dev.anvil.standalone.service.HostedService.GATEWAY;
 import static dev.anvil.standalone.service.HostedService.GC_WORKER;
 import static dev.anvil.standalone.service.HostedService.MEMBERSHIP;
@@ -16,6 +15,7 @@ import dev.anvil.runtime.membership.MembershipLink;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.standalone.node.NodeNetwork;
 import dev.anvil.standalone.setting.UpSettings;
+import io.grpc.ManagedChannel;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -6,8 +6,8 @@ import static dev.anvil.standalone.service.HostedService.MEMBERSHIP;
 import static dev.anvil.standalone.service.HostedService.METADATA;
 import static dev.anvil.standalone.service.HostedService.STORAGE;
 
-import dev.anvil.client.ClientFailure;
 import dev.anvil.metadata.peer.MembershipRegistration;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.postgres.database.InstanceDatabases;
 import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.setting.HostPort;
@@ -182,12 +182,12 @@ public final class ServiceConfiguration {
         }
         Throwable rootCause = failure;
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause instanceof ClientFailure explained) {
+            if (cause instanceof CommandFailure explained) {
                 return explained;
             }
             rootCause = cause;
         }
-        return new ClientFailure(
+        return new CommandFailure(
                 "a service failed to start (" + rootCause.getMessage() + "): see "
                         + settings.folder().log(),
                 failure);

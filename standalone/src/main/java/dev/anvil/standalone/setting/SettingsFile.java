@@ -1,8 +1,8 @@
 package dev.anvil.standalone.setting;
 
-import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.EnvFile;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.DurableFile;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.runtime.setting.InvalidSettingException;
@@ -52,7 +52,7 @@ public record SettingsFile(Path path, List<String> lines) {
             boolean isNew = Files.notExists(path, LinkOption.NOFOLLOW_LINKS) || !Files.isDirectory(folder.root());
             return new SettingsFile(path, isNew ? NEW_FILE : Files.readAllLines(path));
         } catch (IOException e) {
-            throw new ClientFailure(path + " cannot be read: " + FailureMessage.of(e), e);
+            throw new CommandFailure(path + " cannot be read: " + FailureMessage.of(e), e);
         }
     }
 

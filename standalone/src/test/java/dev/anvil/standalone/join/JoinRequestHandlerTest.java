@@ -3,9 +3,9 @@ package dev.anvil.standalone.join;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.EnvFile;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.standalone.join.InvitationKey.Sender;
 import java.io.IOException;
@@ -155,7 +155,7 @@ class JoinRequestHandlerTest {
         for (int i = 0; i < 16; i++) {
             byte[] _ = invitations.create(now, VALIDITY, "ada");
         }
-        assertThatThrownBy(() -> invitations.create(now, VALIDITY, "ada")).isInstanceOf(ClientFailure.class);
+        assertThatThrownBy(() -> invitations.create(now, VALIDITY, "ada")).isInstanceOf(CommandFailure.class);
         now = now.plus(VALIDITY);
         assertThat(invitations.create(now, VALIDITY, "ada")).isNotEmpty();
     }

@@ -3,7 +3,7 @@ package dev.anvil.standalone.join;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.anvil.client.ClientFailure;
+import dev.anvil.model.CommandFailure;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,7 +28,7 @@ class JoinTokenTest {
         for (String wrong : new String[] {"", "anvil-", text.substring(1), text.substring(0, text.length() - 4)}) {
             assertThatThrownBy(() -> JoinToken.parse(wrong))
                     .as(wrong)
-                    .isInstanceOf(ClientFailure.class)
+                    .isInstanceOf(CommandFailure.class)
                     .hasMessageContaining("anvil admin nodes invite");
         }
     }

@@ -4,8 +4,8 @@ package dev.anvil.standalone.rotation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.DataFolder;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.standalone.setting.EnvironmentSecrets;
 import dev.anvil.standalone.setting.SecretKind;
@@ -110,7 +110,7 @@ class RotationTest {
     private static void attempt(Event command) throws IOException, InterruptedException {
         try {
             command.happen();
-        } catch (ClientFailure | ServiceFailure e) {
+        } catch (CommandFailure | ServiceFailure e) {
             assertThat(e).hasMessageFindingMatch("crash|in the meantime");
         }
     }

@@ -3,8 +3,8 @@ package dev.anvil.standalone.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.DataFolder;
+import dev.anvil.model.CommandFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +24,7 @@ class DriveFoldersTest {
         drives.requireMounted();
         drives.markAsUsed();
         assertThatThrownBy(drives::requireMounted)
-                .isInstanceOf(ClientFailure.class)
+                .isInstanceOf(CommandFailure.class)
                 .hasMessageContaining("mount the disks");
 
         Files.createFile(folder.drives(2).getLast().resolve("superblock-1"));

@@ -60,10 +60,10 @@ enum Module {
             case PLACEMENT, RUNTIME, POLICY, STATUS -> EnumSet.of(MODEL);
             case SIGNATURE, SELECT -> EnumSet.of(MODEL, S3);
             case CLIENT -> EnumSet.of(MODEL, S3, STATUS);
-            case DATAFOLDER -> EnumSet.of(MODEL, CLIENT);
+            case DATAFOLDER -> EnumSet.of(MODEL);
             case BLOB -> EnumSet.of(MODEL, ERASURE, PLACEMENT, RUNTIME);
             case CATALOGUE -> EnumSet.of(MODEL, RUNTIME, S3, STATUS);
-            case POSTGRES -> EnumSet.of(MODEL, NATIVECODE, FAILOVER, RUNTIME, CLIENT, DATAFOLDER);
+            case POSTGRES -> EnumSet.of(MODEL, NATIVECODE, FAILOVER, RUNTIME, DATAFOLDER);
             // Services do not depend on each other.
             case METADATA, STORAGE, GC, GATEWAY -> LIBRARIES;
             case MEMBERSHIP -> EnumSet.of(MODEL, RUNTIME, LIBP2P);

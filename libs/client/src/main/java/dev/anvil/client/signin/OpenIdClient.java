@@ -29,7 +29,7 @@ import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
 import com.nimbusds.oauth2.sdk.token.RefreshToken;
 import com.nimbusds.openid.connect.sdk.OIDCTokenResponseParser;
 import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
-import dev.anvil.client.ClientFailure;
+import dev.anvil.model.CommandFailure;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -114,7 +114,7 @@ public final class OpenIdClient implements AutoCloseable {
             grant = new AuthorizationCodeGrant(
                     new AuthorizationCode(code), signIn.redirect(), new CodeVerifier(signIn.verifier()));
         } catch (IllegalArgumentException e) {
-            throw new ClientFailure("the browser has sent a malformed code or verifier", e);
+            throw new CommandFailure("the browser has sent a malformed code or verifier", e);
         }
         return tokens(send(tokenRequest(grant)), "");
     }
@@ -186,7 +186,7 @@ public final class OpenIdClient implements AutoCloseable {
         try {
             return parser.parse(web.send(request));
         } catch (ParseException e) {
-            throw new ClientFailure(
+            throw new CommandFailure(
                     request.getURI() + " does not answer as the OpenID Connect provider " + provider.issuer() + ": "
                             + e.getMessage(),
                     e);
@@ -200,21 +200,21 @@ public final class OpenIdClient implements AutoCloseable {
         }
         OIDCTokens tokens = response.toSuccessResponse().getTokens().toOIDCTokens();
         if (tokens.getIDTokenString() == null) {
-            throw new ClientFailure(provider.name() + " has sent no id token: the scopes must contain openid, not '"
+            throw new CommandFailure(provider.name() + " has sent no id token: the scopes must contain openid, not '"
                     + provider.scopes() + "'");
         }
         return new SignInTokens(tokens.getIDTokenString(), Objects.toString(tokens.getRefreshToken(), refreshToken));
     }
 
-    private ClientFailure refused(ErrorObject error) {
-        return new ClientFailure(provider.name() + " has refused the sign-in: "
+    private CommandFailure refused(ErrorObject error) {
+        return new CommandFailure(provider.name() + " has refused the sign-in: "
                 + Objects.toString(error.getCode(), "status " + error.getHTTPStatusCode())
                 + (error.getDescription() == null ? "" : " (" + error.getDescription() + ")"));
     }
 
     private URI endpoint(String name, @Nullable URI url) {
         if (url == null) {
-            throw new ClientFailure(provider.name() + " has no " + name + " endpoint");
+            throw new CommandFailure(provider.name() + " has no " + name + " endpoint");
         }
         return webUrl(url.toString());
     }
@@ -226,9 +226,9 @@ public final class OpenIdClient implements AutoCloseable {
                 return parsed;
             }
         } catch (IllegalArgumentException e) {
-            throw new ClientFailure("'" + url + "' is not a URL", e);
+            throw new CommandFailure("'" + url + "' is not a URL", e);
         }
-        throw new ClientFailure("'" + url + "' is not a URL with https");
+        throw new CommandFailure("'" + url + "' is not a URL with https");
     }
 
     @Override

@@ -2,7 +2,7 @@ package dev.anvil.client.signin;
 
 import com.nimbusds.oauth2.sdk.http.HTTPRequest;
 import com.nimbusds.oauth2.sdk.http.HTTPResponse;
-import dev.anvil.client.ClientFailure;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.FailureMessage;
 import java.io.IOException;
 import java.net.URI;
@@ -49,10 +49,10 @@ final class SignInHttpClient implements AutoCloseable {
         try {
             return http.send(built, BodyHandlers.limiting(BodyHandlers.ofString(), MAX_BYTES));
         } catch (IOException e) {
-            throw new ClientFailure(built.uri().resolve("/") + " cannot be reached: " + FailureMessage.of(e), e);
+            throw new CommandFailure(built.uri().resolve("/") + " cannot be reached: " + FailureMessage.of(e), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ClientFailure("interrupted", e);
+            throw new CommandFailure("interrupted", e);
         }
     }
 

@@ -1,9 +1,9 @@
 package dev.anvil.client.signin;
 
-import dev.anvil.client.ClientFailure;
+import dev.anvil.model.CommandFailure;
 
 /** A gateway has refused a sign-in. */
-public final class SignInRefusedException extends ClientFailure {
+public final class SignInRefusedException extends CommandFailure {
     private final String reason;
 
     SignInRefusedException(String code, String reason) {

@@ -1,7 +1,7 @@
 package dev.anvil.client.signin;
 
-import dev.anvil.client.ClientFailure;
 import dev.anvil.client.XmlResponseElement;
+import dev.anvil.model.CommandFailure;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -97,7 +97,7 @@ public final class StsClient implements AutoCloseable {
         try {
             return XmlResponseElement.parse(body);
         } catch (IOException e) {
-            throw new ClientFailure(gateway + " is no gateway of Anvil: its response is not XML", e);
+            throw new CommandFailure(gateway + " is no gateway of Anvil: its response is not XML", e);
         }
     }
 

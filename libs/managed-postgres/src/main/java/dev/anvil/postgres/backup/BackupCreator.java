@@ -1,6 +1,6 @@
 package dev.anvil.postgres.backup;
 
-import dev.anvil.client.ClientFailure;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.postgres.DatabaseUrls;
 import dev.anvil.postgres.database.DatabaseDump;
@@ -64,7 +64,7 @@ record BackupCreator(BackupEnvironment environment, DatabaseUrls databases, Back
                 PostgresSession regional = PostgresSession.open(databases.regional())) {
             String keyId = global.text("select key_id from key_check");
             if (!file.encryption().hasKey(keyId)) {
-                throw new ClientFailure(BackupEncryption.KEY + " is not the key of this catalogue (" + keyId + ")");
+                throw new CommandFailure(BackupEncryption.KEY + " is not the key of this catalogue (" + keyId + ")");
             }
             BackupFile.Manifest manifest = new BackupFile.Manifest(
                     rows.catalogue(),
@@ -80,8 +80,9 @@ record BackupCreator(BackupEnvironment environment, DatabaseUrls databases, Back
             file.write(manifest, global, regional);
         }
         if (rows.storesFileOf(name)) {
-            throw new ClientFailure(place.address() + " is a bucket of this installation, which cannot be read when the"
-                    + " backup is needed: give a folder or another store");
+            throw new CommandFailure(
+                    place.address() + " is a bucket of this installation, which cannot be read when the"
+                            + " backup is needed: give a folder or another store");
         }
         progress.accept("testing it by a restore");
         rows.finish(name, file.test(environment.folder()));

@@ -1,7 +1,7 @@
 package dev.anvil.postgres.backup;
 
-import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.InstanceVariables;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.DataFormat;
 import dev.anvil.model.crypto.AesGcm;
 import dev.anvil.model.crypto.Hashes;
@@ -98,12 +98,12 @@ final class BackupEncryption {
 
     InputStream decrypt(BackupName name, InputStream file) throws IOException {
         DataFormat.refusal("the backup " + name, readFormat(name, file)).ifPresent(refusal -> {
-            throw new ClientFailure(refusal);
+            throw new CommandFailure(refusal);
         });
         String keyId = HexFormat.of().formatHex(read(name, file, Long.BYTES));
         byte[] installationKey = keysById.get(keyId);
         if (installationKey == null) {
-            throw new ClientFailure("the backup " + name + " is encrypted with another key (" + keyId + "): set " + KEY
+            throw new CommandFailure("the backup " + name + " is encrypted with another key (" + keyId + "): set " + KEY
                     + " to the key of its installation, and " + FORMER_KEYS + " to the former ones if it was rotated");
         }
         byte[] key = keyOfFile(installationKey, read(name, file, SALT_BYTES));
@@ -133,8 +133,8 @@ final class BackupEncryption {
         return bytes;
     }
 
-    private static ClientFailure damaged(BackupName name) {
-        return new ClientFailure("the backup " + name + " is damaged, or its file was renamed: use another one");
+    private static CommandFailure damaged(BackupName name) {
+        return new CommandFailure("the backup " + name + " is damaged, or its file was renamed: use another one");
     }
 
     private static byte[] keyOfFile(byte[] installationKey, byte[] salt) {

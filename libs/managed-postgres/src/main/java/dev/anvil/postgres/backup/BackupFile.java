@@ -1,8 +1,8 @@
 package dev.anvil.postgres.backup;
 
-import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.InstanceLock;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.postgres.CatalogueSchemas;
 import dev.anvil.postgres.DatabaseUrls;
 import dev.anvil.postgres.database.DatabaseDump;
@@ -91,7 +91,7 @@ record BackupFile(BackupPlace place, BackupName name, BackupEncryption encryptio
         // The lock of a data folder suits this one too, and keeps a second test away from its server.
         DataFolder test = new DataFolder(Files.createDirectories(folder.backupTest()));
         try (InstanceLock _ = InstanceLock.acquire(test)
-                .orElseThrow(() -> new ClientFailure("another backup is being tested in " + test))) {
+                .orElseThrow(() -> new CommandFailure("another backup is being tested in " + test))) {
             TemporaryPostgres.delete(test.postgres());
             long needed =
                     TemporaryPostgres.neededBytes(test.root(), manifest().databaseBytes(), folder.existingDrives());

@@ -1,6 +1,6 @@
 package dev.anvil.postgres.backup;
 
-import dev.anvil.client.ClientFailure;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.DurableFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -64,7 +64,7 @@ record BackupFolder(Path folder) implements BackupPlace {
     /** The folder is never created, because it would be on the wrong disk if its own is not mounted. */
     private Path existing() {
         if (!Files.isDirectory(folder)) {
-            throw new ClientFailure("the folder " + folder + " does not exist: create it, or mount its disk");
+            throw new CommandFailure("the folder " + folder + " does not exist: create it, or mount its disk");
         }
         return folder;
     }

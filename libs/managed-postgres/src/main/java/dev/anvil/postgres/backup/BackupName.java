@@ -1,6 +1,6 @@
 package dev.anvil.postgres.backup;
 
-import dev.anvil.client.ClientFailure;
+import dev.anvil.model.CommandFailure;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -20,7 +20,8 @@ record BackupName(String value) {
 
     BackupName {
         if (!VALID.matcher(value).matches()) {
-            throw new ClientFailure("'" + value + "' is not the name of a backup: `anvil backup list` shows the names");
+            throw new CommandFailure(
+                    "'" + value + "' is not the name of a backup: `anvil backup list` shows the names");
         }
     }
 

@@ -1,8 +1,8 @@
 package dev.anvil.postgres.backup;
 
-import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.EnvFile;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.DurableFile;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.postgres.DatabaseSecrets;
@@ -130,11 +130,11 @@ record BackupRestorer(
     private static void requireUnused(PostgresSession database) throws SQLException {
         String name = "the database " + database.text("select current_database()");
         if (!database.isTrue("pg_try_advisory_lock(hashtext('anvil_restore'))")) {
-            throw new ClientFailure("another restore writes to " + name + ", or both URLs name it");
+            throw new CommandFailure("another restore writes to " + name + ", or both URLs name it");
         }
         if (!isUnfinished(database)
                 && database.isTrue("exists (select from pg_class where relnamespace = 'public'::regnamespace)")) {
-            throw new ClientFailure(name + " is not empty, and a restore overwrites nothing: stop all services, rename"
+            throw new CommandFailure(name + " is not empty, and a restore overwrites nothing: stop all services, rename"
                     + " both databases, and create empty ones in their place");
         }
     }
@@ -160,11 +160,12 @@ record BackupRestorer(
             }
         }
         if (!catalogues.isEmpty() && !catalogues.contains(catalogue)) {
-            throw new ClientFailure("the backup is of the catalogue " + catalogue + ", but the drives belong to "
+            throw new CommandFailure("the backup is of the catalogue " + catalogue + ", but the drives belong to "
                     + catalogues + ": choose another backup, or mount the drives of this one");
         }
         if (catalogues.isEmpty() && !namedDrives.isEmpty()) {
-            throw new ClientFailure("there are no used drives in " + namedDrives + ": mount them, or correct --drives");
+            throw new CommandFailure(
+                    "there are no used drives in " + namedDrives + ": mount them, or correct --drives");
         }
         environment.drives().relocate(folder, namedDrives);
     }

@@ -1,6 +1,6 @@
 package dev.anvil.postgres.backup;
 
-import dev.anvil.client.ClientFailure;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.HumanReadableBytes;
 import dev.anvil.model.HumanReadableText;
 import dev.anvil.postgres.DatabaseUrls;
@@ -92,7 +92,8 @@ final class BackupRows implements AutoCloseable {
     /** One process at a time creates or deletes backups. The lock ends with the session. */
     boolean tryLock() throws SQLException {
         if (session.isTrue("to_regproc('reclaim_or_keep') is null")) {
-            throw new ClientFailure("the database has no catalogue of this version of Anvil: start this version first");
+            throw new CommandFailure(
+                    "the database has no catalogue of this version of Anvil: start this version first");
         }
         return session.isTrue("pg_try_advisory_lock(hashtext('anvil_backup'))");
     }
@@ -100,7 +101,7 @@ final class BackupRows implements AutoCloseable {
     /** For commands, which may be given a database that no instance of this version has checked. */
     void lock(SchemaMigrations schema) throws SQLException {
         if (!tryLock()) {
-            throw new ClientFailure("another backup of this catalogue is running: try again when it has ended");
+            throw new CommandFailure("another backup of this catalogue is running: try again when it has ended");
         }
         DatabaseDump.requireOwnBaseline(schema, session);
     }
@@ -145,7 +146,7 @@ final class BackupRows implements AutoCloseable {
         Set<String> writers = new HashSet<>(session.column(WRITERS_OF_BLOBS));
         while (!writers.isEmpty()) {
             if (System.nanoTime() - started > WRITERS_TIMEOUT.toNanos()) {
-                throw new ClientFailure("a transaction that has changed the table blob does not end: see pg_locks");
+                throw new CommandFailure("a transaction that has changed the table blob does not end: see pg_locks");
             }
             Thread.sleep(POLL_INTERVAL);
             writers.retainAll(session.column(WRITERS_OF_BLOBS));

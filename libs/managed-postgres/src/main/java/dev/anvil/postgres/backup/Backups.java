@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.postgres.backup;
 
-import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.InstanceLock;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.postgres.DatabaseSecrets;
 import dev.anvil.postgres.DatabaseUrls;
@@ -105,7 +105,7 @@ public final class Backups {
     public Listing list(String address, Optional<BackupInfo.Recorded> recorded) {
         try (BackupPlace place = BackupPlace.of(address, variables)) {
             return new Listing(BackupInfo.of(address, place.list(), recorded), Optional.empty());
-        } catch (IOException | SdkException | ClientFailure | InvalidSettingException e) {
+        } catch (IOException | SdkException | CommandFailure | InvalidSettingException e) {
             return new Listing(BackupInfo.of(address, Map.of(), recorded), Optional.of(FailureMessage.of(e)));
         }
     }
@@ -114,7 +114,7 @@ public final class Backups {
         try (BackupPlace place = BackupPlace.of(address, variables)) {
             BackupFile file = file(place, name);
             if (!place.list().containsKey(file.name())) {
-                throw new ClientFailure(place.address() + " has no backup " + file.name());
+                throw new CommandFailure(place.address() + " has no backup " + file.name());
             }
         }
     }
@@ -147,7 +147,7 @@ public final class Backups {
                 BackupRows.Row row = rows.newestFirst().stream()
                         .filter(known -> known.name().equals(backup))
                         .findAny()
-                        .orElseThrow(() -> new ClientFailure("this catalogue does not know the backup " + name
+                        .orElseThrow(() -> new CommandFailure("this catalogue does not know the backup " + name
                                 + " and keeps no shards for it: delete its file yourself"));
                 if (!keepFile) {
                     try (BackupPlace place = BackupPlace.of(row.place(), variables)) {
@@ -165,7 +165,7 @@ public final class Backups {
     }
 
     private DatabaseUrls runningDatabases() {
-        return DatabaseUrls.of(variables).orElseThrow(() -> new ClientFailure(folder.nodeEnv() + " is missing"));
+        return DatabaseUrls.of(variables).orElseThrow(() -> new CommandFailure(folder.nodeEnv() + " is missing"));
     }
 
     /** Returns empty for the included PostgreSQL. A shell may still have its URLs from an earlier node.env. */
@@ -188,16 +188,16 @@ public final class Backups {
             return work.run(running.get());
         }
         if (new LocalCatalogue(folder).isShared()) {
-            throw new ClientFailure("this node is stopped, and shares the catalogue with other nodes: start it, or run"
+            throw new CommandFailure("this node is stopped, and shares the catalogue with other nodes: start it, or run"
                     + " the command on one of them");
         }
         String password = variables.get(DatabaseSecrets.PASSWORD);
         if (password == null || !EmbeddedPostgres.hasDatabases(folder.postgres())) {
-            throw new ClientFailure(folder + " has no catalogue: give the data folder of a member with --data"
+            throw new CommandFailure(folder + " has no catalogue: give the data folder of a member with --data"
                     + " DIR, or set GLOBAL_DATABASE_URL and REGIONAL_DATABASE_URL");
         }
         try (InstanceLock _ = InstanceLock.acquire(folder)
-                        .orElseThrow(() -> new ClientFailure(
+                        .orElseThrow(() -> new CommandFailure(
                                 "the instance in " + folder + " is starting or stopping: try again in a moment"));
                 TemporaryPostgres server = new TemporaryPostgres(folder.postgres())) {
             return work.run(server.start(password));

@@ -1,6 +1,6 @@
 package dev.anvil.postgres.database;
 
-import dev.anvil.client.ClientFailure;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.runtime.database.SchemaMigrations;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -106,7 +106,7 @@ final class DatabaseCopy implements AutoCloseable {
 
     private static void require(boolean condition, String problem) {
         if (!condition) {
-            throw new ClientFailure(problem);
+            throw new CommandFailure(problem);
         }
     }
 

@@ -1,6 +1,6 @@
 package dev.anvil.postgres.database;
 
-import dev.anvil.client.ClientFailure;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.DataFormat;
 import dev.anvil.runtime.database.SchemaMigrations;
 import java.io.DataInputStream;
@@ -67,7 +67,7 @@ public final class DatabaseDump {
         requireOwnBaseline("the backup", schema, in.readInt());
         String version = in.readUTF();
         if (!schema.createTables(PostgresSession.dataSource(url), version)) {
-            throw new ClientFailure("the backup has version " + version + " of the tables, which this version of Anvil"
+            throw new CommandFailure("the backup has version " + version + " of the tables, which this version of Anvil"
                     + " does not know: use the version that has created them, or a newer one");
         }
         try (PostgresSession target = PostgresSession.open(url)) {
@@ -79,7 +79,7 @@ public final class DatabaseDump {
             for (int left = in.readInt(); left > 0; left--) {
                 CopiedTable table = new CopiedTable(in.readUTF(), in.readUTF());
                 if (!tables.contains(table)) {
-                    throw new ClientFailure("Anvil did not create the table " + table.name()
+                    throw new CommandFailure("Anvil did not create the table " + table.name()
                             + ", or not with these columns: move it out of the schema public");
                 }
                 loadRows(in, table, target);
@@ -100,7 +100,7 @@ public final class DatabaseDump {
 
     private static void requireOwnBaseline(String subject, SchemaMigrations schema, int checksum) {
         if (!schema.isOwnBaseline(checksum)) {
-            throw new ClientFailure(subject + " " + DataFormat.UNRELEASED + ": " + DataFormat.HOW_TO_COPY);
+            throw new CommandFailure(subject + " " + DataFormat.UNRELEASED + ": " + DataFormat.HOW_TO_COPY);
         }
     }
 

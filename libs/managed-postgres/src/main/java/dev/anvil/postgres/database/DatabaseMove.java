@@ -1,6 +1,6 @@
 package dev.anvil.postgres.database;
 
-import dev.anvil.client.ClientFailure;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.model.HumanReadableText;
 import dev.anvil.postgres.CatalogueSchemas;
@@ -64,9 +64,9 @@ public final class DatabaseMove {
         try (MoveSource source = new MoveSource(sources)) {
             source.lock();
             pauseBegan = move(source);
-        } catch (SQLException | FlywayException | ClientFailure e) {
-            throw new ClientFailure(
-                    (e instanceof ClientFailure ? e.getMessage() : FailureMessage.of(e)) + "\n" + outcome, e);
+        } catch (SQLException | FlywayException | CommandFailure e) {
+            throw new CommandFailure(
+                    (e instanceof CommandFailure ? e.getMessage() : FailureMessage.of(e)) + "\n" + outcome, e);
         }
         awaitSwitch();
         return Duration.ofNanos(System.nanoTime() - pauseBegan);
@@ -76,7 +76,7 @@ public final class DatabaseMove {
     private long move(MoveSource source) throws SQLException, InterruptedException {
         if (source.isCommitted()) {
             outcome = "The nodes are about to switch to their new server.";
-            throw new ClientFailure("the databases were already moved");
+            throw new CommandFailure("the databases were already moved");
         }
         if (source.isStarted()) {
             source.undo();
@@ -129,7 +129,7 @@ public final class DatabaseMove {
         Optional<List<MoveSource.NodeCheck>> checks = source.checks();
         while (checks.isEmpty()) {
             if (System.nanoTime() - began > CHECK_TIMEOUT.toNanos()) {
-                throw new ClientFailure("a node connects to the included PostgreSQL, but would not switch: upgrade it,"
+                throw new CommandFailure("a node connects to the included PostgreSQL, but would not switch: upgrade it,"
                         + " or stop it and start it with the new URLs afterwards");
             }
             Thread.sleep(POLL_INTERVAL_MILLIS);
@@ -137,14 +137,14 @@ public final class DatabaseMove {
         }
         for (MoveSource.NodeCheck check : checks.get()) {
             if (!check.problem().isEmpty()) {
-                throw new ClientFailure("the node " + check.node() + " cannot use " + server + ": " + check.problem());
+                throw new CommandFailure("the node " + check.node() + " cannot use " + server + ": " + check.problem());
             }
         }
         try (PostgresSession session = connectToServer()) {
             Optional<String> shortage =
                     MetadataRoleCheck.shortage(session, checks.get().size());
             if (shortage.isPresent() && checks.get().size() > 1) {
-                throw new ClientFailure(shortage.get());
+                throw new CommandFailure(shortage.get());
             }
         }
         return checks.get().stream().map(MoveSource.NodeCheck::node).toList();
@@ -154,7 +154,7 @@ public final class DatabaseMove {
         try (PostgresSession session = connectToServer()) {
             long version = session.number("select current_setting('server_version_num')::integer / 10000");
             if (version < MIN_VERSION) {
-                throw new ClientFailure(
+                throw new CommandFailure(
                         server + " has PostgreSQL " + version + ", but Anvil needs " + MIN_VERSION + " or later");
             }
             for (String name : names) {
@@ -162,7 +162,7 @@ public final class DatabaseMove {
                     continue;
                 }
                 if (!session.isTrue("(select rolcreatedb or rolsuper from pg_roles where rolname = current_user)")) {
-                    throw new ClientFailure("the user may not create databases: grant CREATEDB to it, or create "
+                    throw new CommandFailure("the user may not create databases: grant CREATEDB to it, or create "
                             + String.join(" and ", names) + " with it as their owner");
                 }
                 session.execute("create database " + name + " template template0 encoding 'UTF8'");
@@ -174,7 +174,7 @@ public final class DatabaseMove {
         try {
             return PostgresSession.open(server.of(server.database()));
         } catch (SQLException e) {
-            throw new ClientFailure("cannot connect to " + server + ": " + FailureMessage.of(e), e);
+            throw new CommandFailure("cannot connect to " + server + ": " + FailureMessage.of(e), e);
         }
     }
 
@@ -188,7 +188,7 @@ public final class DatabaseMove {
                 return;
             }
         }
-        throw new ClientFailure("the new server does not keep up with the changes: try again with less load");
+        throw new CommandFailure("the new server does not keep up with the changes: try again with less load");
     }
 
     private void awaitSwitch() throws InterruptedException {
@@ -198,12 +198,12 @@ public final class DatabaseMove {
                 PostgresSession regional = PostgresSession.open(targets.regional())) {
             while (global.metadataServices() < nodes || regional.metadataServices() < nodes) {
                 if (System.nanoTime() > end) {
-                    throw new ClientFailure(moved + "see `anvil status` and anvil.log of each");
+                    throw new CommandFailure(moved + "see `anvil status` and anvil.log of each");
                 }
                 Thread.sleep(POLL_INTERVAL_MILLIS);
             }
         } catch (SQLException e) {
-            throw new ClientFailure(moved + FailureMessage.of(e), e);
+            throw new CommandFailure(moved + FailureMessage.of(e), e);
         }
     }
 }

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.postgres.database;
 
-import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.EnvFile;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.postgres.DatabaseNetwork;
 import dev.anvil.postgres.DatabaseOptions;
 import dev.anvil.postgres.DatabaseSecrets;
@@ -122,7 +122,7 @@ public final class InstanceDatabases implements PrimaryWait, AutoCloseable {
         }
         if (variables.isPresent() && !areIncluded(variables.get(), options, secrets.postgresPassword())) {
             if (Files.notExists(folder.databases()) && catalogue.isShared()) {
-                throw new ClientFailure("this node shares the included PostgreSQL with other nodes: unset"
+                throw new CommandFailure("this node shares the included PostgreSQL with other nodes: unset"
                         + " GLOBAL_DATABASE_URL and REGIONAL_DATABASE_URL, and use `anvil admin database move`. If no"
                         + " node uses that catalogue any more, move " + folder.postgres() + " away");
             }
@@ -144,7 +144,7 @@ public final class InstanceDatabases implements PrimaryWait, AutoCloseable {
 
     private Local startLocal() throws IOException, InterruptedException {
         if (hasOtherMembers(options)) {
-            throw new ClientFailure("this node shares the catalogue with other nodes, so it needs --network");
+            throw new CommandFailure("this node shares the catalogue with other nodes, so it needs --network");
         }
         catalogue.requireNoOtherDatabases(options.settings());
         DatabaseUrls urls = recoveryData.startServer().urls();

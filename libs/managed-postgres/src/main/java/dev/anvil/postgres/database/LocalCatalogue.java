@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.postgres.database;
 
-import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.failover.Roster;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.postgres.DatabaseUrls;
 import dev.anvil.postgres.DriveAccess;
 import dev.anvil.postgres.NodeSettings;
@@ -62,11 +62,11 @@ public record LocalCatalogue(DataFolder folder) {
     /** A second, empty catalogue would contain none of the objects. */
     public void requireNoOtherDatabases(NodeSettings settings) {
         if (settings.hasExternalDatabases()) {
-            throw new ClientFailure(folder.databases() + " is missing, but the databases of this node are on another"
+            throw new CommandFailure(folder.databases() + " is missing, but the databases of this node are on another"
                     + " server: restore the file, or set GLOBAL_DATABASE_URL and REGIONAL_DATABASE_URL");
         }
         if (settings.hasJoined() && !settings.knowsMembers()) {
-            throw new ClientFailure("this node has joined a cluster, so the role metadata needs the databases of that"
+            throw new CommandFailure("this node has joined a cluster, so the role metadata needs the databases of that"
                     + " cluster: copy databases.env of another node to " + folder
                     + ", or give --roles without metadata");
         }

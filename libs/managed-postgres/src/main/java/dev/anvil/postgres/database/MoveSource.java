@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.postgres.database;
 
-import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.EnvFile;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.crypto.AesGcm;
 import dev.anvil.model.crypto.Hashes;
 import dev.anvil.postgres.DatabaseUrls;
@@ -52,7 +52,7 @@ final class MoveSource implements AutoCloseable {
             session.execute("set lock_timeout = '10s'; select pg_advisory_lock(" + LOCK + ")");
         } catch (SQLException e) {
             if (LOCK_NOT_AVAILABLE.equals(e.getSQLState())) {
-                throw new ClientFailure("another move of the databases is running", e);
+                throw new CommandFailure("another move of the databases is running", e);
             }
             throw e;
         }

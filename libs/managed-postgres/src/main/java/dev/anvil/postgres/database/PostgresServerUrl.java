@@ -1,6 +1,6 @@
 package dev.anvil.postgres.database;
 
-import dev.anvil.client.ClientFailure;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.runtime.setting.PostgresUrl;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,7 +19,7 @@ public record PostgresServerUrl(String server, String database, String options) 
     public static PostgresServerUrl parse(String text) {
         Matcher url = URL.matcher(text.strip());
         if (!url.matches()) {
-            throw new ClientFailure("write the URL as postgres://USER:PASSWORD@HOST:PORT, with special characters of"
+            throw new CommandFailure("write the URL as postgres://USER:PASSWORD@HOST:PORT, with special characters of"
                     + " the password URL-encoded");
         }
         PostgresServerUrl parsed = new PostgresServerUrl(

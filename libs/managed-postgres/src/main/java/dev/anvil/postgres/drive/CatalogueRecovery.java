@@ -1,9 +1,9 @@
 package dev.anvil.postgres.drive;
 
-import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.InstanceVariables;
 import dev.anvil.datafolder.PostgresProcesses;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.DurableFile;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.model.NodeId;
@@ -110,7 +110,7 @@ public final class CatalogueRecovery implements AutoCloseable {
         for (Path drive : named) {
             // A pattern also names the places of dead and new disks.
             if (!find(drive) && access.isWrongPath(drive)) {
-                throw new ClientFailure(
+                throw new CommandFailure(
                         drive + " is not a readable drive: name the folders that contain the files superblock-*");
             }
         }
@@ -123,7 +123,7 @@ public final class CatalogueRecovery implements AutoCloseable {
                     access.identityOf(drive).read().orElseThrow(() -> new IOException("it contains no drive"));
             if (drives.stream().noneMatch(other -> other.superblock().drive().equals(superblock.drive()))) {
                 if (access.isInUse(drive)) {
-                    throw new ClientFailure(drive + " is used by a running instance: stop it first");
+                    throw new CommandFailure(drive + " is used by a running instance: stop it first");
                 }
                 drives.add(new FoundDrive(
                         drive,
@@ -141,7 +141,7 @@ public final class CatalogueRecovery implements AutoCloseable {
 
     private RecoveryRecord newestRecord() {
         if (drives.isEmpty()) {
-            throw new ClientFailure("there are no drives in " + folder.drives()
+            throw new CommandFailure("there are no drives in " + folder.drives()
                     + ": name their folders as arguments, such as /mnt/d{1...6}");
         }
         Map<NodeId, List<Path>> byNode = drives.stream()
@@ -149,18 +149,18 @@ public final class CatalogueRecovery implements AutoCloseable {
                         drive -> drive.superblock().node(),
                         Collectors.mapping(FoundDrive::folder, Collectors.toList())));
         if (byNode.size() > 1) {
-            throw new ClientFailure(
+            throw new CommandFailure(
                     "the drives belong to different nodes: use only one of the groups " + byNode.values());
         }
         RecoveryRecord newest = drives.stream()
                 .flatMap(drive -> drive.record().stream())
                 .max(RecoveryRecord.OLDEST_FIRST)
-                .orElseThrow(() -> new ClientFailure("""
+                .orElseThrow(() -> new CommandFailure("""
                         these drives have no copy of the catalogue. Anvil creates copies only of the included \
                         PostgreSQL, on the drives of its own node that are on other disks. Keep the drives, and \
                         restore a backup: see docs/operations/backup.md"""));
         if (newest.describesCopies() && !newest.postgres().equals(PostgresBinaries.MAJOR)) {
-            throw new ClientFailure("the copies were written by PostgreSQL " + newest.postgres()
+            throw new CommandFailure("the copies were written by PostgreSQL " + newest.postgres()
                     + ", but this version of Anvil includes PostgreSQL " + PostgresBinaries.MAJOR
                     + ": recover with the version of Anvil that ran last");
         }
@@ -193,7 +193,7 @@ public final class CatalogueRecovery implements AutoCloseable {
     private InstanceFiles decrypt(String encryptionKey) {
         return InstanceFiles.decrypt(record.files(), encryptionKey)
                 .orElseThrow(
-                        () -> new ClientFailure("this is not the encryption key of these drives: give the value that "
+                        () -> new CommandFailure("this is not the encryption key of these drives: give the value that "
                                 + InstanceVariables.SECRET_ENCRYPTION_KEY
                                 + " had at the last start, or after the last rotation"));
     }
@@ -214,7 +214,7 @@ public final class CatalogueRecovery implements AutoCloseable {
             }
         }
         if (copies.isEmpty()) {
-            throw new ClientFailure("none of these " + drives.size() + " drives has a usable copy of the catalogue:"
+            throw new CommandFailure("none of these " + drives.size() + " drives has a usable copy of the catalogue:"
                     + " add the other drives, or restore a backup as described in docs/operations/backup.md");
         }
         Set<String> found = ids(drives.stream());
@@ -350,7 +350,7 @@ public final class CatalogueRecovery implements AutoCloseable {
     private void requireSpace(long bytes) throws IOException {
         long missing = bytes + MIN_FREE_BYTES - Files.getFileStore(workspace).getUsableSpace();
         if (missing > 0) {
-            throw new ClientFailure(folder.postgres() + " needs space for two copies of the catalogue: free at least "
+            throw new CommandFailure(folder.postgres() + " needs space for two copies of the catalogue: free at least "
                     + Math.ceilDiv(missing, 1 << 20) + " MB");
         }
     }

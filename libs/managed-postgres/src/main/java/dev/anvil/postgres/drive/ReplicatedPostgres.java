@@ -1,9 +1,9 @@
 package dev.anvil.postgres.drive;
 
-import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.InvokedCommandName;
 import dev.anvil.datafolder.PostgresProcesses;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.DurableFile;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.postgres.DatabaseOptions;
@@ -187,8 +187,8 @@ public final class ReplicatedPostgres implements AutoCloseable {
         }
     }
 
-    private static ClientFailure olderThanMembers(DataFolder folder) {
-        return new ClientFailure("""
+    private static CommandFailure olderThanMembers(DataFolder folder) {
+        return new CommandFailure("""
                 the catalogue in %1$s is outdated: the drives show that the current one is on other nodes.
                   - `%2$s recover --replace --data %3$s` sets it aside, so that this node uses theirs.
                   - If all members are lost for good, `%2$s recover --discard-copies --data %3$s` keeps it. \
@@ -196,8 +196,8 @@ public final class ReplicatedPostgres implements AutoCloseable {
                 """.formatted(folder.postgres(), InvokedCommandName.asTyped(), folder));
     }
 
-    private static ClientFailure olderThanCopies(DataFolder folder) {
-        return new ClientFailure("""
+    private static CommandFailure olderThanCopies(DataFolder folder) {
+        return new CommandFailure("""
                 the catalogue in %1$s is older than its copies on the drives, or belongs to other drives.
                   - `%2$s recover --replace --data %3$s` replaces it by the newest copy.
                   - If you have put it there on purpose, `%2$s recover --discard-copies --data %3$s` keeps it. \
@@ -489,7 +489,7 @@ public final class ReplicatedPostgres implements AutoCloseable {
             }
             settingPosition = OptionalLong.of(primarySession.flushed());
         } else if (isOverdue()) {
-            throw new ClientFailure("PostgreSQL does not apply the value of synchronous_standby_names that the copies"
+            throw new CommandFailure("PostgreSQL does not apply the value of synchronous_standby_names that the copies"
                     + " of the catalogue need: remove your own value, or correct the error that postgres.log in "
                     + options.folder().postgres() + " shows");
         }
@@ -506,8 +506,8 @@ public final class ReplicatedPostgres implements AutoCloseable {
                                 == quorum.standbys().contains(standby.getKey()));
     }
 
-    private static ClientFailure tooFewDrives(DataFolder folder, Witnesses witnesses, String event) {
-        return new ClientFailure("""
+    private static CommandFailure tooFewDrives(DataFolder folder, Witnesses witnesses, String event) {
+        return new CommandFailure("""
                 the catalogue accepts no changes, because %s and fewer than %d of %d drives \
                 can record that. Mount the disks. If they are lost for good, stop Anvil and run \
                 `%s recover --discard-copies --data %s`\

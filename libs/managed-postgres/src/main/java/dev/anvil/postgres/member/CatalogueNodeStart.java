@@ -1,8 +1,8 @@
 package dev.anvil.postgres.member;
 
-import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.InvokedCommandName;
 import dev.anvil.failover.Roster;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.DurableFile;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.postgres.DatabaseSecrets;
@@ -88,7 +88,7 @@ public final class CatalogueNodeStart {
     private void requireOtherMember(Roster roster) {
         if (roster.members().stream().allMatch(member -> member.address().equals(options.address()))) {
             boolean hasData = EmbeddedPostgres.hasDatabases(options.folder().postgres());
-            throw new ClientFailure("this node had the only catalogue of its cluster, but files in "
+            throw new CommandFailure("this node had the only catalogue of its cluster, but files in "
                     + options.folder().postgres() + " are missing: run `"
                     + InvokedCommandName.withFolder(hasData ? "recover --sole-member" : "recover", options.folder())
                     + "`");

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.postgres.member;
 
-import dev.anvil.client.ClientFailure;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.failover.CatalogueMember;
 import dev.anvil.failover.LogPosition;
 import dev.anvil.failover.Roster;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.DurableFile;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.postgres.DriveAccess;
@@ -98,14 +98,14 @@ public final class CatalogueTakeover {
             try {
                 Enrolment answer = failoverClient.enrol(address, "");
                 if (answer.fromMember()) {
-                    throw new ClientFailure(
+                    throw new CommandFailure(
                             "the node at " + address + " runs and has the catalogue of the cluster,"
                                     + " which this node uses after `anvil up`. To replace that catalogue, stop all nodes first");
                 }
                 return Optional.of(answer.roster());
             } catch (StatusRuntimeException e) {
                 if (StatusCallLog.isRefusal(e)) {
-                    throw new ClientFailure(
+                    throw new CommandFailure(
                             "a node runs at " + address + " and may have the catalogue, but the authentication with it"
                                     + " fails: stop it, or compare ANVIL_CLUSTER_SECRET, the certificates and the clocks",
                             e);

@@ -1,6 +1,6 @@
 package dev.anvil.postgres.server;
 
-import dev.anvil.client.ClientFailure;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.model.DurableFile;
 import dev.anvil.postgres.DatabaseUrls;
 import dev.anvil.runtime.port.PortBinding;
@@ -81,7 +81,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
             throws IOException, InterruptedException {
         PostgresFolder folder = new PostgresFolder(root);
         if (Files.exists(folder.memberMark())) {
-            throw new ClientFailure("the catalogue in " + root + " is the copy of one member, and may be outdated: if"
+            throw new CommandFailure("the catalogue in " + root + " is the copy of one member, and may be outdated: if"
                     + " the other members are lost for good, run `anvil recover --sole-member`");
         }
         Files.createDirectories(root);

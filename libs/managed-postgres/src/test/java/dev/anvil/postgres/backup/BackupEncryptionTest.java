@@ -3,7 +3,7 @@ package dev.anvil.postgres.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.anvil.client.ClientFailure;
+import dev.anvil.model.CommandFailure;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -73,7 +73,7 @@ class BackupEncryptionTest {
     }
 
     private void assertRefused(BackupName name, byte[] file) {
-        assertThatThrownBy(() -> decrypt(encryption, name, file)).isInstanceOf(ClientFailure.class);
+        assertThatThrownBy(() -> decrypt(encryption, name, file)).isInstanceOf(CommandFailure.class);
     }
 
     private static byte[] content(int size) {

@@ -191,8 +191,11 @@ public final class BackgroundTask implements SmartLifecycle, AutoCloseable {
             current.interrupt();
             try {
                 if (!current.join(STOP_TIMEOUT)) {
-LOG.warn("Background task is still running {} s after it was stopped: {}", STOP_TIMEOUT.toSeconds(), name);
-}
+                    LOG.warn(
+                            "Background task is still running {} s after it was stopped: {}",
+                            STOP_TIMEOUT.toSeconds(),
+                            name);
+                }
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }

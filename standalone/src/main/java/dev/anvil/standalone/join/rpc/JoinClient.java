@@ -1,9 +1,9 @@
 package dev.anvil.standalone.join.rpc;
 
 import com.google.protobuf.ByteString;
-import dev.anvil.client.ClientFailure;
 import dev.anvil.join.v1.JoinRequest;
 import dev.anvil.join.v1.JoinServiceGrpc;
+import dev.anvil.model.CommandFailure;
 import dev.anvil.runtime.setting.HostPort;
 import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
@@ -37,13 +37,13 @@ public final class JoinClient {
             return call(invitingNode, credentialsFor(invitingNode), message);
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-                throw new ClientFailure(
+                throw new CommandFailure(
                         invitingNode
                                 + " accepts no nodes this way: it runs without --network, or its services are separate"
                                 + " processes. docs/operations/scaling.md describes how to add a node there",
                         e);
             }
-            throw new ClientFailure(
+            throw new CommandFailure(
                     invitingNode + " refuses: " + String.valueOf(e.getStatus().getDescription()), e);
         }
     }

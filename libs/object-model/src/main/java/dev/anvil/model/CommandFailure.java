@@ -1,12 +1,12 @@
-package dev.anvil.client;
+package dev.anvil.model;
 
 /** Thrown if a command fails. The message says what happened and what to do, and is printed without a stack trace. */
-public class ClientFailure extends RuntimeException {
-    public ClientFailure(String message) {
+public class CommandFailure extends RuntimeException {
+    public CommandFailure(String message) {
         super(message);
     }
 
-    public ClientFailure(String message, Throwable cause) {
+    public CommandFailure(String message, Throwable cause) {
         super(message, cause);
     }
 }
