@@ -318,7 +318,7 @@ final class HistoryApi {
                 : change.toBuilder().clearPrefix().clearConflicts().build();
     }
 
-    /** Needs the action that starts such a change. */
+    /** Needs the action that starts such a change. A stolen key of a writer must not stop the repair by others. */
     private CancelChangeResponse cancelChange(ApiCaller caller, CancelChangeRequest request) {
         Bucket bucket = describe(caller, request.getBucket());
         BucketChange change = historyOf(caller, bucket).getChangesList().stream()
@@ -330,6 +330,9 @@ final class HistoryApi {
                 change.getKind() == BucketChange.Kind.MERGE
                         ? HistoryPermission.of(BUCKET_MERGE, new Resource.OfBucket(bucket))
                         : HistoryPermission.of(OBJECT_RESTORE, new Resource.OfAllKeys(bucket, change.getPrefix())));
+        if (!change.getAuthor().getId().equals(caller.user().author().id())) {
+            require(caller, HistoryPermission.of(BUCKET_MANAGE_HISTORY, new Resource.OfBucket(bucket)));
+        }
         return forward(caller, stub -> stub.cancelChange(request));
     }
 

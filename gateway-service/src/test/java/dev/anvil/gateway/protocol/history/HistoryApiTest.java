@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
+import dev.anvil.api.v1.Author;
 import dev.anvil.api.v1.Branch;
 import dev.anvil.api.v1.BranchCredentials;
 import dev.anvil.api.v1.BucketChange;
@@ -96,7 +97,11 @@ class HistoryApiTest {
                         .setRetention(com.google.protobuf.Duration.newBuilder().setSeconds(3_600))
                         .setBranch(Branch.newBuilder().setBaseBucket("photos"))
                         .setHistoryBytes(7)
-                        .addChanges(BucketChange.newBuilder().setChangeId("a").setPrefix("alice/"))
+                        .addChanges(BucketChange.newBuilder()
+                                .setChangeId("a")
+                                .setPrefix("alice/")
+                                .setAuthor(Author.newBuilder()
+                                        .setId(user("acme").user().author().id())))
                         .addChanges(BucketChange.newBuilder().setChangeId("b").setPrefix("bob/"))
                         .addChanges(
                                 BucketChange.newBuilder().setChangeId("merge").setKind(BucketChange.Kind.MERGE))
@@ -296,6 +301,14 @@ class HistoryApiTest {
     void callerWithAPrefixRestoresOnlyThere(String method, boolean allowed, String request) {
         assertThat(allows(user("acme", "object:*|photos/alice/*"), method, "bucket: 'photos' " + request))
                 .isEqualTo(allowed);
+    }
+
+    @Test
+    void aWriterCannotCancelTheChangeOfAnotherAuthor() {
+        String request = "bucket: 'photos' change_id: 'b'";
+
+        assertThat(allows(user("acme", "object:*|*"), "CancelChange", request)).isFalse();
+        assertThat(allows(user("acme", "*|*"), "CancelChange", request)).isTrue();
     }
 
     @Test
