@@ -79,8 +79,25 @@ begin
     return c;
 end $$;
 
--- The number of its last changes that a bucket remembers without a gap.
+create or replace function changed_objects(c bucket_change) returns bigint language sql immutable parallel safe
+as $$ select c.added + c.replaced + c.deleted $$;
+
+-- How far a change has reached. Even an empty merge has an effect, because the next one continues from it.
+create or replace function reach_of(c bucket_change) returns text language sql immutable parallel safe as $$
+    select case when c.published is null or changed_objects(c) = 0 and c.kind <> 'MERGE' then 'NOTHING'
+        when c.prefix = '' and c.kind <> 'EXTRACT' then 'BUCKET' else 'PART' end
+$$;
+
+-- The number of its last changes of each reach that a bucket remembers without a gap.
 create or replace function kept_changes() returns integer language sql immutable parallel safe as $$ select 20 $$;
+
+-- Each reach is counted separately, so that the user of a folder cannot displace the changes of the whole bucket.
+create or replace function last_changes(p_bucket uuid) returns setof bucket_change language sql stable as $$
+    select (c).* from (
+        select c, row_number() over (partition by reach_of(c) order by cut desc) as place
+        from bucket_change c where bucket_id = p_bucket) as ranked
+    where place <= kept_changes()
+$$;
 
 -- Makes room for another change. Of the earlier ones, only those merges stay from which a purge learns what has reached
 -- a bucket: of each branch the last one, and the last one before each remembered merge of this bucket into its base.
@@ -93,7 +110,9 @@ declare
             and (c.published is not null or c.state = 'PREPARING'));
 begin
     delete from bucket_change where change_id = any (array(
-        (select change_id from bucket_change where bucket_id = p_bucket order by cut desc offset kept_changes() - 1)
+        select change_id from bucket_change where bucket_id = p_bucket
+        except
+        select change_id from last_changes(p_bucket)
         except
         select change_id from (
             select change_id, source_id, published,
@@ -342,7 +361,7 @@ begin
     perform note_edits(
         c.bucket_id, c.author, c.published, p_written => (c.added + c.replaced)::integer,
         p_deleted => c.deleted::integer,
-        -- For note_mass_deletions, an archive is as many puts as it has files.
+        -- For note_mass_deletion, an archive is as many puts as it has files.
         p_removed => case when c.kind = 'EXTRACT' then c.replaced::integer else 0 end);
     if c.kind = 'EXTRACT' then
         update bucket set expires = now() where bucket_id = c.source_id;
@@ -351,16 +370,36 @@ begin
     end if;
 end $$;
 
--- Whether a change decides which merges of a branch are in effect: such a merge, a restore of the whole bucket, or the
--- complete undo of a change that does.
+-- Whether a change decides which merges of a branch are in effect: such a merge, a restore of the whole bucket, or an
+-- undo that rewind_merges has accepted.
 create or replace function affects_merges(c bucket_change, p_branch uuid) returns boolean
 language plpgsql stable as $$
 begin
     return c.prefix = '' and c.below_key = after_prefix('') and case c.kind
         when 'MERGE' then c.source_id = p_branch
         when 'RESTORE' then c.source_id = c.bucket_id
-        when 'UNDO' then c.added + c.replaced + c.deleted > 0 and affects_merges(undone_change(c), p_branch)
+        when 'UNDO' then p_branch = any (c.rewound_branches)
         else false end;
+end $$;
+
+-- The merge of a branch that was in effect at a time, according to the changes since p_from. If there is none, the id
+-- is null, and source_at is the time to which restores and undos have led back.
+create or replace function merge_in_effect(
+    p_bucket uuid, p_branch uuid, p_from timestamptz, p_at timestamptz, p_skip_empty boolean
+) returns bucket_change language plpgsql stable as $$
+declare
+    earlier bucket_change;
+begin
+    loop
+        select * into earlier from bucket_change c
+        where c.bucket_id = p_bucket and c.cut >= p_from and c.published <= p_at and affects_merges(c, p_branch)
+            and not (p_skip_empty and c.kind = 'MERGE' and changed_objects(c) = 0)
+        order by c.published desc limit 1;
+        exit when not found or earlier.kind = 'MERGE';
+        p_at := earlier.source_at;
+    end loop;
+    earlier.source_at := coalesce(earlier.source_at, p_at);
+    return earlier;
 end $$;
 
 -- Called when a restore or an undo may take back the merges after its time. The next merge of each affected branch
@@ -371,31 +410,34 @@ language plpgsql as $$
 declare
     target uuid := p_change.bucket_id;
     remembered_from timestamptz := coalesce(
-        (select cut from bucket_change where bucket_id = target order by cut desc offset kept_changes() - 1 limit 1),
+        (select cut from bucket_change c where bucket_id = target and reach_of(c) = 'BUCKET'
+        order by cut desc offset kept_changes() - 1 limit 1),
         '-infinity');
+    undone bucket_change := undone_change(p_change);
     branch uuid;
-    state_at timestamptz;
     earlier bucket_change;
 begin
     for branch in
         select distinct source_id from bucket_change
         where bucket_id = target and cut >= remembered_from and kind = 'MERGE' and published is not null order by 1
     loop
+        -- An undo counts only if it leaves nothing of its change, and no later merge is in effect. Otherwise the next
+        -- merge would repeat what has stayed, and so bring back objects that others have deleted since.
+        if changed_objects(p_change) > 0 and changed_objects(p_change) = changed_objects(undone)
+                and affects_merges(undone, branch)
+                and (merge_in_effect(target, branch, remembered_from, undone.published, true)).change_id
+                    is not distinct from (merge_in_effect(target, branch, remembered_from, 'infinity', true)).change_id
+        then
+            p_change.rewound_branches := p_change.rewound_branches || branch;
+            update bucket_change set rewound_branches = p_change.rewound_branches where change_id = p_change.change_id;
+        end if;
         continue when not affects_merges(p_change, branch);
-        state_at := p_change.source_at;
-        loop
-            select * into earlier from bucket_change c
-            where c.bucket_id = target and c.cut >= remembered_from and c.published <= state_at
-                and affects_merges(c, branch)
-            order by c.published desc limit 1;
-            exit when not found or earlier.kind = 'MERGE';
-            state_at := earlier.source_at;
-        end loop;
+        earlier := merge_in_effect(target, branch, remembered_from, p_change.source_at, false);
         -- The expiry must not delete rows of the time that is held from now on.
         perform lock_history(branch);
-        update bucket set merged_at = earlier.source_at
-        where bucket_id = branch and base_id = target
-            and coalesce(earlier.source_at >= history_from, least(state_at, remembered_from) <= base_at);
+        update bucket set merged_at = case when earlier.kind = 'MERGE' then earlier.source_at end
+        where bucket_id = branch and base_id = target and case when earlier.kind = 'MERGE'
+            then earlier.source_at >= history_from else least(earlier.source_at, remembered_from) <= base_at end;
         perform start_hold_search(branch) where found;
     end loop;
 end $$;

@@ -1,21 +1,41 @@
 -- How a mass deletion is noticed, and when its report ends. Writes only count their removals (removal_count). If the
 -- counts are unusual, the background examines a limited number of rows to learn whether objects were really lost.
 
--- The keys that may have lost their object in a period, or null if that takes reading more than p_limit rows.
+-- The keys with noncurrent versions that clients have changed since a time, or null if there are too many rows. No
+-- index has that time, so this reads the noncurrent versions if they are few, and otherwise the latest ones.
+create or replace function superseded_keys(p_bucket uuid, p_from timestamptz, p_limit integer) returns text[]
+language plpgsql stable as $$
+declare
+    -- Reading a row in order is much cheaper than looking one up.
+    most_latest constant integer := 10 * p_limit;
+    keys text[] := array(select key from object_version where bucket_id = p_bucket and not latest limit p_limit);
+begin
+    if cardinality(keys) < p_limit then
+        return array(
+            select key from object_version
+            where bucket_id = p_bucket and latest and key = any (keys) and since >= p_from
+                and author is distinct from ':lifecycle:');
+    elsif exists (select from object_version where bucket_id = p_bucket and latest offset most_latest) then
+        return null;
+    end if;
+    return array(
+        select key from object_version l
+        where bucket_id = p_bucket and latest and since >= p_from and author is distinct from ':lifecycle:'
+            and exists (select from object_version where bucket_id = p_bucket and key = l.key and not latest offset 0)
+        limit p_limit);
+end $$;
+
+-- The keys that may have lost their object in a period, or null if finding them exceeds p_limit.
 create or replace function removed_keys(b bucket, p_from timestamptz, p_until timestamptz, p_limit integer)
 returns text[] language plpgsql stable as $$
 declare
     held timestamptz := '-infinity';
     keys text[] := '{}';
 begin
-    -- With versioning, removed objects stay in the bucket, where no index has their time.
+    -- With versioning, removed objects stay in the bucket.
     if b.versioning <> versioning_off() then
-        keys := array(select key from object_version where bucket_id = b.bucket_id and not latest limit p_limit);
-        p_limit := p_limit - cardinality(keys);
-        keys := array(
-            select key from object_version
-            where p_limit > 0 and bucket_id = b.bucket_id and latest and key = any (keys) and since >= p_from
-                and author is distinct from ':lifecycle:');
+        keys := superseded_keys(b.bucket_id, p_from, p_limit);
+        p_limit := coalesce(p_limit - cardinality(keys), 0);
     end if;
     while held is not null and p_limit > 0 loop
         select keys || array_agg(key) filter (where since < p_from and removed_by is distinct from ':lifecycle:'),
@@ -44,15 +64,19 @@ declare
     present object_version[] := versions_in(layers_of(b.bucket_id, 'infinity'), sample);
     lost bigint := 0;
     restored bigint;
+    deleted_later bigint;
 begin
     if keys is null then
         select coalesce(sum(objects), 0) into lost from removal_count
         where bucket_id = b.bucket_id and minute between date_trunc('minute', p_from) and p_until
             and first_change >= p_from;
-        -- Changes of a prefix do not count, because the user of one folder could repeat them at will.
-        select sum(added + replaced) into restored from bucket_change
-        where bucket_id = b.bucket_id and kind in ('RESTORE', 'UNDELETE', 'UNDO') and prefix = ''
-            and published > p_from;
+        select coalesce(sum(deleted), 0) into deleted_later from edit_count
+        where bucket_id = b.bucket_id and minute > p_until;
+        -- The user of one folder can delete and restore at will, so changes of a prefix count only with their net gain.
+        select coalesce(sum(added + replaced) filter (where prefix = ''), 0)
+            + greatest(sum(added - deleted) filter (where prefix <> '') - deleted_later, 0)
+        into restored from bucket_change
+        where bucket_id = b.bucket_id and kind in ('RESTORE', 'UNDELETE', 'UNDO') and published > p_from;
         return case when restored >= 0.9 * lost then 0 else lost end;
     end if;
     for i in 1 .. cardinality(sample) loop
@@ -75,14 +99,17 @@ end $$;
 create or replace function clear_mass_deletion(p_bucket uuid) returns void language plpgsql as $$
 begin
     update bucket set
-        mass_deletion = null, mass_deletion_until = null, mass_deletion_objects = 0,
+        mass_deletion = null, mass_deletion_until = null, mass_deletion_objects = 0, mass_deletion_checked = null,
         mass_deletion_cleared = least(mass_deletion_until, clock_timestamp())
     where bucket_id = p_bucket and mass_deletion is not null;
 end $$;
 
+-- Fewer removals in a minute are never unusual.
+create or replace function least_unusual_rate() returns integer immutable parallel safe return 20;
+
 -- Marks a bucket if clients have removed objects at five times the highest rate of the week before, and it has lost at
 -- least 1,000 objects, or 100 that were a tenth of it.
-create or replace function note_mass_deletion(b bucket, p_least_rate integer) returns void language plpgsql as $$
+create or replace function note_mass_deletion(b bucket) returns void language plpgsql as $$
 declare
     usual bigint;
     unusual record;
@@ -97,7 +124,7 @@ begin
             - interval '1 minute' as since,
         max(minute) + interval '2 minutes' as until, sum(objects) as objects
     into unusual from removal_count
-    where bucket_id = b.bucket_id and objects >= greatest(p_least_rate, 5 * usual)
+    where bucket_id = b.bucket_id and objects >= greatest(least_unusual_rate(), 5 * usual)
         and minute > greatest(now() - interval '1 hour', b.mass_deletion_cleared - interval '1 minute');
     threshold := least(1000, greatest(100, (
         select (objects + unusual.objects) / 10 from bucket_usage where bucket_id = b.bucket_id)));
@@ -119,34 +146,61 @@ begin
         and (lost > mass_deletion_objects or mass_deletion <> began or mass_deletion_until <> unusual.until);
 end $$;
 
--- Notes new mass deletions, and clears those that are undone. If the time is not sufficient for all buckets, chance
--- decides which ones wait for the next call.
-create or replace function note_mass_deletions() returns void
+-- Whether to check again if the objects are back. The pauses grow with the age of the mass deletion, up to an hour.
+create or replace function is_recheck_due(b bucket) returns boolean language plpgsql stable as $$
+declare
+    checked timestamptz := coalesce(b.mass_deletion_checked, b.mass_deletion);
+begin
+    return can_undo_mass_deletion(b) and (
+        exists (
+            select from bucket_change where bucket_id = b.bucket_id and published > checked and added + replaced > 0)
+        or now() >= checked + least((checked - b.mass_deletion) / 4, interval '1 hour') and exists (
+            select from bucket_usage where bucket_id = b.bucket_id and changed > checked - interval '5 minutes'));
+end $$;
+
+-- The buckets for examine_removals. If the time is not sufficient for all, chance decides which ones wait.
+create or replace function buckets_to_examine() returns setof uuid
+language sql set enable_seqscan = off set enable_bitmapscan = off set jit = off as $$
+    select bucket_id from (
+        select bucket_id from removal_count
+        where minute > now() - interval '5 minutes' and objects >= least_unusual_rate()
+        union
+        select bucket_id from bucket b where mass_deletion is not null and is_recheck_due(b)) as due
+    order by random()
+$$;
+
+-- Notes a new mass deletion, or clears one that is undone. It locks the row of the bucket only after all reading, and
+-- needs a transaction of its own so that this lock is short.
+create or replace function examine_removals(p_bucket uuid) returns void
 language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off as $$
 declare
-    least_rate constant integer := 20;
-    deadline timestamptz := clock_timestamp() + interval '1 second';
-    active uuid[] := array(
-        select distinct bucket_id from removal_count
-        where minute > now() - interval '5 minutes' and objects >= least_rate);
-    marked uuid[] := array(
-        select bucket_id from bucket join bucket_usage using (bucket_id)
-        where mass_deletion is not null and changed > now() - interval '5 minutes');
     b bucket;
+    due boolean;
 begin
-    -- Two calls would lock the rows of buckets in different orders.
+    -- One examination at a time limits the load, and lets each see the result of the one before.
     perform pg_advisory_xact_lock(hashtextextended('mass deletions', 0));
-    delete from removal_count where ctid = any (array(
-        select ctid from removal_count where minute < now() - interval '8 days' limit 100000));
-    for b in select * from bucket where bucket_id = any (active || marked) and not closed order by random() loop
-        if is_mass_deletion_undone(b) then
-            perform clear_mass_deletion(b.bucket_id);
-        elsif b.bucket_id = any (active) then
-            perform note_mass_deletion(b, least_rate);
-        end if;
-        exit when clock_timestamp() > deadline;
-    end loop;
+    select * into b from bucket where bucket_id = p_bucket and not closed;
+    if not found then
+        return;
+    end if;
+    due := is_recheck_due(b);
+    if due and is_mass_deletion_undone(b) then
+        perform clear_mass_deletion(p_bucket);
+    else
+        perform note_mass_deletion(b);
+        update bucket set mass_deletion_checked = now() where bucket_id = p_bucket and due;
+    end if;
 end $$;
+
+create or replace function forget_removal_counts(p_limit integer) returns integer
+language sql set enable_seqscan = off set enable_bitmapscan = off as $$
+    with gone as (
+        delete from removal_count where ctid = any (array(
+            select ctid from removal_count where minute < now() - interval '8 days'
+            limit p_limit for update skip locked))
+        returning 1)
+    select count(*)::integer from gone
+$$;
 
 -- The author of two thirds of the removals in the busiest minute of a mass deletion's first hour, or null.
 create or replace function mass_deletion_author(b bucket) returns text language plpgsql stable as $$
@@ -163,7 +217,7 @@ begin
 end $$;
 
 -- The last edit of a mass deletion so far, or null if it is unknown. It ends before the first hour without a minute
--- that note_mass_deletions would find unusual.
+-- that note_mass_deletion would find unusual.
 create or replace function mass_deletion_end(b bucket) returns timestamptz language plpgsql stable as $$
 declare
     first_minute timestamptz := date_trunc('minute', b.mass_deletion);
@@ -173,7 +227,7 @@ begin
     if b.mass_deletion is null then
         return null;
     end if;
-    select greatest(20, 5 * max(objects)) into unusual_rate from removal_count
+    select greatest(least_unusual_rate(), 5 * max(objects)) into unusual_rate from removal_count
     where bucket_id = b.bucket_id and minute <= first_minute - interval '1 hour';
     select min(minute) into last_minute from (
         select minute, lead(minute) over (order by minute) as next_minute from removal_count

@@ -67,6 +67,8 @@ create table bucket (
     -- The end of its period, and the highest number of objects that were lost in it.
     mass_deletion_until timestamptz,
     mass_deletion_objects bigint not null default 0,
+    -- When the background last checked whether the objects are back.
+    mass_deletion_checked timestamptz,
     -- Earlier removals were undone or dismissed, and are not reported again.
     mass_deletion_cleared timestamptz not null default '-infinity',
     -- The times for which a wrong clock has made the history unreliable.
@@ -536,6 +538,8 @@ create table bucket_change (
     -- The conflicts of an undo, which do not stop it: their number and their first keys.
     skipped bigint not null default 0,
     skipped_keys text[] not null default '{}',
+    -- The branches for which an undo has decided which merge is in effect.
+    rewound_branches uuid[] not null default '{}',
     constraint bucket_change_phase_check check (case phase
         when 'STAGING' then state = 'PREPARING' and conflicts = '{}' and refusal is null and from_key is not null
         when 'PUBLISHING' then state = 'PREPARING' and conflicts = '{}' and refusal is null and from_key is null

@@ -382,7 +382,8 @@ class HistoryCommandsIT {
         create("emptied", objects);
         objects.keySet().forEach(key -> delete("emptied", key));
         // The upkeep would do this within half a minute.
-        executeSql("begin; lock usage_delta; select fold_usage(1000000); commit; select note_mass_deletions()");
+        executeSql("begin; lock usage_delta; select fold_usage(1000000); commit;"
+                + " select examine_removals(buckets_to_examine())");
 
         String output = anvil("history emptied");
         assertThat(output).contains("warning: 120 objects were deleted or overwritten");
@@ -394,7 +395,8 @@ class HistoryCommandsIT {
         assertThat(anvil("history emptied")).doesNotContain("warning");
 
         anvil("rm --recursive emptied");
-        executeSql("begin; lock usage_delta; select fold_usage(1000000); commit; select note_mass_deletions()");
+        executeSql("begin; lock usage_delta; select fold_usage(1000000); commit;"
+                + " select examine_removals(buckets_to_examine())");
         assertThat(anvil("history emptied")).contains("history emptied --dismiss");
         assertThat(anvil("history emptied --dismiss")).doesNotContain("warning");
         assertThat(anvil("admin audit")).containsPattern("history.dismiss +emptied");

@@ -231,7 +231,7 @@ public final class ChangeExecutor {
     public List<BucketChange> list(BucketId bucket) {
         return database.list(ChangeExecutor::change, """
                 select listed.*
-                from (select c from bucket_change c where bucket_id = ? order by cut desc limit kept_changes()) kept,
+                from last_changes(?) c,
                     jsonb_populate_record(c, '{"conflicts": [], "skipped_keys": []}') listed
                 where listed.refusal is null order by listed.cut desc""", bucket.value());
     }

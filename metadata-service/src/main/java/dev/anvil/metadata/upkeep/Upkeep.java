@@ -50,7 +50,8 @@ public final class Upkeep {
         List<Runnable> steps = List.of(
                 new FeedUpkeep(database)::run,
                 usage::aggregate,
-                () -> database.call("select note_mass_deletions()"),
+                this::examineRemovals,
+                () -> repeat("forget_removal_counts"),
                 () -> repeat("forget_edit_counts", BURST_MEMORY),
                 () -> repeat("forget_commits", commitRetention),
                 () -> repeat("forget_deleted_versions", DELETION_MEMORY),
@@ -93,6 +94,17 @@ public final class Upkeep {
     private void repeat(String function) {
         for (int batch = 0; batch < MAX_BATCHES; batch++) {
             if (database.value(Integer.class, "select " + function + "(?)", ROWS_PER_BATCH) == 0) {
+                return;
+            }
+        }
+    }
+
+    /** Looks for mass deletions, with one transaction for each bucket. */
+    private void examineRemovals() {
+        long deadline = System.nanoTime() + Duration.ofSeconds(1).toNanos();
+        for (UUID bucket : database.list((row, _) -> row.getObject(1, UUID.class), "select buckets_to_examine()")) {
+            database.call("select examine_removals(?)", bucket);
+            if (System.nanoTime() - deadline > 0) {
                 return;
             }
         }

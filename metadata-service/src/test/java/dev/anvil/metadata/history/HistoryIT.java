@@ -647,7 +647,7 @@ class HistoryIT {
 
     private @Nullable MassDeletion massDeletion() {
         CATALOGUE.usage.aggregate();
-        CATALOGUE.database.call("select note_mass_deletions()");
+        CATALOGUE.database.call("select examine_removals(buckets_to_examine())");
         History history = HISTORY.histories.describe(bucket);
         return history.hasMassDeletion() ? history.getMassDeletion() : null;
     }

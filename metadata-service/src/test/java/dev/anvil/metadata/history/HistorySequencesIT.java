@@ -250,7 +250,7 @@ class HistorySequencesIT {
         for (BucketId each : List.of(bucket, middle)) {
             assertThat(history.changes.list(each)).hasSize(20);
             assertThat(history.count("select count(*) from bucket_change where bucket_id = '" + each.value() + "'"))
-                    .isEqualTo(21);
+                    .isEqualTo(22);
         }
     }
 

@@ -43,7 +43,7 @@ class MassDeletionMetersIT {
                     .list()
                     .size();
         });
-        database.call("select note_mass_deletions()");
+        database.call("select examine_removals(buckets_to_examine())");
 
         meters.update();
 

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Examples of undos, and the authors that the catalogue reports. {@link HistoryModelIT} has the interleavings. */
 class UndoIT {
@@ -128,14 +129,14 @@ class UndoIT {
                                 .by(i % 15 == 0 ? ALICE : JOB))
                         .toList());
         CATALOGUE.usage.aggregate();
-        CATALOGUE.database.call("select note_mass_deletions()");
+        CATALOGUE.database.call("select examine_removals(buckets_to_examine())");
 
         var deletion = HISTORY.histories.describe(bucket).getMassDeletion();
         assertThat(deletion.getAuthor().getId()).isEqualTo(JOB.id());
         assertThat(deletion.getObjects()).isEqualTo(150);
         assertThat(deletion.getUndoUntil()).isEmpty();
         HISTORY.run(undo(bucket, JOB.id(), PointInTime.parse(deletion.getUndoAt())));
-        CATALOGUE.database.call("select note_mass_deletions()");
+        CATALOGUE.database.call("select examine_removals(buckets_to_examine())");
 
         assertThat(HISTORY.sizes(bucket)).hasSize(140).doesNotContainKey("k15");
         assertThat(HISTORY.histories.describe(bucket).hasMassDeletion()).isFalse();
@@ -147,7 +148,7 @@ class UndoIT {
         IntStream.rangeClosed(0, 150).forEach(i -> HISTORY.put(bucket, "k" + i, 1, JOB));
         IntStream.range(0, 150).forEach(i -> HISTORY.delete(bucket, "k" + i, null, i % 2 == 0 ? ALICE : JOB));
         CATALOGUE.usage.aggregate();
-        CATALOGUE.database.call("select note_mass_deletions()");
+        CATALOGUE.database.call("select examine_removals(buckets_to_examine())");
         HISTORY.put(bucket, "k150", 2, ALICE);
         // Counts that overwrite as if five minutes had passed.
         int _ = CATALOGUE.database.transaction(
@@ -290,10 +291,66 @@ class UndoIT {
         for (int i = 0; i < 3; i++) {
             BucketChange merge = HISTORY.run(ChangeRequest.merge(bucket, branch, false));
             assertThat(merge.getAdded()).isOne();
-            var period = new ChangeRequest.UndoFilter(
-                    null, PointInTime.parse(merge.getUndoAt()), PointInTime.parse(merge.getPublishedAt()));
-            HISTORY.run(ChangeRequest.undo(bucket, period, "", false));
+            HISTORY.run(undo(bucket, merge));
         }
+    }
+
+    @Test
+    void smallChangesDoNotDisplaceLargerOnes() {
+        BucketId bucket = HISTORY.bucket(Versioning.OFF);
+        BucketId branch = HISTORY.branch(bucket);
+        BucketChange merge = putAndMerge(bucket, branch, "a");
+        for (int i = 0; i < 22; i++) {
+            putAndDelete(bucket, "folder/k", JOB);
+            HISTORY.run(ChangeRequest.undelete(bucket, null, "folder/", false));
+            HISTORY.run(ChangeRequest.undelete(bucket, null, "", false));
+        }
+
+        assertThat(HISTORY.changes.list(bucket)).hasSize(41).contains(merge);
+        HISTORY.run(undo(bucket, merge));
+        assertThat(putAndMerge(bucket, branch).getAdded()).isOne();
+    }
+
+    @Test
+    void theUndoOfAnEarlierMergeDoesNotRepeatALaterOne() {
+        BucketId bucket = HISTORY.bucket(Versioning.OFF);
+        BucketId branch = HISTORY.branch(bucket);
+        BucketChange first = putAndMerge(bucket, branch, "a");
+        putAndMerge(bucket, branch, "b");
+        HISTORY.delete(bucket, "b", null, JOB);
+
+        HISTORY.run(undo(bucket, first));
+        HISTORY.run(undo(bucket, putAndMerge(bucket, branch, "c")));
+        putAndMerge(bucket, branch);
+
+        assertThat(HISTORY.sizes(bucket)).containsOnlyKeys("c");
+    }
+
+    @Test
+    void mergesThatAreUndoneInReverseOrderCanBeRepeated() {
+        BucketId bucket = HISTORY.bucket(Versioning.OFF);
+        BucketId branch = HISTORY.branch(bucket);
+        BucketChange first = putAndMerge(bucket, branch, "a");
+        BucketChange second = putAndMerge(bucket, branch, "b");
+        putAndMerge(bucket, branch);
+
+        HISTORY.run(undo(bucket, second));
+        HISTORY.run(undo(bucket, first));
+
+        assertThat(putAndMerge(bucket, branch).getAdded()).isEqualTo(2);
+    }
+
+    @Test
+    void aMergeThatIsPartlyUndoneIsNotRepeated() {
+        BucketId bucket = HISTORY.bucket(Versioning.OFF);
+        BucketId branch = HISTORY.branch(bucket);
+        BucketChange merge = putAndMerge(bucket, branch, "a", "b");
+        HISTORY.put(bucket, "b", 2, JOB);
+
+        assertThat(HISTORY.run(undo(bucket, merge)).getSkipped()).isOne();
+        HISTORY.delete(bucket, "b", null, JOB);
+
+        assertThat(putAndMerge(bucket, branch).getAdded()).isZero();
     }
 
     @ParameterizedTest
@@ -341,28 +398,70 @@ class UndoIT {
         assertThat(hasMassDeletion(bucket)).isFalse();
     }
 
-    @Test
-    void removalsThatAreTooManyToExamineCountUntilTheyAreRestored() {
+    @ParameterizedTest
+    @ValueSource(strings = {"", "k"})
+    void removalsThatAreTooManyToExamineCountUntilTheyAreRestored(String prefix) {
         BucketId bucket = HISTORY.bucket(Versioning.OFF);
         IntStream.range(0, 5).forEach(i -> putAndDelete(bucket, "k" + i, JOB));
         CATALOGUE.usage.aggregate();
         String lost = "select lost_objects(b, history_from, now(), 3) from bucket b where bucket_id = ?";
         assertThat(CATALOGUE.database.value(Long.class, lost, bucket.value())).isEqualTo(5);
 
-        HISTORY.run(ChangeRequest.undelete(bucket, null, "", false));
+        HISTORY.run(ChangeRequest.undelete(bucket, null, prefix, false));
 
         assertThat(CATALOGUE.database.value(Long.class, lost, bucket.value())).isZero();
     }
 
+    @Test
+    void manyNoncurrentVersionsDoNotPreventTheExamination() {
+        BucketId bucket = HISTORY.bucket(Versioning.ENABLED);
+        IntStream.range(0, 10).forEach(_ -> HISTORY.put(bucket, "status.json", 1, JOB));
+
+        String keys = "select removed_keys(b, history_from, now(), 3)::text from bucket b where bucket_id = ?";
+        assertThat(CATALOGUE.database.value(String.class, keys, bucket.value())).isEqualTo("{status.json}");
+    }
+
+    @Test
+    void anOldMassDeletionIsCheckedAgainOnlyAfterAPauseOrARepair() {
+        BucketId bucket = HISTORY.bucket(Versioning.OFF);
+        putAndDelete(bucket, "k", JOB);
+        CATALOGUE.usage.aggregate();
+        String due = """
+                select is_recheck_due(jsonb_populate_record(b, jsonb_build_object(
+                    'history_from', '-infinity', 'mass_deletion', now() - interval '1 day',
+                    'mass_deletion_checked', now() - ?::interval)))
+                from bucket b where bucket_id = ?""";
+        assertThat(CATALOGUE.database.value(Boolean.class, due, "61 min", bucket.value()))
+                .isTrue();
+        assertThat(CATALOGUE.database.value(Boolean.class, due, "59 min", bucket.value()))
+                .isFalse();
+
+        HISTORY.run(ChangeRequest.undelete(bucket, null, "k", false));
+
+        assertThat(CATALOGUE.database.value(Boolean.class, due, "59 min", bucket.value()))
+                .isTrue();
+    }
+
+    private static BucketChange putAndMerge(BucketId bucket, BucketId branch, String... keys) {
+        List.of(keys).forEach(key -> HISTORY.put(branch, key, 1, ALICE));
+        return HISTORY.run(ChangeRequest.merge(bucket, branch, false));
+    }
+
     private static boolean hasMassDeletion(BucketId bucket) {
         CATALOGUE.usage.aggregate();
-        CATALOGUE.database.call("select note_mass_deletions()");
+        CATALOGUE.database.call("select examine_removals(buckets_to_examine())");
         return HISTORY.histories.describe(bucket).hasMassDeletion();
     }
 
     private static void putAndDelete(BucketId bucket, String key, Author author) {
         HISTORY.put(bucket, key, 2, author);
         HISTORY.delete(bucket, key, null, author);
+    }
+
+    private static ChangeRequest undo(BucketId bucket, BucketChange change) {
+        var period = new ChangeRequest.UndoFilter(
+                null, PointInTime.parse(change.getUndoAt()), PointInTime.parse(change.getPublishedAt()));
+        return ChangeRequest.undo(bucket, period, "", false);
     }
 
     private static ChangeRequest undo(BucketId bucket, String by, @Nullable PointInTime since) {

@@ -1121,7 +1121,8 @@ class ConsoleIT {
         data.put("cleared", "0-new.txt", "text/plain", "of a colleague");
         data.put("cleared", "101.txt", "text/plain", "of a colleague");
         // The upkeep would do this within half a minute.
-        execute("begin; lock usage_delta; select fold_usage(1000000); commit; select note_mass_deletions()");
+        execute("begin; lock usage_delta; select fold_usage(1000000); commit;"
+                + " select examine_removals(buckets_to_examine())");
 
         page.reload();
         assertThat(page.getByText("120 files were deleted or overwritten")).isVisible();
@@ -1139,7 +1140,8 @@ class ConsoleIT {
         assertThat(page.getByText("That is unusual")).hasCount(0);
 
         keys.forEach(key -> data.put("cleared", key, "text/plain", "on purpose"));
-        execute("begin; lock usage_delta; select fold_usage(1000000); commit; select note_mass_deletions()");
+        execute("begin; lock usage_delta; select fold_usage(1000000); commit;"
+                + " select examine_removals(buckets_to_examine())");
         page.reload();
         click("Dismiss the warning");
         assertThat(page.getByText("That is unusual")).hasCount(0);
