@@ -157,7 +157,8 @@ begin
         state = c.state, phase = c.phase, from_key = c.from_key, published = c.published, paused_until = c.paused_until,
         added = c.added, replaced = c.replaced, deleted = c.deleted, bytes = c.bytes, conflicts = c.conflicts,
         more_bytes = c.more_bytes, more_objects = c.more_objects, metadata_bytes = c.metadata_bytes,
-        refusal = c.refusal, refusal_reason = c.refusal_reason, skipped = c.skipped, skipped_keys = c.skipped_keys
+        refusal = c.refusal, refusal_reason = c.refusal_reason, skipped = c.skipped, skipped_keys = c.skipped_keys,
+        removed = c.removed
     where change_id = c.change_id;
 end $$;
 
@@ -236,6 +237,12 @@ begin
     c.added := c.added + p_sign * (is_object(p_staged) and not is_object(p_present))::integer;
     c.replaced := c.replaced + p_sign * (is_object(p_staged) and is_object(p_present))::integer;
     c.deleted := c.deleted + p_sign * p_staged.delete_marker::integer;
+    if c.kind in ('RESTORE', 'UNDO') and 'NO_SILENT_REMOVALS' = any (c.restrictions) and is_object(p_present) then
+        -- The repair of a mass deletion removes what was written since it began, which is no further loss.
+        c.removed := greatest(0, c.removed + p_sign * (not exists (
+            select from bucket b where bucket_id = c.bucket_id
+                and can_undo_mass_deletion(b) and mass_deletion <= p_present.since))::integer);
+    end if;
     c.bytes := c.bytes + p_sign * p_staged.size;
     c.metadata_bytes := c.metadata_bytes + p_sign * metadata_size(p_staged);
     c.more_objects := c.more_objects + p_sign * (is_object(p_staged)::integer - counted::integer);
@@ -362,7 +369,7 @@ begin
         c.bucket_id, c.author, c.published, p_written => (c.added + c.replaced)::integer,
         p_deleted => c.deleted::integer,
         -- For note_mass_deletion, an archive is as many puts as it has files.
-        p_removed => case when c.kind = 'EXTRACT' then c.replaced::integer else 0 end);
+        p_removed => case when c.kind = 'EXTRACT' then c.replaced::integer else c.removed::integer end);
     if c.kind = 'EXTRACT' then
         update bucket set expires = now() where bucket_id = c.source_id;
     elsif c.kind in ('RESTORE', 'UNDO') then

@@ -73,7 +73,7 @@ begin
         select coalesce(sum(deleted), 0) into deleted_later from edit_count
         where bucket_id = b.bucket_id and minute > p_until;
         -- The user of one folder can delete and restore at will, so changes of a prefix count only with their net gain.
-        select coalesce(sum(added + replaced) filter (where prefix = ''), 0)
+        select coalesce(sum(greatest(added + replaced - removed, 0)) filter (where prefix = ''), 0)
             + greatest(sum(added - deleted) filter (where prefix <> '') - deleted_later, 0)
         into restored from bucket_change
         where bucket_id = b.bucket_id and kind in ('RESTORE', 'UNDELETE', 'UNDO') and published > p_from;

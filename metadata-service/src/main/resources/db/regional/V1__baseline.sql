@@ -513,6 +513,8 @@ create table bucket_change (
     added bigint not null default 0,
     replaced bigint not null default 0,
     deleted bigint not null default 0,
+    -- The replaced and deleted objects of a restore or an undo that count towards a mass deletion.
+    removed bigint not null default 0,
     bytes bigint not null default 0,
     conflicts text[] not null default '{}',
     -- The usage of the bucket that the quotas allow; null if there is no limit.

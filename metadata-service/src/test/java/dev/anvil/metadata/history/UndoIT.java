@@ -35,6 +35,8 @@ class UndoIT {
     private static final RegionalCatalogue CATALOGUE = HISTORY.catalogue;
     private static final Author JOB = new Author("1", "job", "JOBKEY");
     private static final Author ALICE = new Author("1", "alice", "ALICEKEY");
+    private static final List<ChangeRequest.Restriction> OF_A_WRITER =
+            List.of(ChangeRequest.Restriction.NO_SILENT_REMOVALS);
 
     @AfterAll
     static void close() {
@@ -383,6 +385,68 @@ class UndoIT {
         assertThat(hasMassDeletion(bucket)).isFalse();
     }
 
+    @ParameterizedTest
+    @EnumSource(Versioning.class)
+    void theRestoreOfAWriterIsAMassDeletionThatAnotherWriterCanRepair(Versioning versioning) {
+        BucketId bucket = HISTORY.bucket(versioning);
+        IntStream.range(0, 120).forEach(i -> HISTORY.put(bucket, "k" + i, 1, ALICE));
+        HISTORY.snapshot(bucket, "old");
+        IntStream.range(0, 150).forEach(i -> HISTORY.put(bucket, "k" + i, 2, ALICE));
+        forgetRemovals(bucket);
+        var sizes = HISTORY.sizes(bucket);
+        BucketId old = new BucketId(bucket.value(), PointInTime.parse("old"));
+
+        runAsWriter(ChangeRequest.restore(bucket, old, "k", false), JOB);
+
+        assertThat(hasMassDeletion(bucket)).isTrue();
+        var deletion = HISTORY.histories.describe(bucket).getMassDeletion();
+        assertThat(deletion.getAuthor().getId()).isEqualTo(JOB.id());
+        assertThat(deletion.getObjects()).isEqualTo(150);
+
+        ChangeRequest advice = undo(bucket, JOB.id(), PointInTime.parse(deletion.getUndoAt()));
+        runAsWriter(advice.with(List.of(ChangeRequest.Restriction.NO_DELETIONS)), ALICE);
+
+        assertThat(HISTORY.sizes(bucket)).isEqualTo(sizes);
+        assertThat(hasMassDeletion(bucket)).isFalse();
+        assertThat(removals(bucket)).as("the repair adds none").isEqualTo(150);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anUndoIsAMassDeletionUnlessItsAuthorCouldDismissIt(boolean mayDismiss) {
+        BucketId bucket = HISTORY.bucket(Versioning.OFF);
+        IntStream.range(0, 150).forEach(i -> HISTORY.put(bucket, "k" + i, 1, ALICE));
+
+        HISTORY.run(undo(bucket, ALICE.id(), null).with(mayDismiss ? List.of() : OF_A_WRITER));
+
+        assertThat(HISTORY.sizes(bucket)).isEmpty();
+        assertThat(hasMassDeletion(bucket)).isEqualTo(!mayDismiss);
+    }
+
+    @Test
+    void anOpenMassDeletionDoesNotHideTheRemovalOfOlderObjects() {
+        BucketId bucket = HISTORY.bucket(Versioning.OFF);
+        IntStream.range(0, 150).forEach(i -> HISTORY.put(bucket, "k" + i, 1, ALICE));
+        IntStream.range(0, 120).forEach(i -> HISTORY.put(bucket, "k" + i, 2, JOB));
+        assertThat(hasMassDeletion(bucket)).isTrue();
+
+        runAsWriter(undo(bucket, ALICE.id(), null), JOB);
+
+        assertThat(removals(bucket)).isEqualTo(150);
+    }
+
+    @Test
+    void aChangeThatIsTooLargeToExamineIsNotItsOwnRepair() {
+        BucketId bucket = HISTORY.bucket(Versioning.OFF);
+        IntStream.range(0, 10).forEach(i -> HISTORY.put(bucket, "k" + i % 5, 1, i < 5 ? JOB : ALICE));
+        forgetRemovals(bucket);
+
+        runAsWriter(undo(bucket, ALICE.id(), null), JOB);
+
+        String lost = "select lost_objects(b, history_from, now(), 3) from bucket b where bucket_id = ?";
+        assertThat(CATALOGUE.database.value(Long.class, lost, bucket.value())).isEqualTo(5);
+    }
+
     @Test
     void aMassDeletionOutlastsTheHistoryUntilItIsDismissed() {
         BucketId bucket = HISTORY.bucket(Versioning.OFF);
@@ -445,6 +509,23 @@ class UndoIT {
     private static BucketChange putAndMerge(BucketId bucket, BucketId branch, String... keys) {
         List.of(keys).forEach(key -> HISTORY.put(branch, key, 1, ALICE));
         return HISTORY.run(ChangeRequest.merge(bucket, branch, false));
+    }
+
+    private static void runAsWriter(ChangeRequest request, Author author) {
+        HISTORY.run(request.with(OF_A_WRITER).by(author));
+        CATALOGUE.usage.aggregate();
+    }
+
+    private static long removals(BucketId bucket) {
+        return CATALOGUE.database.value(
+                Long.class, "select sum(objects)::bigint from removal_count where bucket_id = ?", bucket.value());
+    }
+
+    /** As if the overwrites so far had happened long ago. */
+    private static void forgetRemovals(BucketId bucket) {
+        CATALOGUE.usage.aggregate();
+        CATALOGUE.database.update("delete from removal_count where bucket_id = ?", bucket.value());
+        CATALOGUE.database.update("delete from edit_count where bucket_id = ?", bucket.value());
     }
 
     private static boolean hasMassDeletion(BucketId bucket) {

@@ -584,6 +584,9 @@ final class HistoryApi {
         } else if (control.publicAccessBlock().blockPublicAcls()) {
             options.addRestrictions(ChangeOptions.Restriction.NO_PUBLIC_ACLS);
         }
+        if (!caller.allows(authorizer, HistoryPermission.of(BUCKET_MANAGE_HISTORY, new Resource.OfBucket(target)))) {
+            options.addRestrictions(ChangeOptions.Restriction.NO_SILENT_REMOVALS);
+        }
         BucketObjectLock.of(target)
                 .flatMap(lock -> lock.retention(target, clock.instant()))
                 .ifPresent(retention -> options.setRetainUntil(ProtoTimestamps.message(retention.until()))

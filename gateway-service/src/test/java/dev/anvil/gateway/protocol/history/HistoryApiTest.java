@@ -481,6 +481,18 @@ class HistoryApiTest {
         assertThat(metadata.requests.getLast().toString()).doesNotContain("NO_GRANTS");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"Restore", "Undo"})
+    void removalsCountUnlessTheCallerMayDismissAMassDeletion(String method) {
+        ApiCaller caller = user(policy(ALLOW_ALL, statement("Deny", "s3:PutHistorySettings", "photos")), null, null);
+
+        call(caller, method, "bucket: 'photos'");
+        assertThat(metadata.requests.getLast().toString()).contains("NO_SILENT_REMOVALS");
+
+        call(caller, method, "bucket: 'other'");
+        assertThat(metadata.requests.getLast().toString()).doesNotContain("NO_SILENT_REMOVALS");
+    }
+
     @Test
     void clientsCannotChooseTheirAuthor() {
         ApiCaller caller = user("acme", "*|*");
