@@ -167,7 +167,12 @@ public final class InstanceLifecycle {
         wired.provide(settings, secrets, launch, log, progress, readyFiles, classes);
         InstanceConfiguration.COMPONENTS.forEach(wired::register);
         ServiceConfiguration.COMPONENTS.forEach(wired::register);
-        wired.refresh();
+        try {
+            wired.refresh();
+        } catch (RuntimeException e) {
+            databases.stop();
+            throw e;
+        }
         context = wired;
         return wired;
     }
