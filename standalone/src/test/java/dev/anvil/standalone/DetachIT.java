@@ -115,7 +115,7 @@ class DetachIT {
     }
 
     private static void assertFilesWithSecretsAreReadableByTheOwnerOnly(DataFolder files) throws IOException {
-        List<String> secrets = Files.readAllLines(files.env()).stream()
+        List<String> secrets = Files.readAllLines(files.nodeEnv()).stream()
                 .filter(line -> line.matches("(AWS_SECRET_ACCESS_KEY|JWT_SECRET|ANVIL_.*(KEY|SECRET))=.*"))
                 .map(line -> line.substring(line.indexOf('=') + 1))
                 .filter(secret -> secret.length() > 16)

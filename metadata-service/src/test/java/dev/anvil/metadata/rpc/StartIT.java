@@ -46,7 +46,7 @@ class StartIT {
         Map<String, String> settings = Map.of(
                 "anvil.cluster-secret",
                 "the next secret of the cluster",
-                ClusterSecret.ALSO_ACCEPTED,
+                "anvil.cluster-secret-also-accepted",
                 "the secret of a test cluster");
         try (RunningService service = RunningService.start(global.url(), regional.url(), settings)) {
             assertThat(KeyRingGrpc.newBlockingStub(service.channel())
