@@ -1,7 +1,5 @@
 package dev.anvil.gc;
 
-import dev.anvil.metadata.v1.SettleAbandonedShardsResponse;
-import dev.anvil.metadata.v1.SettleAbandonedShardsRequest;
 import com.google.protobuf.ByteString;
 import dev.anvil.admin.v1.ClusterView;
 import dev.anvil.admin.v1.Drive;
@@ -33,6 +31,8 @@ import dev.anvil.metadata.v1.LeaseTasksRequest;
 import dev.anvil.metadata.v1.LeaseTasksResponse;
 import dev.anvil.metadata.v1.LookUpBlobsRequest;
 import dev.anvil.metadata.v1.LookUpBlobsResponse;
+import dev.anvil.metadata.v1.SettleAbandonedShardsRequest;
+import dev.anvil.metadata.v1.SettleAbandonedShardsResponse;
 import dev.anvil.metadata.v1.TaskQueueGrpc;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
@@ -210,11 +210,12 @@ final class FakeSuite implements AutoCloseable {
     }
 
     private final class Catalogue extends BlobCatalogueGrpc.BlobCatalogueImplBase {
-@Override
-public void settleAbandonedShards(SettleAbandonedShardsRequest request, StreamObserver<SettleAbandonedShardsResponse> answers) {
-answers.onNext(SettleAbandonedShardsResponse.getDefaultInstance());
-answers.onCompleted();
-}
+        @Override
+        public void settleAbandonedShards(
+                SettleAbandonedShardsRequest request, StreamObserver<SettleAbandonedShardsResponse> answers) {
+            answers.onNext(SettleAbandonedShardsResponse.getDefaultInstance());
+            answers.onCompleted();
+        }
 
         @Override
         public void lookUpBlobs(LookUpBlobsRequest request, StreamObserver<LookUpBlobsResponse> to) {

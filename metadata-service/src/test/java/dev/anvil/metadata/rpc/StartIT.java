@@ -14,7 +14,6 @@ import dev.anvil.metadata.v1.KeyRingGrpc;
 import dev.anvil.metadata.v1.LookUpObjectRequest;
 import dev.anvil.metadata.v1.ObjectCatalogueGrpc;
 import dev.anvil.metadata.v1.RegionCatalogueGrpc;
-import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.setting.InvalidSettingException;
 import dev.anvil.testkit.Level;

@@ -20,6 +20,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The verdict of {@code anvil test}, in a project of one module, with a script in the place of Maven. */
 @RunsIn(Level.CI)
@@ -226,6 +228,31 @@ class TestCommandTest {
         assertThat(calls().getFirst())
                 .startsWith("test ")
                 .contains("--projects=store,cache", "spotless.check.skip=false");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"store", "tests/cluster"})
+    void aFailureOnEitherSideFailsTheTestsThatRunSideBySide(String failing) throws Exception {
+        write("pom.xml", "<module>store</module><module>tests/cluster</module>");
+        writeTestOf("Level.CI");
+        write("tests/cluster/pom.xml", "</parent><artifactId>cluster</artifactId>");
+        write(
+                "tests/cluster/src/test/java/ClusterIT.java",
+                Files.readString(root.resolve("store/src/test/java/StoreIT.java")));
+        for (String module : List.of("store", "tests/cluster")) {
+            write(module + "/results", (module.equals(failing) ? FAILED : PASSED).toLine());
+        }
+        write("mvn", """
+                #!/bin/sh
+                [ $1 != package ] || exit 0
+                for option; do
+                  case $option in -Danvil.results=*) to=${option#*=} ;; --projects=*) module=${option#*=} ;; esac
+                done
+                install -D -t "$to/$module" "$module/results"
+                """);
+
+        assertThat(run("--ci")).isFalse();
+        assertThat(output()).endsWith("\n1 passed, 1 failed, 0 skipped\n");
     }
 
     @Test

@@ -33,6 +33,10 @@ record MavenModule(String folder, String artifactId, List<String> testClasses, S
         return modules;
     }
 
+    boolean isInTests() {
+        return folder.startsWith("tests/");
+    }
+
     private static MavenModule read(Path root, String folder) throws IOException {
         Path module = root.resolve(folder);
         List<String> testClasses = new ArrayList<>();

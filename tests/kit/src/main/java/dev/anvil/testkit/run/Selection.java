@@ -59,6 +59,15 @@ record Selection(List<Level> levels, List<MavenModule> modules, List<String> tes
                 names);
     }
 
+    /** Selects all tests of some of the modules. */
+    Selection only(Predicate<MavenModule> condition) {
+        return of(levels, modules.stream().filter(condition).toList());
+    }
+
+    Selection withoutTests() {
+        return new Selection(levels, modules, List.of(), List.of());
+    }
+
     /** A misspelt method, or a module whose tests Maven has left out, must not pass unnoticed. */
     List<String> withoutResults(Path folder) throws IOException {
         List<Result> results = Result.readAll(folder);

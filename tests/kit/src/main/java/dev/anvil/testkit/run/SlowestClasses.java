@@ -14,14 +14,14 @@ final class SlowestClasses {
 
     private final Map<String, Integer> seconds = new HashMap<>();
 
-    void accept(String line) {
+    synchronized void accept(String line) {
         Matcher end = END_OF_A_CLASS.matcher(line);
         if (end.find()) {
             seconds.merge(end.group(2), Integer.parseInt(end.group(1)), Integer::sum);
         }
     }
 
-    String report() {
+    synchronized String report() {
         String rows = seconds.entrySet().stream()
                 .filter(entry -> entry.getValue() >= MIN_SECONDS)
                 .sorted(Map.Entry.<String, Integer>comparingByValue().reversed())

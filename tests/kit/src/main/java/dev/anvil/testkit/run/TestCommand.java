@@ -19,17 +19,32 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The command {@code anvil test}. Each level is one call of Maven, whose output goes to a file. */
+/** The command {@code anvil test}. It calls Maven, whose output goes to a file. */
 final class TestCommand {
     /** Maven announces the last step of a module, but not its end. */
     private static final Pattern LAST_STEP = Pattern.compile("--- \\S*failsafe\\S*:verify .* @ (\\S+) ---");
 
     private static final int ERROR_LINES = 30;
+
+    /** Runs tests without writing classes or jars. Maven finds other modules only after the phase compile. */
+    private static final List<String> ONLY_TESTS = List.of(
+            "compile",
+            "surefire:test",
+            "failsafe:integration-test",
+            "failsafe:verify",
+            "-Dmaven.main.skip",
+            "-Dmaven.resources.skip",
+            "-Dmaven.antrun.skip",
+            "-Dprotobuf.skip",
+            "-Dspring-boot.build-info.skip",
+            "-Dspotless.check.skip");
 
     private final Path root;
     private final String maven;
@@ -163,8 +178,12 @@ final class TestCommand {
 
     private void run(String name, Selection selection, List<String> properties, String levelArguments)
             throws IOException, InterruptedException {
-        out.println("Building and testing. The complete output is in " + root.relativize(log(name)) + ".");
-        List<Result> results = callMaven(name, selection, properties);
+        out.println("Building and testing. The complete output is in " + root.relativize(log(name + "*")) + ".");
+        String phase = selection.levels().equals(List.of(Level.RULES)) ? "test" : "verify";
+        List<Result> results =
+                selection.levels().equals(List.of(Level.CI)) && options.names().isEmpty()
+                        ? callMavenSideBySide(name, selection)
+                        : callMaven(name, List.of(phase), selection, properties);
         List<String> again = Verdict.testsToRepeat(results);
         if (!again.isEmpty()) {
             out.println("Repeating tests that depend on the speed of the machine: " + String.join(", ", again));
@@ -172,22 +191,46 @@ final class TestCommand {
                             properties.stream(), Stream.of("-T1", "-Djunit.jupiter.execution.parallel.enabled=false"))
                     .toList();
             Selection repeated = Selection.named(again, selection.levels(), modules);
-            results = verdict.merge(results, callMaven(name + "-repeated", repeated, alone));
+            results = verdict.merge(results, callMaven(name + "-repeated", List.of(phase), repeated, alone));
         }
         String rest = Stream.concat(Stream.of("--seed " + options.seed()), options.forMaven().stream())
                 .collect(Collectors.joining(" "));
         verdict.add(results, result -> "./anvil test " + levelArguments + "'" + result.test() + "' " + rest);
     }
 
-    private List<Result> callMaven(String name, Selection selection, List<String> properties)
+    /**
+     * Maven starts the tests of a module only after those of all its dependencies, which leaves a processor idle for
+     * minutes. So everything is built first, and then the modules in {@code tests} run beside the others.
+     */
+    private List<Result> callMavenSideBySide(String name, Selection selection)
+            throws IOException, InterruptedException {
+        var _ = callMaven(name, List.of("package"), selection.withoutTests(), List.of());
+        if (!verdict.passed()) {
+            return List.of();
+        }
+        Selection system = selection.only(MavenModule::isInTests);
+        Selection others = selection.only(module -> !module.isInTests());
+        FutureTask<List<Result>> beside =
+                new FutureTask<>(() -> callMaven(name + "-system", ONLY_TESTS, system, List.of()));
+        Thread.ofPlatform().start(beside);
+        List<Result> results = new ArrayList<>(callMaven(name + "-modules", ONLY_TESTS, others, List.of("-T1")));
+        try {
+            results.addAll(beside.get());
+        } catch (ExecutionException e) {
+            throw new IOException("Maven could not be called", e.getCause());
+        }
+        return results;
+    }
+
+    private List<Result> callMaven(String name, List<String> goals, Selection selection, List<String> properties)
             throws IOException, InterruptedException {
         Path log = log(name);
         Path folder = log.resolveSibling(name + "-results");
         delete(folder);
         boolean onlyRules = selection.levels().equals(List.of(Level.RULES));
-        List<String> command = new ArrayList<>(List.of(
-                maven,
-                onlyRules ? "test" : "verify",
+        List<String> command = new ArrayList<>(List.of(maven));
+        command.addAll(goals);
+        command.addAll(List.of(
                 "--batch-mode",
                 "--no-transfer-progress",
                 "-Dorg.slf4j.simpleLogger.showDateTime=true",
@@ -210,7 +253,7 @@ final class TestCommand {
             slowest.accept(line);
             Matcher step = LAST_STEP.matcher(line);
             if (step.find()) {
-                printModule(step.group(1), folder);
+                printModule(goals.equals(ONLY_TESTS) ? selection.modules() : modules, step.group(1), folder);
             }
         });
         List<Result> results = read(folder);
@@ -231,8 +274,8 @@ final class TestCommand {
                 .toList();
     }
 
-    private void printModule(String artifactId, Path folder) throws IOException {
-        for (MavenModule module : modules) {
+    private void printModule(List<MavenModule> shown, String artifactId, Path folder) throws IOException {
+        for (MavenModule module : shown) {
             if (module.artifactId().equals(artifactId)) {
                 List<Result> results = read(folder.resolve(module.folder()));
                 Duration elapsed = Duration.ofNanos(System.nanoTime() - began);
@@ -246,7 +289,7 @@ final class TestCommand {
         }
     }
 
-    private void addError(String what, List<String> lines, Path log) {
+    private synchronized void addError(String what, List<String> lines, Path log) {
         verdict.addError(what + "; see " + root.relativize(log) + "\n"
                 + lines.stream()
                         .limit(ERROR_LINES)
