@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * During the operations of many clients the metadata service, then PostgreSQL, then both are killed. The history of
  * every key must be linearizable. {@code -Danvil.linearizability.steps} sets the length.
  */
-@RunsIn({Level.CI, Level.KILLS})
+@RunsIn(Level.KILLS)
 class KilledProcessesIT {
     private static final int STEPS = Integer.getInteger("anvil.linearizability.steps", 150);
 

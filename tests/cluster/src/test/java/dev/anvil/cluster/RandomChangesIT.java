@@ -180,7 +180,6 @@ class RandomChangesIT {
     }
 
     @Test
-    @RunsIn({Level.CI, Level.SITES})
     void siteKeepsWhatItAcknowledges() throws IOException {
         Site site = first;
         List<Site> sites = List.of(site);
