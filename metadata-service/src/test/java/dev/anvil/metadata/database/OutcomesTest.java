@@ -27,6 +27,9 @@ class OutcomesTest {
     /** The phases of a change, which the pattern finds too. */
     private static final Set<String> PHASES = Set.of("STAGING", "PUBLISHING", "APPLYING", "DISCARDING", "ENDED");
 
+    /** The results of {@code reach_of}, which only other SQL reads. */
+    private static final Set<String> REACHES = Set.of("NOTHING", "PART", "BUCKET");
+
     @Test
     void everyOutcomeOfAnSqlFunctionIsARefusal() throws IOException {
         Set<String> outcomes = new TreeSet<>();
@@ -38,6 +41,7 @@ class OutcomesTest {
         assertThat(outcomes).contains("NO_SUCH_BUCKET", "SHARD_TOO_OLD").containsAll(NO_REFUSALS);
         outcomes.removeAll(NO_REFUSALS);
         outcomes.removeAll(PHASES);
+        outcomes.removeAll(REACHES);
         // It also finds the types and causes of events.
         Stream.of(Event.Type.values()).map(Event.Type::name).forEach(outcomes::remove);
         Stream.of(Event.Cause.values()).map(Event.Cause::name).forEach(outcomes::remove);
