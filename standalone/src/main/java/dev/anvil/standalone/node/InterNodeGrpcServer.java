@@ -6,6 +6,7 @@ import dev.anvil.runtime.credential.ClientFacingGrpcServices;
 import dev.anvil.runtime.credential.CredentialServerInterceptor;
 import dev.anvil.runtime.credential.ServiceCredential;
 import dev.anvil.runtime.port.CredentialCheckingNegotiator;
+import dev.anvil.runtime.port.PortBinding;
 import dev.anvil.runtime.port.UnverifiedConnectionLimiter;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.tls.ClusterTls;
@@ -25,6 +26,7 @@ import io.grpc.TlsServerCredentials;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.protobuf.ProtoUtils;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -98,7 +100,17 @@ public final class InterNodeGrpcServer implements AutoCloseable {
 
     /** Frees the port of the gateway. Calls in progress continue on their connections. */
     public void releaseGatewayPort() {
-        Optional.ofNullable(standIn).ifPresent(Server::shutdown);
+        Server listening = standIn;
+        if (listening == null || listening.isShutdown()) {
+            return;
+        }
+        var address = (InetSocketAddress) listening.getListenSockets().getFirst();
+        listening.shutdown();
+        try {
+            PortBinding.awaitRelease(new HostPort(address.getHostString(), address.getPort()));
+        } catch (IOException e) {
+            throw new UncheckedIOException("port " + address.getPort() + " has not become free for the gateway", e);
+        }
     }
 
     private Server listen(HostPort address, Optional<ClusterTls> tls) throws IOException {

@@ -13,6 +13,7 @@ import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.credential.LiveSecret;
 import dev.anvil.runtime.credential.ServiceCredential;
+import dev.anvil.runtime.port.PortBinding;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.tls.ClusterTls;
 import io.grpc.CallOptions;
@@ -32,6 +33,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -145,6 +149,25 @@ class InterNodeGrpcServerTest {
         } finally {
             for (Socket socket : silent) {
                 socket.close();
+            }
+        }
+    }
+
+    /** A node that starts runs the programs of PostgreSQL, and each of them inherits its sockets for a moment. */
+    @Test
+    void releasedPortIsFreeAlthoughProgramsAreStarted() throws Exception {
+        HostPort address = PortBinding.bind(new HostPort("127.0.0.1", 0));
+        ClusterTls tls = certificate(SECRET);
+        try (ExecutorService executor = Executors.newSingleThreadExecutor()) {
+            for (int round = 0; round < 100; round++) {
+                server.standInForGateway(address, tls);
+                Future<Process> program = executor.submit(new ProcessBuilder("true")::start);
+                server.releaseGatewayPort();
+                try (Socket next = new Socket()) {
+                    next.setReuseAddress(true);
+                    next.bind(new InetSocketAddress(address.host(), address.port()));
+                }
+                assertThat(program.get().waitFor()).isZero();
             }
         }
     }
