@@ -24,6 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.TransactionException;
 
 /**
  * Deletes history before its retention ends, when the drives or the database have little space. Each step takes the
@@ -74,23 +75,34 @@ public final class HistoryEviction {
     private final RegionalDatabase database;
     private final HistoryExpiry expiry;
     private final Optional<OwnedBucketRows> owned;
+    private final Optional<HistoryQuotaEnforcer> quotas;
     private final DeletionHalt deletionHalt;
     private Instant lastAddition = Instant.EPOCH;
 
-    HistoryEviction(RegionalDatabase database, HistoryExpiry expiry, Optional<OwnedBucketRows> owned) {
+    HistoryEviction(
+            RegionalDatabase database,
+            HistoryExpiry expiry,
+            Optional<OwnedBucketRows> owned,
+            Optional<HistoryQuotaEnforcer> quotas) {
         this.database = database;
         this.expiry = expiry;
         this.owned = owned;
+        this.quotas = quotas;
         this.deletionHalt = new DeletionHalt(database);
     }
 
     /**
-     * Gives up what only backups refer to, and then deletes history, until blobs of this size are unused, for some
-     * seconds at most. Deletes nothing while the deletion of shards is halted, because no space would become free.
+     * Deletes history beyond quotas, then what only backups refer to, and then other history, until blobs of this size
+     * are unused, for some seconds at most. Deletes nothing while the deletion of shards is halted, because no space
+     * would become free.
      */
     public DropOldestHistoryResponse dropOldest(long bytes) {
         if (deletionHalt.state().getHalted()) {
             return dropped(0, true);
+        }
+        long excess = dropExcess();
+        if (excess > 0) {
+            return dropped(excess, false);
         }
         long givenUp = giveUpKeptBlobs(bytes);
         if (givenUp > 0) {
@@ -100,6 +112,15 @@ public final class HistoryEviction {
         // The backups would keep the blobs of this history.
         long _ = giveUpKeptBlobs(dropped.getBytes());
         return dropped;
+    }
+
+    private long dropExcess() {
+        try {
+            return quotas.map(HistoryQuotaEnforcer::enforceNow).orElse(0L);
+        } catch (DataAccessException | TransactionException e) {
+            LOG.warn("The quotas cannot be read, so history beyond them is not deleted first", e);
+            return 0;
+        }
     }
 
     private long giveUpKeptBlobs(long bytes) {

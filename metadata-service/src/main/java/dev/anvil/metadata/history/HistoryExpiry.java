@@ -86,21 +86,28 @@ public final class HistoryExpiry {
                         and state = 'PREPARING' and kind in ('RESTORE', 'UNDELETE', 'UNDO'))""", bucket.value());
     }
 
-    /** Deletes the oldest history and events of one bucket while the condition holds, for some seconds at most. */
-    void dropWhile(BucketId bucket, BooleanSupplier condition) {
+    /**
+     * Deletes the oldest history and events of one bucket while the condition holds, for some seconds at most. Returns
+     * the size of the blobs that are unused now.
+     */
+    long dropWhile(BucketId bucket, BooleanSupplier condition) {
         LoopDeadline limit = LoopDeadline.of(DROP_TIME);
+        long freed = 0;
         int rows = FIRST_STEP;
-        while (!limit.isReached() && condition.getAsBoolean() && dropOldest(bucket.value(), rows) > 0) {
-            rows = Math.min(2 * rows, ROWS_PER_STEP);
+        while (rows > 0 && !limit.isReached() && condition.getAsBoolean()) {
+            Step step = dropOldest(bucket.value(), rows);
+            freed += step.freedBytes();
+            rows = step.rows() == 0 ? 0 : Math.min(2 * rows, ROWS_PER_STEP);
         }
+        return freed;
     }
 
     /** The history and the change feed end at about the same time, so that neither displaces the other. */
-    private int dropOldest(UUID bucket, int rows) {
+    private Step dropOldest(UUID bucket, int rows) {
         int events = database.value(Integer.class, """
                 select shorten_feed(
                     ?, (select min(until) from object_history where bucket_id = ? and held_at = '-infinity'), ?)""", bucket, bucket, rows);
-        return events > 0 ? events : step(bucket, null, rows).rows();
+        return events > 0 ? new Step(events, 0, 0, 0) : step(bucket, null, rows);
     }
 
     /**

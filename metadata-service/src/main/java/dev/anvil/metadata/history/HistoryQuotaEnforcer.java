@@ -20,7 +20,7 @@ import org.springframework.stereotype.Component;
 
 /**
  * Applies quotas to restores, merges and locks, and shortens the history of buckets that exceed a quota with it.
- * History that can be deleted is never the reason for which a write is refused.
+ * History that can be deleted never makes a write exceed a quota.
  */
 @Component
 @ConditionalOnGlobalDatabase
@@ -107,13 +107,26 @@ public final class HistoryQuotaEnforcer {
     }
 
     public void enforce() {
-        LoopDeadline round = LoopDeadline.of(ROUND_TIME);
+        long _ = dropExcess(ROUND_TIME);
+    }
+
+    /** Like {@link #enforce}, but briefly and with the current usage. Returns the size of the blobs that died. */
+    long enforceNow() {
+        localUsage.aggregate();
+        reported.report(localUsage);
+        return dropExcess(HistoryExpiry.DROP_TIME);
+    }
+
+    private long dropExcess(Duration time) {
+        LoopDeadline round = LoopDeadline.of(time);
+        long freed = 0;
         for (ReportedUsageRows.LimitedBucket bucket : reported.withHistoryOverQuota(region, BUCKETS_PER_ROUND)) {
-            expiry.dropWhile(bucket.id(), () -> hasTooMuchHistory(bucket));
+            freed += expiry.dropWhile(bucket.id(), () -> hasTooMuchHistory(bucket));
             if (round.isReached()) {
-                return;
+                break;
             }
         }
+        return freed;
     }
 
     /** What a running change has reserved does not count, or it would displace the history that it brings back. */

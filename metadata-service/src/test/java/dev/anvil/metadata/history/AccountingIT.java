@@ -117,10 +117,25 @@ class AccountingIT {
             buckets.delete(deleted.name(), greedy.id());
         }
 
+        runBackgroundWork();
+
         assertThat(service.bean(HistoryEviction.class).dropOldest(3 * size).getBytes())
                 .isEqualTo(3 * size);
 
         assertThat(historyBytes(bucket)).isEqualTo(2 * size);
+    }
+
+    @Test
+    void historyBeyondAQuotaGivesWayBeforeALargerOneOfAnotherTenant() {
+        Bucket other = newBucket(newTenant());
+        putAndDelete(other, 100 * MB);
+        putAndDelete(bucket, 9 * MB);
+        putAndDelete(bucket, 9 * MB);
+        setQuota(10 * MB);
+
+        var _ = service.bean(HistoryEviction.class).dropOldest(MB);
+
+        assertThat(historyBytes(bucket)).isEqualTo(9 * MB);
     }
 
     @Test

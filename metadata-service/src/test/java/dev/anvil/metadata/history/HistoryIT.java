@@ -402,8 +402,8 @@ class HistoryIT {
     @Test
     void theOldestRowsOfTheLargestHistoryAreDroppedFirst() {
         try (HistoryFixture alone = new HistoryFixture()) {
-            HistoryEviction eviction =
-                    new HistoryEviction(alone.catalogue.database, alone.catalogue.expiry, Optional.empty());
+            HistoryEviction eviction = new HistoryEviction(
+                    alone.catalogue.database, alone.catalogue.expiry, Optional.empty(), Optional.empty());
             List<BucketId> buckets = List.of(alone.bucket(Versioning.OFF), alone.bucket(Versioning.OFF));
             for (int i = 0; i < 6; i++) {
                 alone.catalogue.put(buckets.get(Math.min(i, 1)), "k" + i, 100);

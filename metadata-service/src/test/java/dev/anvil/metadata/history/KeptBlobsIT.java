@@ -114,7 +114,8 @@ class KeptBlobsIT {
         long second = backUp();
         CATALOGUE.deleteForGood(bucket, "recent");
         CATALOGUE.delete(withHistory, "k");
-        HistoryEviction eviction = new HistoryEviction(CATALOGUE.database, CATALOGUE.expiry, Optional.empty());
+        HistoryEviction eviction =
+                new HistoryEviction(CATALOGUE.database, CATALOGUE.expiry, Optional.empty(), Optional.empty());
 
         assertThat(eviction.dropOldest(1).getBytes()).isEqualTo(60);
         assertThat(CATALOGUE.reclaims()).contains(old).doesNotContain(recent, inHistory);

@@ -258,8 +258,9 @@ public final class ObjectPut {
         if (withSha256) {
             computed.add(Algorithm.SHA256);
         }
-        try (BodyStream body = content.opener().apply(computed)) {
-            BlobLayout blob = writeBlob(body, dataKey);
+        try (BodyStream body = content.opener().apply(computed);
+                InputStream metered = quotas.meter(bucket, content.length().orElse(0), body)) {
+            BlobLayout blob = writeBlob(metered, dataKey);
             BodyDigests digests = blob == null ? body.digests() : verify(body, blob, dataKey != null);
             List<StoredChecksum> checksums = content.storedChecksums().stream()
                     .sorted()
@@ -276,7 +277,7 @@ public final class ObjectPut {
     }
 
     /** Returns when the shards are durable. Empty content has no blob. */
-    private @Nullable BlobLayout writeBlob(BodyStream body, @Nullable NewDataKey dataKey) throws IOException {
+    private @Nullable BlobLayout writeBlob(InputStream body, @Nullable NewDataKey dataKey) throws IOException {
         PushbackInputStream bytes = new PushbackInputStream(new LimitedInputStream(
                 body,
                 MAX_BYTES,

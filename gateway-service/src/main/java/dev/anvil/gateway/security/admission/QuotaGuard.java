@@ -2,16 +2,22 @@ package dev.anvil.gateway.security.admission;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
 import com.github.benmanes.caffeine.cache.Ticker;
 import dev.anvil.admin.v1.Usage;
 import dev.anvil.catalogue.bucket.Bucket;
 import dev.anvil.model.BucketName;
 import dev.anvil.model.Quota;
 import dev.anvil.model.TenantId;
+import dev.anvil.model.io.BulkFilterInputStream;
 import dev.anvil.runtime.failure.RefusalReason;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.status.QuotaProtoConverter;
+import java.io.IOException;
+import java.io.InputStream;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.springframework.stereotype.Component;
@@ -19,7 +25,8 @@ import org.springframework.stereotype.Component;
 /**
  * Refuses uploads that would exceed a quota: by their declared length before the body is read, and by their real length
  * before the commit. The usage is queried only if a quota is set, at most once a second, and estimated in between, so
- * that uploads do not contend for a common row.
+ * that uploads do not contend for a common row. It also slows down clients that replace content faster than its space
+ * becomes free ({@link Turnover}).
  */
 @Component
 public final class QuotaGuard {
@@ -30,10 +37,17 @@ public final class QuotaGuard {
     private final Cache<BucketName, EstimatedUsage> buckets;
     private final Cache<TenantId, EstimatedUsage> tenants;
 
+    /** By the id of the bucket or the tenant. */
+    private final LoadingCache<Object, Turnover> turnovers;
+
     public QuotaGuard(UsageReader source, Ticker ticker) {
         this.source = source;
         this.buckets = newCache(ticker);
         this.tenants = newCache(ticker);
+        this.turnovers = Caffeine.newBuilder()
+                .executor(Runnable::run)
+                .maximumSize(MAX_ENTRIES)
+                .build(_ -> new Turnover(ticker));
     }
 
     private static <K> Cache<K, EstimatedUsage> newCache(Ticker ticker) {
@@ -48,6 +62,14 @@ public final class QuotaGuard {
     /** Counts an upload towards the quotas of the bucket and its tenant, or throws if it would exceed one of them. */
     public void admit(Bucket bucket, long objects, long bytes) {
         check(bucket, (usage, quota) -> usage.admit(quota, objects, bytes));
+    }
+
+    /** Returns a stream that counts for the turnover until it is closed, which does not close the content. */
+    public InputStream meter(Bucket bucket, long declaredBytes, InputStream content) {
+        MeteredContent metered = new MeteredContent(content, declaredBytes);
+        metered.countFor(bucket.id(), bucket.quotas().own());
+        metered.countFor(bucket.tenant(), bucket.quotas().ofTenant());
+        return metered;
     }
 
     /** Throws if written content does not fit: its length was not declared, or other uploads have ended meanwhile. */
@@ -97,6 +119,65 @@ public final class QuotaGuard {
         });
     }
 
+    /** Reserves the declared length before the first byte, so that uploads do not make each other fail halfway. */
+    private final class MeteredContent extends BulkFilterInputStream {
+        /** As much as an object counts towards the quota without any content. */
+        private static final int MIN_BYTES = 1_024;
+
+        private static final class Reservation {
+            private final Turnover turnover;
+            private final long quota;
+            private long bytes;
+
+            Reservation(Turnover turnover, long quota) {
+                this.turnover = turnover;
+                this.quota = quota;
+            }
+        }
+
+        private final List<Reservation> reservations = new ArrayList<>();
+        private final long declaredBytes;
+        private long readBytes;
+
+        MeteredContent(InputStream content, long declaredBytes) {
+            super(content);
+            this.declaredBytes = declaredBytes;
+        }
+
+        void countFor(Object owner, Quota quota) {
+            if (quota.bytes() != null) {
+                reservations.add(new Reservation(turnovers.get(owner), quota.bytes()));
+            }
+        }
+
+        @Override
+        public int read(byte[] bytes, int offset, int length) throws IOException {
+            reserve(declaredBytes);
+            int count = in.read(bytes, offset, length);
+            if (count > 0) {
+                reserve(readBytes + count);
+                readBytes += count;
+            }
+            return count;
+        }
+
+        private void reserve(long total) {
+            for (Reservation held : reservations) {
+                if (total > held.bytes && !held.turnover.tryReserve(held.quota, total - held.bytes)) {
+                    throw total > held.quota ? RefusalReason.QUOTA_EXCEEDED.failure() : Turnover.exceeded();
+                }
+                held.bytes = Math.max(held.bytes, total);
+            }
+        }
+
+        @Override
+        public void close() {
+            long written = readBytes == 0 ? 0 : Math.max(readBytes, MIN_BYTES);
+            reservations.forEach(held -> held.turnover.finish(held.quota, held.bytes, written));
+            reservations.clear();
+        }
+    }
+
     /** The usage at the last query, plus what was admitted since. */
     private static final class EstimatedUsage {
         private final Usage queried;
@@ -119,6 +200,11 @@ public final class QuotaGuard {
             Long maxObjects = quota.objects();
             if (maxObjects != null && objects + moreObjects > maxObjects) {
                 return Optional.of(maxObjects + " objects (used: " + objects + ")");
+            }
+            // Unlike the turnover, the history includes the uploads through other gateways.
+            if (maxBytes != null
+                    && queried.getHistoryBytes() - queried.getSnapshotBytes() > Turnover.limitFor(maxBytes)) {
+                throw Turnover.exceeded();
             }
             objects += moreObjects;
             bytes += moreBytes;

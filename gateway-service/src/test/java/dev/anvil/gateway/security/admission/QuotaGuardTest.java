@@ -14,13 +14,20 @@ import dev.anvil.model.RegionName;
 import dev.anvil.model.TenantId;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.testkit.FakeChannel;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
 class QuotaGuardTest {
+    private static final int MIB = 1 << 20;
+
     private final AtomicLong now = new AtomicLong();
     private final Counted source = new Counted();
     private final QuotaGuard guard = new QuotaGuard(source.reader, now::get);
@@ -119,6 +126,56 @@ class QuotaGuardTest {
         source.usage = Usage.newBuilder().setObjects(5).setBytes(50).build();
         assertThatThrownBy(() -> guard.admit(bucket(Quota.NONE, bytes(50)), 1, 1))
                 .hasMessageContaining("the tenant of the bucket");
+    }
+
+    @Test
+    void aTenantWritesTwiceItsQuotaAndThenOnceAMinute() throws IOException {
+        Bucket bucket = bucket(Quota.NONE, bytes(MIB));
+        upload(bucket, MIB, MIB);
+        upload(bucket, 0, MIB);
+
+        assertSlowedDown(() -> upload(bucket, MIB, MIB));
+        assertSlowedDown(() -> upload(bucket, 0, MIB));
+        upload(bucket(Quota.NONE, bytes(MIB)), MIB, MIB);
+
+        now.addAndGet(Duration.ofMinutes(1).toNanos());
+        upload(bucket, MIB, MIB);
+        assertSlowedDown(() -> upload(bucket, MIB, MIB));
+    }
+
+    @Test
+    void uploadsCountForAsLongAsTheyRunAndThenOnlyWithWhatWasSent() throws IOException {
+        Bucket bucket = bucket(bytes(MIB), Quota.NONE);
+        try (InputStream first = guard.meter(bucket, MIB, new ByteArrayInputStream(new byte[1]));
+                InputStream second = guard.meter(bucket, MIB, new ByteArrayInputStream(new byte[1]))) {
+            assertThat(first.read()).isEqualTo(second.read());
+            now.addAndGet(Duration.ofHours(1).toNanos());
+            assertSlowedDown(() -> upload(bucket, MIB, MIB));
+        }
+        upload(bucket, MIB, MIB);
+    }
+
+    @Test
+    void contentOfUnknownLengthEndsSoonAfterTheQuota() {
+        assertThatThrownBy(() -> upload(bucket(bytes(MIB), Quota.NONE), 0, 3 * MIB))
+                .hasMessageContaining("quota of the bucket or its tenant is exceeded");
+    }
+
+    @Test
+    void historyThatOtherGatewaysHaveAddedSlowsATenantDown() {
+        source.usage = Usage.newBuilder().setHistoryBytes(3 * MIB).build();
+
+        assertSlowedDown(() -> guard.admit(bucket(Quota.NONE, bytes(MIB)), 1, 1));
+    }
+
+    private void upload(Bucket bucket, long declared, int sent) throws IOException {
+        try (InputStream content = guard.meter(bucket, declared, new ByteArrayInputStream(new byte[sent]))) {
+            content.transferTo(OutputStream.nullOutputStream());
+        }
+    }
+
+    private static void assertSlowedDown(ThrowingCallable upload) {
+        assertThatThrownBy(upload).hasMessageContaining("twice its quota");
     }
 
     @Test

@@ -13,6 +13,8 @@ import dev.anvil.model.RetentionLimits;
 import dev.anvil.model.ShortPolicy;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -76,6 +78,18 @@ final class GatesTest {
 
         assertThat(gateway.send("GET", "/photos/dog").status()).isEqualTo(404);
         gateway.drives.awaitEmpty();
+    }
+
+    @Test
+    void overwritingWithinTheQuotaCannotFillTheDrives() {
+        gateway.buckets.limit(new BucketName("photos"), new Bucket.Quotas(Quota.NONE, new Quota(500_000L, null)));
+        // Without a length, no upload is refused before it is on the drives.
+        Supplier<String> upload = () -> gateway.send(
+                        "PUT", "/photos/dog", "x".repeat(450_000), "content-length", "", "transfer-encoding", "chunked")
+                .code();
+        gateway.metadata.usage = Usage.getDefaultInstance();
+
+        assertThat(Stream.generate(upload).limit(6)).startsWith("").contains("SlowDown");
     }
 
     @Test
