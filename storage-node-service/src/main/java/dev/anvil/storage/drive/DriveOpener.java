@@ -184,7 +184,6 @@ final class DriveOpener implements AutoCloseable {
         }
         if (!Set.copyOf(present).equals(Set.copyOf(folders))) {
             folders = present;
-            drives.open().forEach(open -> open.drive().limitIndex(indexBytes()));
             directories.forEach(
                     (folder, disk) -> disk.setDriveCount(SharedFileSystemDetector.countDrives(folder, present)));
         }
@@ -381,11 +380,6 @@ final class DriveOpener implements AutoCloseable {
         return Set.copyOf(folders.subList(0, count));
     }
 
-    /** The indexes share half of the heap. While one of them grows, it also needs its old table of half the size. */
-    private long indexBytes() {
-        return Runtime.getRuntime().maxMemory() / (2L * folders.size() + 1);
-    }
-
     private LocalDrive open(Claim claim, NodeId node, Set<DriveId> ids, Optional<DriveId> replacedIfEmpty) {
         Path folder = claim.folder();
         Optional<DriveId> knownId = claim.isOf(node)
@@ -407,7 +401,7 @@ final class DriveOpener implements AutoCloseable {
                     superblock,
                     settings.engine(directory.totalBytes()),
                     settings.scrub(),
-                    indexBytes(),
+                    _ -> {},
                     clock,
                     random);
             registerForClose(folder, drive);

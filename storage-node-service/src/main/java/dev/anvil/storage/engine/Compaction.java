@@ -1,33 +1,35 @@
 package dev.anvil.storage.engine;
 
-import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.RecordReader.StoredRecord;
 import dev.anvil.storage.engine.StorageFailure.ShardCorrupt;
 import dev.anvil.storage.engine.disk.DiskFullException;
 import dev.anvil.storage.engine.disk.SharedFileSystemSpace;
 import dev.anvil.storage.engine.segment.RecordHeader;
-import dev.anvil.storage.engine.segment.RecordLocation;
 import dev.anvil.storage.engine.segment.RecordType;
 import dev.anvil.storage.engine.segment.Segment;
-import dev.anvil.storage.engine.segment.SegmentEntry;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
  * Frees the space of dead records. It deletes segments without live records and copies the live records of others to
  * the end of the log. The copies are durable and indexed before the old segment is deleted. An interrupted compaction
- * does no harm: the segment is still marked stale, also after a restart, and is compacted again.
+ * does no harm: the originals of the copies are dead, so the segment is all the more likely to be chosen again.
  */
 final class Compaction {
     private static final long COMMIT_EVERY_BYTES = 8 << 20;
 
+    /** How many segments are considered if the best ones do not fit in the free space. */
+    private static final int MAX_CANDIDATES = 256;
+
+    private final SegmentTable segments;
+    private final SegmentContents contents;
+    private final DeadSegments dead;
     private final SegmentLog log;
     private final RecordAppender appender;
     private final GroupCommit commits;
@@ -47,6 +49,9 @@ final class Compaction {
     }
 
     Compaction(
+            SegmentTable segments,
+            SegmentContents contents,
+            DeadSegments dead,
             SegmentLog log,
             RecordAppender appender,
             GroupCommit commits,
@@ -59,6 +64,9 @@ final class Compaction {
             CompactionThreshold threshold,
             SharedFileSystemSpace space,
             RateLimiter rateLimiter) {
+        this.segments = segments;
+        this.contents = contents;
+        this.dead = dead;
         this.log = log;
         this.appender = appender;
         this.commits = commits;
@@ -75,18 +83,9 @@ final class Compaction {
 
     /** Deletes segments without live records. Each deletion may make another segment deletable. */
     void dropDeadSegments() {
-        Optional<Segment> dead = nextDeadSegment();
-        while (dead.isPresent()) {
-            Segment segment = dead.get();
-            health.requireWritable();
-            try {
-                log.drop(segment);
-            } catch (IOException e) {
-                throw health.fail("dropping " + segment.name(), e);
-            }
-            locked(() -> log.forget(segment));
-            dead = rateLimiter.pauseAfter(0) ? nextDeadSegment() : Optional.empty();
-        }
+        do {
+            completeActiveIf(active -> active.isIndexed() && active.isDead() && active.end() > RecordHeader.SIZE);
+        } while (dead.dropSome());
     }
 
     /**
@@ -104,65 +103,39 @@ final class Compaction {
                 dropDeadSegments();
             }
             return victim.isPresent();
-        } catch (StorageFailure.DriveFull e) {
-            // Until the copies are indexed, the next attempt would repeat them and count their originals as dead twice.
-            commits.commit();
-            throw e;
         } finally {
             space.endCompaction();
         }
     }
 
-    private Optional<Segment> nextDeadSegment() {
-        lock.lock();
-        try {
-            Optional<Segment> dead = log.all().stream()
-                    .filter(Segment::isDead)
-                    .filter(this::isStarted)
-                    .findAny();
-            dead.filter(segment -> segment == log.active()).ifPresent(_ -> log.abandonActive());
-            return dead;
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    private boolean isStarted(Segment segment) {
-        return segment != log.active() || segment.end() > RecordHeader.SIZE;
-    }
-
     private Optional<Segment> selectVictim() {
         CompactionThreshold.ToleratedDeadSpace tolerance = tolerance();
-        lock.lock();
-        try {
-            completeActiveIfWasteful(tolerance);
+        // A full drive gets no writes that would complete its active segment, which may hold all of its dead space.
+        completeActiveIf(tolerance::isExceededByActive);
+        return locked(() -> {
             Set<Integer> inUse = openShards.segmentsInUse();
-            Optional<Segment> victim = log.all().stream()
-                    .filter(segment -> segment != log.active() && !segment.isExhausted() && !segment.isDead())
-                    .filter(segment -> !segment.hasPendingDeletions() && !inUse.contains(segment.number()))
-                    .filter(segment -> !segment.isHeld())
-                    .filter(tolerance::isExceededBy)
-                    .max(Comparator.comparing(Segment::deadRatio));
-            victim.ifPresent(log::markStale);
-            return victim;
-        } finally {
-            lock.unlock();
-        }
+            Predicate<Segment> eligible =
+                    segment -> log.isSettled(segment) && !segment.isDead() && !inUse.contains(segment.key());
+            return segments.highest(tolerance.deadRatio(), eligible, MAX_CANDIDATES).stream()
+                    .filter(tolerance::hasRoomFor)
+                    .findFirst();
+        });
     }
 
-    /** A full drive gets no writes that would complete its active segment, which may hold all of its dead space. */
-    private void completeActiveIfWasteful(CompactionThreshold.ToleratedDeadSpace tolerance) {
-        Segment active = log.active();
-        if (active == null || health.isFailed() || !tolerance.isExceededByActive(active)) {
-            return;
-        }
+    private void completeActiveIf(Predicate<Segment> wasteful) {
+        lock.lock();
         try {
-            log.roll();
+            Segment active = log.active();
+            if (active != null && !health.isFailed() && wasteful.test(active)) {
+                log.roll();
+            }
         } catch (DiskFullException _) {
             // There is no space for the footer. The next round tries again.
             return;
         } catch (IOException e) {
-            throw health.fail("completing " + active.name(), e);
+            throw health.fail("completing a segment", e);
+        } finally {
+            lock.unlock();
         }
     }
 
@@ -175,94 +148,51 @@ final class Compaction {
     }
 
     private void compact(Segment victim) {
-        List<SegmentEntry> entries = entriesOf(victim);
+        // The units of aborted shards count as live until this commit, and must not be copied.
+        commits.commit();
+        Optional<List<ShardRecord>> live = contents.liveRecords(victim, () -> rateLimiter.pauseAfter(0));
+        if (live.isEmpty()) {
+            return;
+        }
         long uncommitted = 0;
-        for (SegmentEntry entry : entries) {
-            long copied = copyIfLive(victim, entry);
+        for (ShardRecord record : live.get()) {
+            long copied = copy(victim, record);
             uncommitted += copied;
             if (uncommitted >= COMMIT_EVERY_BYTES) {
                 commits.commit();
                 uncommitted = 0;
             }
-            if (copied > 0 && !rateLimiter.pauseAfter(copied)) {
+            if (!rateLimiter.pauseAfter(copied)) {
                 return;
             }
         }
-        // Everything copied is now durable and indexed, so the segment has no live records except unreadable ones. If
-        // the sync failed, the callers waiting for it have received the failure; no caller waits for copied deletions.
         commits.commit();
         health.requireWritable();
-        locked(() -> finish(victim, entries));
+        // Everything copied is now durable and indexed, so the segment has no live records except unreadable ones.
+        index.update(update -> update.set(victim, Segment.Flag.EXHAUSTED, true));
     }
 
-    private static void finish(Segment victim, List<SegmentEntry> entries) {
-        long deletions = entries.stream()
-                .filter(entry -> entry.type() == RecordType.DELETE)
-                .count();
-        // An unreadable deletion record was not copied, and the shard that it deleted must stay deleted.
-        if (deletions >= victim.deletions()) {
-            victim.segmentsWithDeletedShards().clear();
-        }
-        victim.markExhausted();
-    }
-
-    private List<SegmentEntry> entriesOf(Segment victim) {
-        try {
-            return records.entriesOf(victim);
-        } catch (IOException e) {
-            throw health.fail("compaction of " + victim.name(), e);
-        }
-    }
-
-    private long copyIfLive(Segment victim, SegmentEntry entry) {
-        if (entry.type() == RecordType.DELETE) {
-            return copyDeletion(victim, entry);
-        }
-        ShardId shard = entry.shard();
-        RecordLocation location = entry.locationIn(victim);
-        long from = location.pack();
-        if (!isLive(shard, from)) {
-            return 0;
+    private long copy(Segment victim, ShardRecord record) {
+        if (record.slot() == ShardRecord.DELETION) {
+            return appendIfLive(record, RecordHeader.of(RecordType.DELETE, record.shard(), 0));
         }
         try {
-            StoredRecord record = records.read(victim, location, shard, ByteBuffer::allocate);
-            return locked(() -> isLive(shard, from) ? copy(shard, from, record.header(), record.payload()) : 0L);
+            StoredRecord stored = records.read(victim, record, ByteBuffer::allocate);
+            return appendIfLive(record, stored.header(), stored.payload());
         } catch (ShardCorrupt _) {
             // The reader has recorded the corruption. The other records are copied.
             return 0;
         }
     }
 
-    /** A shard that is being deleted must not be copied behind its deletion record. */
-    private boolean isLive(ShardId shard, long location) {
-        return !deletion.isPending(shard)
-                && index.find(shard)
-                        .filter(records -> records.contains(location))
-                        .isPresent();
-    }
-
-    private long copy(ShardId shard, long from, RecordHeader header, ByteBuffer payload) {
-        long to = appender.appendFromReserve(header, payload);
-        log.countLive(to);
-        var _ = commits.whenDurable(() -> {
-            index.move(shard, from, to);
-            log.countDead(from);
-        });
-        return RecordLocation.sizeOf(to);
-    }
-
-    private long copyDeletion(Segment victim, SegmentEntry entry) {
+    private long appendIfLive(ShardRecord record, RecordHeader header, ByteBuffer... payload) {
         return locked(() -> {
-            Set<Integer> needed = new HashSet<>(victim.segmentsWithDeletedShards());
-            if (needed.isEmpty()) {
-                return 0L;
+            // A shard that is being deleted must not be copied behind its deletion record.
+            if (deletion.isPending(record.shard()) || !index.isLive(record)) {
+                return 0;
             }
-            long to = appender.appendFromReserve(RecordHeader.of(RecordType.DELETE, entry.shard(), 0));
-            Segment target = log.segmentOf(to);
-            target.addDeletion();
-            needed.forEach(target::addSegmentWithDeletedShards);
-            target.addSegmentWithDeletedShards(victim.number());
-            return (long) RecordLocation.sizeOf(to);
+            appender.appendFromReserve(header, payload);
+            return record.size();
         });
     }
 
@@ -270,15 +200,6 @@ final class Compaction {
         lock.lock();
         try {
             return action.get();
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    private void locked(Runnable action) {
-        lock.lock();
-        try {
-            action.run();
         } finally {
             lock.unlock();
         }

@@ -37,14 +37,14 @@ final class CompactionThreshold {
      * @param inActiveSegment the dead bytes from which the active segment is completed early, in order to compact it
      */
     record ToleratedDeadSpace(double deadRatio, long availableBytes, long inActiveSegment) {
-        /** Requires the drive's lock. */
         boolean isExceededByActive(Segment active) {
-            return active.deadRatio() * active.end() > inActiveSegment && isExceededBy(active);
+            return active.deadRatio() * active.indexedEnd() > inActiveSegment
+                    && active.deadRatio() >= deadRatio
+                    && hasRoomFor(active);
         }
 
-        /** Requires the drive's lock. */
-        boolean isExceededBy(Segment segment) {
-            return segment.liveBytes() <= availableBytes && (segment.isStale() || segment.deadRatio() >= deadRatio);
+        boolean hasRoomFor(Segment segment) {
+            return segment.liveBytes() <= availableBytes;
         }
     }
 

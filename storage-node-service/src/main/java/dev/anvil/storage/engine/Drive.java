@@ -4,11 +4,14 @@ import dev.anvil.model.CatalogueStamp;
 import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.StorageFailure.CatalogueRolledBack;
 import dev.anvil.storage.engine.StorageFailure.DriveBusy;
+import dev.anvil.storage.engine.StorageFailure.DriveFailed;
 import dev.anvil.storage.engine.StorageFailure.DriveForeign;
 import dev.anvil.storage.engine.StorageFailure.DriveFull;
 import dev.anvil.storage.engine.StorageFailure.UnitCorrupt;
 import dev.anvil.storage.engine.disk.DiskFullException;
 import dev.anvil.storage.engine.disk.DriveDirectory;
+import dev.anvil.storage.engine.index.IndexException;
+import dev.anvil.storage.engine.index.IndexStore;
 import dev.anvil.storage.engine.segment.ReadBufferAllocator;
 import dev.anvil.storage.engine.segment.RecordHeader;
 import dev.anvil.storage.engine.segment.RecordType;
@@ -19,15 +22,18 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +45,7 @@ public final class Drive implements AutoCloseable {
     private static final Duration MIN_SCRUB_DELAY = Duration.ofSeconds(10);
 
     /**
-     * How long segments stay {@linkplain Segment#isHeld() held}. By then their shards are repaired, or an operator has
+     * How long segments stay {@linkplain Segment.Flag#HELD held}. By then their shards are repaired, or an operator has
      * had the time to fix the cause of the read errors and to restart the node.
      */
     private static final Duration HOLD_TIME = Duration.ofDays(7);
@@ -49,7 +55,9 @@ public final class Drive implements AutoCloseable {
     private final DriveSettings settings;
     private final ReentrantLock lock = new ReentrantLock();
     private final ShardIndex index;
-    private final ShardListing listing;
+    private final IndexStore store;
+    private final SegmentTable segments = new SegmentTable();
+    private final SegmentContents contents;
     private final DriveHealth health;
     private final SpareSegments spares;
     private final SegmentLog log;
@@ -80,6 +88,8 @@ public final class Drive implements AutoCloseable {
     private @Nullable Thread maintainer;
     private @Nullable Thread preparer;
     private @Nullable Thread scrubber;
+    private @Nullable Thread checkpointer;
+    private Optional<String> rebuildReason = Optional.empty();
     private Instant heldUntil;
     private volatile long usableBytes;
     private volatile long totalBytes;
@@ -89,13 +99,11 @@ public final class Drive implements AutoCloseable {
             Superblock superblock,
             DriveSettings settings,
             ScrubSettings scrubSettings,
-            ShardIndex index,
+            Consumer<LoadProgress> progress,
             InstantSource clock,
             RandomGenerator random)
             throws IOException {
         this.directory = directory;
-        this.index = index;
-        this.listing = new ShardListing(index);
         this.superblocks = new SuperblockStore(directory);
         this.superblock = superblock;
         this.storedSuperblock = superblock;
@@ -107,29 +115,50 @@ public final class Drive implements AutoCloseable {
         maintenanceStall = new StallDetector(clock);
         spares = new SpareSegments(directory, settings.segmentBytes(), settings.reserveBytes());
         spares.adopt();
-        log = new SegmentLog(directory, superblock.drive(), settings, random, spares);
+        SegmentFiles files = new SegmentFiles(directory);
+        log = new SegmentLog(directory, superblock.drive(), settings, random, spares, segments, files);
         ReadErrorClassifier readErrors = new ReadErrorClassifier(directory, health, clock);
         WipeCheckpoint wiped = new WipeCheckpoint(directory);
-        ShardIndexRecovery recovery =
-                new ShardIndexRecovery(directory, superblock.drive(), log, index, quarantine, readErrors, wiped);
+        store = directory.openIndex(superblock.drive());
+        index = new ShardIndex(store, segments, health);
+        ShardIndexRecovery recovery = new ShardIndexRecovery(
+                directory, superblock.drive(), segments, index, quarantine, readErrors, wiped, progress);
         try {
-            recovery.run();
+            warnings = recovery.run();
             measureSpace();
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException | RuntimeException | Error e) {
             // The node opens a failed drive again and again, and each attempt would leave its files open.
-            log.close();
+            store.close();
             throw e;
         }
-        warnings = recovery.warnings();
+        // The last segments may have been dropped. With their numbers, new deletions would count as wiped.
+        log.reserveNumber(Math.max(index.totals().lastSegment, wiped.segment() - 1));
         heldUntil = clock.instant().plus(HOLD_TIME);
-        commits = new GroupCommit(log, health, lock, settings.syncEveryBytes());
-        RecordAppender appender = new RecordAppender(log, commits, health, directory, settings.reserveBytes());
+        commits = new GroupCommit(log, index, health, lock, settings.syncEveryBytes());
+        RecordAppender appender = new RecordAppender(log, index, commits, health, directory, settings.reserveBytes());
         openShards = new OpenShards(log, appender, commits, index, settings, clock);
-        deletion = new ShardDeleter(log, appender, commits, index, openShards, quarantine);
-        records = new RecordReader(index, health, readErrors, quarantine);
-        reader = new ShardReader(log, index, health, records);
-        scrub = new Scrub(directory, log, index, reader, quarantine, scrubSettings, clock);
+        deletion = new ShardDeleter(appender, commits, index, openShards, quarantine);
+        records = new RecordReader(files, index, health, readErrors, quarantine);
+        reader = new ShardReader(segments, index, records);
+        contents = new SegmentContents(log, index, records, lock);
+        scrub = newScrub(scrubSettings);
+        wiper = new Wiper(
+                directory,
+                log,
+                segments,
+                index,
+                commits,
+                health,
+                spares,
+                wiped,
+                readErrors,
+                lock,
+                clock,
+                this::pauseAfter);
         compaction = new Compaction(
+                segments,
+                contents,
+                new DeadSegments(segments, log, index, records, wiper, health, this::pauseAfter),
                 log,
                 appender,
                 commits,
@@ -142,10 +171,31 @@ public final class Drive implements AutoCloseable {
                 new CompactionThreshold(directory, settings),
                 directory.space(),
                 this::pauseAfter);
-        wiper = new Wiper(directory, log, spares, wiped, readErrors, lock, clock, this::pauseAfter);
     }
 
-    /** Opens a drive whose index may use any amount of memory. */
+    /** An index that turns out to be unusable has discarded itself, so the second attempt rebuilds it. */
+    private static Drive load(
+            DriveDirectory directory,
+            Superblock superblock,
+            DriveSettings settings,
+            ScrubSettings scrubSettings,
+            Consumer<LoadProgress> progress,
+            InstantSource clock,
+            RandomGenerator random)
+            throws IOException {
+        try {
+            return new Drive(directory, superblock, settings, scrubSettings, progress, clock, random);
+        } catch (IndexException | DriveFailed e) {
+            if (!((e instanceof DriveFailed ? e.getCause() : e) instanceof IndexException reason)) {
+                throw e;
+            }
+            Drive drive = new Drive(directory, superblock, settings, scrubSettings, progress, clock, random);
+            drive.rebuildReason = Optional.ofNullable(reason.getMessage());
+            return drive;
+        }
+    }
+
+    /** Opens a drive without reporting the progress. */
     static Drive open(
             DriveDirectory directory,
             Superblock superblock,
@@ -154,26 +204,26 @@ public final class Drive implements AutoCloseable {
             InstantSource clock,
             RandomGenerator random)
             throws IOException {
-        return open(directory, superblock, settings, scrubSettings, Long.MAX_VALUE, clock, random);
+        return open(directory, superblock, settings, scrubSettings, _ -> {}, clock, random);
     }
 
     /**
-     * Opens the drive and starts its threads for syncs, maintenance, file preparation and scrubbing.
+     * Opens the drive and starts its threads for syncs, checkpoints, maintenance, file preparation and scrubbing.
      *
-     * @param indexBytes the drive refuses new shards before its index needs more of the heap
+     * @param progress is called on this thread, and may throw an exception to cancel the opening
      */
     public static Drive open(
             DriveDirectory directory,
             Superblock superblock,
             DriveSettings settings,
             ScrubSettings scrubSettings,
-            long indexBytes,
+            Consumer<LoadProgress> progress,
             InstantSource clock,
             RandomGenerator random)
             throws IOException {
-        Drive drive =
-                new Drive(directory, superblock, settings, scrubSettings, new ShardIndex(indexBytes), clock, random);
+        Drive drive = load(directory, superblock, settings, scrubSettings, progress, clock, random);
         drive.syncer = drive.start("sync", drive::syncLoop);
+        drive.checkpointer = drive.start("checkpoint", drive::checkpointLoop);
         drive.maintainer = drive.start("maintenance", drive::maintenanceLoop);
         drive.preparer = drive.start("prepare", drive::prepareLoop);
         if (!scrubSettings.isOff()) {
@@ -210,18 +260,12 @@ public final class Drive implements AutoCloseable {
             InstantSource clock,
             RandomGenerator random)
             throws IOException {
-        return openWithoutThreads(directory, superblock, settings, new ShardIndex(), clock, random);
+        return load(directory, superblock, settings, ScrubSettings.DEFAULTS, _ -> {}, clock, random);
     }
 
-    static Drive openWithoutThreads(
-            DriveDirectory directory,
-            Superblock superblock,
-            DriveSettings settings,
-            ShardIndex index,
-            InstantSource clock,
-            RandomGenerator random)
-            throws IOException {
-        return new Drive(directory, superblock, settings, ScrubSettings.DEFAULTS, index, clock, random);
+    /** Returns why the existing index was rejected when the drive was opened, if it was. */
+    public Optional<String> rebuildReason() {
+        return rebuildReason;
     }
 
     public Superblock superblock() {
@@ -275,12 +319,15 @@ public final class Drive implements AutoCloseable {
      * existed. Unknown shards are ignored.
      */
     public CompletableFuture<Integer> delete(Collection<ShardId> shards) {
+        requireNoStall();
+        // This brings the rows into the cache, so that other writers do not wait for the seeks.
+        var _ = sealedAmong(shards);
         return runWrite(lock, () -> deletion.delete(shards));
     }
 
     /** The number of units of a sealed shard. */
     public int units(ShardId shard) {
-        return reader.units(shard);
+        return executor.read(() -> reader.units(shard));
     }
 
     /** Reads one unit and verifies its checksum. */
@@ -294,7 +341,15 @@ public final class Drive implements AutoCloseable {
     }
 
     public boolean contains(ShardId shard) {
-        return index.contains(shard);
+        return executor.read(() -> index.contains(shard));
+    }
+
+    /** Looks up neighbouring ids one after another, because they share blocks of the index. */
+    private Set<ShardId> sealedAmong(Collection<ShardId> shards) {
+        return executor.read(() -> shards.stream()
+                .sorted(Comparator.comparing(ShardId::value))
+                .filter(index::contains)
+                .collect(Collectors.toSet()));
     }
 
     /**
@@ -304,13 +359,14 @@ public final class Drive implements AutoCloseable {
      * @param after the last shard of the previous page
      */
     public List<SealedShard> list(Optional<ShardId> after, int limit) {
-        return listing.page(after.orElse(null), limit);
+        return executor.read(() -> index.page(after.orElse(null), limit));
     }
 
     /** Returns the shards that are missing or corrupt. */
     public List<ShardId> missing(Collection<ShardId> shards) {
+        Set<ShardId> sealed = sealedAmong(shards);
         return shards.stream()
-                .filter(shard -> !index.contains(shard) || quarantine.contains(shard))
+                .filter(shard -> !sealed.contains(shard) || quarantine.contains(shard))
                 .toList();
     }
 
@@ -321,7 +377,7 @@ public final class Drive implements AutoCloseable {
 
     /** Marks shards as corrupt that were found so before the drive was reopened. Reopening does not repair them. */
     public void quarantine(Collection<ShardId> broken) {
-        broken.stream().filter(index::contains).forEach(quarantine::add);
+        sealedAmong(broken).forEach(quarantine::add);
     }
 
     /**
@@ -403,21 +459,22 @@ public final class Drive implements AutoCloseable {
         return superblocks.areUnreadable();
     }
 
-    /** Changes how much of the heap the index may use for new shards. */
-    public void limitIndex(long bytes) {
-        index.limitTo(bytes);
-    }
-
     /** Takes no lock and does not use the disk, so that a hanging drive cannot block the node's heartbeat. */
     public DriveStatus status() {
-        boolean indexFull = index.size() >= index.maxShards();
+        IndexTotals totals = index.totals();
+        int segmentCount = segments.all().size();
         return new DriveStatus(
-                index.size(),
+                totals.shards,
                 openShards.count(),
-                index.bytes(),
-                log.bytes(),
+                totals.payloadBytes,
+                totals.segmentBytes,
+                Math.max(0, totals.segmentBytes - totals.liveRecordBytes - (long) segmentCount * RecordHeader.SIZE),
+                store.bytes(),
+                spares.bytes(),
+                settings.reserveBytes() / directory.driveCount(),
+                totals.deletionRecords,
+                segmentCount,
                 usableBytes,
-                indexFull,
                 totalBytes,
                 records.corruptions(),
                 quarantine.size(),
@@ -425,10 +482,7 @@ public final class Drive implements AutoCloseable {
                 scrub.finished(),
                 wiper.wipedUntil(),
                 health.failure().map(StorageFailure::message).or(this::stall),
-                index.isAlmostFull()
-                        ? withWarning(
-                                "its index is " + (indexFull ? "full: " : "almost full: ") + index.describeLimit())
-                        : warnings);
+                warnings);
     }
 
     /** A stall is not a failure: nothing was lost, so the drive works again as soon as its disk answers. */
@@ -448,22 +502,21 @@ public final class Drive implements AutoCloseable {
         }
     }
 
-    private List<String> withWarning(String warning) {
-        return Stream.concat(warnings.stream(), Stream.of(warning)).toList();
-    }
-
     /** Syncs pending writes and closes the drive. Open shards are discarded. */
     @Override
     public void close() throws IOException {
         closing.countDown();
         commits.close();
         spares.close();
+        index.requestCheckpoint();
+        join(checkpointer);
         join(maintainer);
         join(preparer);
         join(scrubber);
         join(syncer);
         executor.close();
         commits.commit();
+        boolean worked = !health.isFailed();
         // Clients may still be writing. They must neither wait for a sync nor begin another segment.
         lock.lock();
         try {
@@ -472,12 +525,24 @@ public final class Drive implements AutoCloseable {
             lock.unlock();
         }
         commits.commit();
-        log.close();
+        try (store;
+                log) {
+            if (worked) {
+                index.checkpoint();
+            }
+        }
     }
 
-    /** A scrubber with its own settings, for tests. */
-    Scrub newScrub(ScrubSettings testSettings) {
-        return new Scrub(directory, log, index, reader, quarantine, testSettings, clock);
+    Scrub newScrub(ScrubSettings scrubSettings) {
+        return new Scrub(directory, segments, contents, index, records, quarantine, scrubSettings, clock, this::isOpen);
+    }
+
+    private boolean isOpen() {
+        return closing.getCount() > 0;
+    }
+
+    void checkpoint() {
+        index.checkpoint();
     }
 
     /** Scrubs the whole drive once without a rate limit. */
@@ -509,6 +574,8 @@ public final class Drive implements AutoCloseable {
             maintainSuperblock();
             deleteSparesWhenSpaceIsLow();
             expireIdleShardsAndHolds();
+            // No caller waits for aborts, so they may not have reached the index yet.
+            commits.commit();
             compaction.dropDeadSegments();
             measureSpace();
             return compaction.compactOne();
@@ -537,12 +604,17 @@ public final class Drive implements AutoCloseable {
         lock.lock();
         try {
             openShards.expireIdle();
-            if (clock.instant().isAfter(heldUntil)) {
-                log.all().forEach(segment -> segment.setHeld(false));
-                heldUntil = Instant.MAX;
-            }
         } finally {
             lock.unlock();
+        }
+        if (clock.instant().isAfter(heldUntil)) {
+            index.update(update -> segments.all().stream()
+                    .filter(segment -> segment.is(Segment.Flag.HELD))
+                    .forEach(segment -> {
+                        update.set(segment, Segment.Flag.HELD, false);
+                        update.set(segment, Segment.Flag.COMPACT_SOON, true);
+                    }));
+            heldUntil = Instant.MAX;
         }
     }
 
@@ -592,10 +664,23 @@ public final class Drive implements AutoCloseable {
         }
     }
 
+    private void checkpointLoop() {
+        try {
+            while (isOpen() && !health.isFailed()) {
+                if (index.awaitCheckpoint() && !health.isFailed()) {
+                    index.checkpoint();
+                }
+            }
+        } catch (InterruptedException _) {
+            // An interrupt ends the thread.
+            Thread.currentThread().interrupt();
+        }
+    }
+
     private void maintenanceLoop() {
         while (!closesWithin(settings.maintenanceInterval().toNanos()) && !health.isFailed()) {
             boolean more = true;
-            while (more && closing.getCount() > 0) {
+            while (more && isOpen()) {
                 try {
                     more = maintain();
                 } catch (DriveFull _) {
@@ -672,10 +757,14 @@ public final class Drive implements AutoCloseable {
     }
 
     private <T> T runWrite(ReentrantLock required, Supplier<T> action) {
+        requireNoStall();
+        return executor.write(required, action);
+    }
+
+    private void requireNoStall() {
         Optional<String> stall = stall();
         if (stall.isPresent()) {
             throw new DriveBusy("drive " + health.drive() + " hangs: " + stall.get());
         }
-        return executor.write(required, action);
     }
 }

@@ -9,23 +9,32 @@ import java.util.Optional;
  *
  * @param liveBytes bytes of all units of all sealed shards
  * @param usedBytes bytes of all segments, including dead records
- * @param usableBytes this drive's part of the free space above the reserve; 0 if it has the maximum number of shards
+ * @param garbageBytes the part of the used bytes that dead records take
+ * @param indexBytes the size of the index on the disk, which is not part of the used bytes
+ * @param spareBytes bytes of files that are ready to become segments, which count as usable
+ * @param reserveBytes this drive's part of the reserve
+ * @param deletionRecords deletions that are kept because other segments still have records of their shards
+ * @param usableBytes this drive's part of the free space above the reserve
  * @param corruptions corrupt records found since the drive was opened
  * @param quarantined corrupt shards that are not deleted yet
- * @param indexFull whether the index takes no more shards. This is no lack of space, for which history is deleted
  * @param scrubbedBytes bytes verified by the scrubber since the drive was opened
  * @param scrubbed end of the last complete scrub; the epoch if there was none
  * @param wipedUntil shards that were deleted before this time have left the files; the epoch if that is not known yet
  * @param failure why the drive accepts no writes; empty if it works
- * @param warnings what could not be read when the drive was opened, and why it is full although it has free space
+ * @param warnings what could not be read when the drive was opened
  */
 public record DriveStatus(
         long shards,
         int openShards,
         long liveBytes,
         long usedBytes,
+        long garbageBytes,
+        long indexBytes,
+        long spareBytes,
+        long reserveBytes,
+        long deletionRecords,
+        int segments,
         long usableBytes,
-        boolean indexFull,
         long totalBytes,
         long corruptions,
         int quarantined,
@@ -39,6 +48,6 @@ public record DriveStatus(
     }
 
     public boolean isFull() {
-        return usableBytes == 0 || indexFull;
+        return usableBytes == 0;
     }
 }

@@ -13,12 +13,13 @@ import java.util.concurrent.locks.ReentrantLock;
  * the next one.
  *
  * <p>A segment is complete and synced before its successor takes a record, so syncing the active segment makes all
- * earlier appends durable.
+ * earlier appends durable. Only then are they applied to the index, which is therefore never ahead of the log.
  */
 final class GroupCommit {
     private record PendingCommit(Runnable publish, CompletableFuture<Void> done) {}
 
     private final SegmentLog log;
+    private final ShardIndex index;
     private final DriveHealth health;
     private final ReentrantLock lock;
     private final Condition work;
@@ -29,8 +30,9 @@ final class GroupCommit {
     private long unsyncedBytes;
     private boolean closed;
 
-    GroupCommit(SegmentLog log, DriveHealth health, ReentrantLock lock, long syncEveryBytes) {
+    GroupCommit(SegmentLog log, ShardIndex index, DriveHealth health, ReentrantLock lock, long syncEveryBytes) {
         this.log = log;
+        this.index = index;
         this.health = health;
         this.lock = lock;
         this.work = lock.newCondition();
@@ -47,7 +49,7 @@ final class GroupCommit {
 
     /**
      * Runs {@code publish} while holding the lock and then completes the future, once all appends up to now are
-     * durable. Publications happen in the order of these calls. Call it while holding the lock.
+     * durable and indexed. Publications happen in the order of these calls. Call it while holding the lock.
      */
     CompletableFuture<Void> whenDurable(Runnable publish) {
         CompletableFuture<Void> done = new CompletableFuture<>();
@@ -85,7 +87,8 @@ final class GroupCommit {
         synchronized (commitLock) {
             List<PendingCommit> batch = new ArrayList<>();
             try {
-                syncFor(batch);
+                List<LogEvent> events = syncFor(batch);
+                index.update(update -> events.forEach(update::apply));
                 publish(batch);
             } catch (StorageFailure e) {
                 batch.forEach(pending -> pending.done.completeExceptionally(e));
@@ -109,7 +112,9 @@ final class GroupCommit {
         }
     }
 
-    private void syncFor(List<PendingCommit> batch) {
+    private List<LogEvent> syncFor(List<PendingCommit> batch) {
+        List<LogEvent> events;
+        SegmentFiles.SharedFile active;
         Segment segment;
         lock.lock();
         try {
@@ -118,21 +123,17 @@ final class GroupCommit {
             unsyncedBytes = 0;
             health.requireWritable();
             segment = log.active();
-            if (segment == null) {
-                return;
+            events = log.takeEvents();
+            if (segment == null || events.isEmpty()) {
+                return events;
             }
-            if (!segment.acquire()) {
-                throw new IllegalStateException("the active segment is abandoned");
-            }
+            active = log.activeFile().share();
         } finally {
             lock.unlock();
         }
-        try {
-            try {
-                segment.file().sync();
-            } finally {
-                segment.release();
-            }
+        try (active) {
+            active.file().sync();
+            return events;
         } catch (IOException e) {
             // The state of unwritten pages after a failed sync is undefined, so the drive is not trusted any more. See
             // <a href="https://wiki.postgresql.org/wiki/Fsync_Errors">Fsync Errors</a>.

@@ -1,12 +1,13 @@
 package dev.anvil.storage.engine;
 
+import dev.anvil.storage.engine.segment.RecordLocation;
 import java.time.Instant;
-import java.util.Arrays;
-import java.util.function.LongConsumer;
+import java.util.HashSet;
+import java.util.Set;
 
 /** A shard that is being written. */
 final class OpenShard {
-    private long[] units = new long[4];
+    private final Set<Integer> segmentKeys = new HashSet<>();
     private int count;
     private long bytes;
     private Instant lastTouched;
@@ -18,10 +19,8 @@ final class OpenShard {
     }
 
     void add(long location, int length, Instant now) {
-        if (count == units.length) {
-            units = Arrays.copyOf(units, count * 2);
-        }
-        units[count++] = location;
+        segmentKeys.add(RecordLocation.segmentOf(location));
+        count++;
         bytes += length;
         lastTouched = now;
     }
@@ -40,15 +39,8 @@ final class OpenShard {
         return sealing;
     }
 
-    ShardRecordLocations sealedBy(long seal) {
+    void markSealing() {
         sealing = true;
-        long[] records = Arrays.copyOf(units, count + 1);
-        records[count] = seal;
-        return new ShardRecordLocations(bytes, records);
-    }
-
-    ShardRecordLocations sealedByLastUnit() {
-        return sealedBy(units[count - 1]);
     }
 
     /** Makes the shard count as idle. Needs no lock. */
@@ -60,9 +52,7 @@ final class OpenShard {
         return !sealing && (abandoned || lastTouched.isBefore(limit));
     }
 
-    void forEach(LongConsumer action) {
-        for (int i = 0; i < count; i++) {
-            action.accept(units[i]);
-        }
+    Set<Integer> segmentKeys() {
+        return segmentKeys;
     }
 }

@@ -2,7 +2,6 @@ package dev.anvil.storage.engine;
 
 import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.StorageFailure.DriveBusy;
-import dev.anvil.storage.engine.StorageFailure.DriveFull;
 import dev.anvil.storage.engine.StorageFailure.ShardNotOpen;
 import dev.anvil.storage.engine.StorageFailure.ShardRefused;
 import dev.anvil.storage.engine.segment.RecordHeader;
@@ -11,7 +10,6 @@ import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -58,7 +56,7 @@ final class OpenShards {
         OpenShard target = openFor(shard, unit.number());
         requireLength(shard, length, target.bytes() + unit.length());
         addUnit(shard, target, unit.withTotal(length), payload);
-        return publishWhenDurable(shard, target.sealedByLastUnit());
+        return publishWhenDurable(shard, target);
     }
 
     CompletableFuture<Void> seal(ShardId shard, int units, long length) {
@@ -75,9 +73,8 @@ final class OpenShards {
             throw new ShardRefused(shard, "has " + target.units() + " units, but the seal expects " + units);
         }
         requireLength(shard, length, target.bytes());
-        long seal = appendOrAbort(
-                shard, RecordHeader.of(RecordType.SEAL, shard, units).withTotal(length));
-        return publishWhenDurable(shard, target.sealedBy(seal));
+        appendOrAbort(shard, RecordHeader.of(RecordType.SEAL, shard, units).withTotal(length));
+        return publishWhenDurable(shard, target);
     }
 
     /** Has no effect on a shard that is sealed or being sealed; such a shard must be deleted instead. */
@@ -85,7 +82,9 @@ final class OpenShards {
         OpenShard target = open.get(shard);
         if (target != null && !target.isSealing()) {
             open.remove(shard);
-            target.forEach(log::countDead);
+            if (target.units() > 0) {
+                log.noteAbort(shard);
+            }
         }
     }
 
@@ -108,23 +107,18 @@ final class OpenShards {
 
     void expireIdle() {
         Instant limit = clock.instant().minus(settings.openShardLimit());
-        Iterator<OpenShard> iterator = open.values().iterator();
-        while (iterator.hasNext()) {
-            OpenShard candidate = iterator.next();
+        open.forEach((shard, candidate) -> {
             if (candidate.isIdleSince(limit)) {
-                iterator.remove();
-                candidate.forEach(log::countDead);
+                abort(shard);
             }
-        }
+        });
     }
 
-    /** Returns the segments with records of open shards, which must not be compacted. */
+    /** Returns the keys of the segments with records of open shards, which must not be compacted. */
     Set<Integer> segmentsInUse() {
-        Set<Integer> numbers = new HashSet<>();
-        open.values()
-                .forEach(shard -> shard.forEach(
-                        location -> numbers.add(log.segmentOf(location).number())));
-        return numbers;
+        Set<Integer> keys = new HashSet<>();
+        open.values().forEach(shard -> keys.addAll(shard.segmentKeys()));
+        return keys;
     }
 
     private OpenShard openFor(ShardId shard, int stripe) {
@@ -144,14 +138,17 @@ final class OpenShards {
     }
 
     private OpenShard begin(ShardId shard) {
-        if (index.contains(shard)) {
+        // Ids grow with time, so filters and one cached block answer this for a new shard.
+        IndexedShard known = index.find(shard);
+        if (known.isDeleted()) {
+            // Compaction may copy the deletion behind the new records, where it would delete them.
+            throw new ShardRefused(shard, "was deleted, and its id cannot be used again");
+        }
+        if (known.isSealed()) {
             throw new ShardRefused(shard, "is already sealed");
         }
         if (open.size() >= settings.maxOpenShards()) {
             throw new DriveBusy(open.size() + " shards are already being written to this drive");
-        }
-        if (index.size() + open.size() >= index.maxShards()) {
-            throw new DriveFull("the index of the drive is full: " + index.describeLimit());
         }
         OpenShard target = new OpenShard(clock.instant());
         open.put(shard, target);
@@ -177,19 +174,15 @@ final class OpenShards {
 
     private long appendOrAbort(ShardId shard, RecordHeader header, ByteBuffer... payload) {
         try {
-            long location = appender.append(header, payload);
-            log.countLive(location);
-            return location;
+            return appender.append(header, payload);
         } catch (StorageFailure e) {
             abort(shard);
             throw e;
         }
     }
 
-    private CompletableFuture<Void> publishWhenDurable(ShardId shard, ShardRecordLocations records) {
-        return commits.whenDurable(() -> {
-            open.remove(shard);
-            index.add(shard, records);
-        });
+    private CompletableFuture<Void> publishWhenDurable(ShardId shard, OpenShard target) {
+        target.markSealing();
+        return commits.whenDurable(() -> open.remove(shard));
     }
 }

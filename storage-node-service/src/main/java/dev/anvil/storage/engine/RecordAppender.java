@@ -10,14 +10,21 @@ import java.nio.ByteBuffer;
 /** Appends records to the log and translates I/O errors into failures of the drive. Requires the drive's lock. */
 final class RecordAppender {
     private final SegmentLog log;
+    private final ShardIndex index;
     private final GroupCommit commits;
     private final DriveHealth health;
     private final DriveDirectory directory;
     private final long reserveBytes;
 
     RecordAppender(
-            SegmentLog log, GroupCommit commits, DriveHealth health, DriveDirectory directory, long reserveBytes) {
+            SegmentLog log,
+            ShardIndex index,
+            GroupCommit commits,
+            DriveHealth health,
+            DriveDirectory directory,
+            long reserveBytes) {
         this.log = log;
+        this.index = index;
         this.commits = commits;
         this.health = health;
         this.directory = directory;
@@ -40,6 +47,9 @@ final class RecordAppender {
     /** Appends a record of a deletion or a compaction. These free space later, so they may use the reserve. */
     long appendFromReserve(RecordHeader header, ByteBuffer... payload) {
         health.requireWritable();
+        if (index.isFull()) {
+            throw new StorageFailure.DriveFull("drive " + health.drive() + " has no free space for its index");
+        }
         try {
             RecordLocation location = log.append(header, payload);
             commits.appended(location.size());

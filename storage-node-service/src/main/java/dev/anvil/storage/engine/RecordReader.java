@@ -1,6 +1,6 @@
 package dev.anvil.storage.engine;
 
-import dev.anvil.model.ShardId;
+import dev.anvil.storage.engine.SegmentFiles.SharedFile;
 import dev.anvil.storage.engine.StorageFailure.ShardCorrupt;
 import dev.anvil.storage.engine.segment.ReadBufferAllocator;
 import dev.anvil.storage.engine.segment.RecordHeader;
@@ -11,21 +11,30 @@ import dev.anvil.storage.engine.segment.SegmentFooter;
 import dev.anvil.storage.engine.segment.SegmentScan;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads records and verifies their checksums. If a record is corrupt or unreadable, its shard is quarantined, to be
  * reconstructed elsewhere. Needs no lock.
  */
 final class RecordReader {
+    private final SegmentFiles files;
     private final ShardIndex index;
     private final DriveHealth health;
     private final ReadErrorClassifier readErrors;
     private final Quarantine quarantine;
     private final LongAdder corruptions = new LongAdder();
 
-    RecordReader(ShardIndex index, DriveHealth health, ReadErrorClassifier readErrors, Quarantine quarantine) {
+    RecordReader(
+            SegmentFiles files,
+            ShardIndex index,
+            DriveHealth health,
+            ReadErrorClassifier readErrors,
+            Quarantine quarantine) {
+        this.files = files;
         this.index = index;
         this.health = health;
         this.readErrors = readErrors;
@@ -34,59 +43,76 @@ final class RecordReader {
 
     record StoredRecord(RecordHeader header, ByteBuffer payload) {}
 
-    /** @throws ShardCorrupt if the record is corrupt or unreadable */
-    StoredRecord read(Segment segment, RecordLocation location, ShardId shard, ReadBufferAllocator buffers) {
-        ByteBuffer record = bytes(segment, location, shard, buffers);
-        RecordHeader header = RecordHeader.decode(record, segment.salt(), location.offset());
-        if (header == null || header.recordSize() != location.size()) {
-            throw corrupt(segment, location, shard, "the record's header does not match its checksum");
+    /** @throws ShardCorrupt if the record is corrupt or unreadable, which is no damage if it has died meanwhile */
+    StoredRecord read(Segment segment, ShardRecord wanted, ReadBufferAllocator buffers) {
+        long offset = RecordLocation.unpack(wanted.location()).offset();
+        ByteBuffer record = buffers.take(wanted.size());
+        try (SharedFile shared = open(segment)) {
+            if (shared != null) {
+                shared.file().read(offset, record);
+            }
+        } catch (IOException e) {
+            readErrors.add(segment.name(), offset, e);
+            throw corrupt(segment, wanted, "read failed: " + e.getMessage());
+        }
+        if (record.hasRemaining()) {
+            throw corrupt(segment, wanted, "the file ends inside the record");
+        }
+        RecordHeader header = RecordHeader.decode(record.flip(), segment.salt(), offset);
+        if (header == null || header.recordSize() != wanted.size()) {
+            throw corrupt(segment, wanted, "the record's header does not match its checksum");
+        }
+        if (!ShardRecord.of(segment, SegmentEntry.of(header, offset)).equals(wanted)) {
+            throw corrupt(segment, wanted, "the record belongs to another shard or unit");
         }
         ByteBuffer payload = record.slice(RecordHeader.SIZE, header.length());
         if (!header.matches(payload)) {
-            throw corrupt(segment, location, shard, "the unit does not match its checksum");
+            throw corrupt(segment, wanted, "the unit does not match its checksum");
         }
         return new StoredRecord(header, payload);
     }
 
-    ShardCorrupt corrupt(Segment segment, RecordLocation location, ShardId shard, String what) {
-        if (isCurrent(shard, location)) {
+    private ShardCorrupt corrupt(Segment segment, ShardRecord record, String what) {
+        if (index.isLive(record)) {
             corruptions.increment();
-            segment.markDamaged();
-            quarantine.add(shard);
+            segment.set(Segment.Flag.DAMAGED, true);
+            quarantine.add(record.shard());
         }
-        return new ShardCorrupt(health.drive(), shard, segment.name(), location.offset(), what);
-    }
-
-    /** Returns false if the record was moved or deleted. It may then have been wiped, which is no damage. */
-    boolean isCurrent(ShardId shard, RecordLocation location) {
-        return index.find(shard)
-                .filter(records -> records.contains(location.pack()))
-                .isPresent();
+        long offset = RecordLocation.unpack(record.location()).offset();
+        return new ShardCorrupt(health.drive(), record.shard(), segment.name(), offset, what);
     }
 
     /** Lists the readable records of a full segment, from its footer or else by scanning it. */
-    List<SegmentEntry> entriesOf(Segment segment) throws IOException {
-        BadBlockTolerantFile bytes = new BadBlockTolerantFile(segment.file(), segment.name(), readErrors);
-        List<SegmentEntry> listed = SegmentFooter.readFrom(bytes, segment.file().size(), segment.salt());
-        return listed != null ? listed : SegmentScan.of(segment, bytes).entries();
+    List<SegmentEntry> entriesOf(Segment segment) {
+        try (SharedFile shared = open(segment)) {
+            if (shared == null) {
+                return List.of();
+            }
+            long size = shared.file().size();
+            BadBlockTolerantFile bytes = new BadBlockTolerantFile(shared.file(), segment.name(), readErrors);
+            List<SegmentEntry> listed = SegmentFooter.readFrom(bytes, size, segment.salt());
+            return listed != null
+                    ? listed
+                    : SegmentScan.of(bytes, size, segment.salt()).entries();
+        } catch (IOException e) {
+            throw health.fail("listing the records of " + segment.name(), e);
+        }
+    }
+
+    /** Returns null if the segment was dropped. Other errors say nothing about its shards, and fail the drive. */
+    private @Nullable SharedFile open(Segment segment) {
+        try {
+            return files.open(segment);
+        } catch (IOException e) {
+            if (e instanceof NoSuchFileException && segment.is(Segment.Flag.DROPPING)) {
+                return null;
+            }
+            throw health.fail("opening " + segment.name(), e);
+        }
     }
 
     /** Returns the number of corrupt records since the drive was opened. */
     long corruptions() {
         return corruptions.sum();
-    }
-
-    private ByteBuffer bytes(Segment segment, RecordLocation location, ShardId shard, ReadBufferAllocator buffers) {
-        ByteBuffer record;
-        try {
-            record = segment.read(location.offset(), location.size(), buffers);
-        } catch (IOException e) {
-            readErrors.add(segment.name(), location.offset(), e);
-            throw corrupt(segment, location, shard, "read failed: " + e.getMessage());
-        }
-        if (record == null) {
-            throw corrupt(segment, location, shard, "the file ends inside the record");
-        }
-        return record;
     }
 }

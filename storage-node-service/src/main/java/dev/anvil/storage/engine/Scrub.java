@@ -1,7 +1,6 @@
 package dev.anvil.storage.engine;
 
 import dev.anvil.storage.engine.StorageFailure.ShardCorrupt;
-import dev.anvil.storage.engine.StorageFailure.ShardNotFound;
 import dev.anvil.storage.engine.disk.DriveDirectory;
 import dev.anvil.storage.engine.segment.RecordLocation;
 import dev.anvil.storage.engine.segment.Segment;
@@ -10,23 +9,21 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 
 /**
  * Reads and verifies every record of every sealed shard, so that damage is found while the other shards of the blob
  * still exist. Corrupt shards are put into {@link Quarantine} by the read itself. Runs on one thread.
  *
  * <p>The units are read in the order in which they lie in the files, so small and interleaved shards cause no seeks.
- * The index names them, and not the footers, which may be damaged themselves. Segments that are created during a scrub
- * are left to the next one, because clients can write faster than it reads; compaction verifies what it copies there.
+ * Segments that are created during a scrub are left to the next one, because clients can write faster than it reads;
+ * compaction verifies what it copies there.
  */
 final class Scrub {
-    /** Each page costs a scan of the whole index, so pages grow with it. */
-    private static final int MAX_PAGES = 500;
-
-    private static final int MIN_PAGE = 2_000;
-
     /** Each slice may cost a seek, and may delay a request by its own duration. */
     private static final int SLICES_PER_SECOND = 5;
 
@@ -39,12 +36,14 @@ final class Scrub {
     private static final Duration SAVE_EVERY = Duration.ofMinutes(1);
 
     private final DriveDirectory directory;
-    private final SegmentLog log;
+    private final SegmentTable segments;
+    private final SegmentContents contents;
     private final ShardIndex index;
-    private final ShardReader reader;
+    private final RecordReader reader;
     private final Quarantine quarantine;
     private final ScrubSettings settings;
     private final InstantSource clock;
+    private final BooleanSupplier driveIsOpen;
     private final LongAdder verifiedBytes = new LongAdder();
     private volatile ScrubProgress progress;
     private Instant saved;
@@ -59,19 +58,23 @@ final class Scrub {
 
     Scrub(
             DriveDirectory directory,
-            SegmentLog log,
+            SegmentTable segments,
+            SegmentContents contents,
             ShardIndex index,
-            ShardReader reader,
+            RecordReader reader,
             Quarantine quarantine,
             ScrubSettings settings,
-            InstantSource clock) {
+            InstantSource clock,
+            BooleanSupplier driveIsOpen) {
         this.directory = directory;
-        this.log = log;
+        this.segments = segments;
+        this.contents = contents;
         this.index = index;
         this.reader = reader;
         this.quarantine = quarantine;
         this.settings = settings;
         this.clock = clock;
+        this.driveIsOpen = driveIsOpen;
         this.progress = ScrubProgress.readFrom(directory);
         this.saved = clock.instant();
     }
@@ -88,18 +91,16 @@ final class Scrub {
     /** Continues an interrupted scrub, until it is complete or the sleeper returns false. */
     void run(Sleeper sleeper) {
         if (progress.after() == 0) {
-            progress = new ScrubProgress(0, log.lastNumber(), progress.finished());
+            progress = new ScrubProgress(0, index.totals().lastSegment, progress.finished());
         }
         sliceBeganMillis = clock.millis();
         try {
-            int limit = Math.toIntExact(Math.max(MIN_PAGE, index.estimatedUnits() / MAX_PAGES));
-            List<ShardIndex.LocatedUnit> page;
-            do {
-                page = index.unitsAfter(progress.after(), limit);
-                if (!verify(page, sleeper) || !sleeper.sleep(Duration.ZERO)) {
+            for (Segment segment : remainingSegments()) {
+                Optional<List<ShardRecord>> live = contents.liveRecords(segment, driveIsOpen);
+                if (live.isEmpty() || !verify(segment, live.get(), sleeper)) {
                     return;
                 }
-            } while (page.size() == limit);
+            }
             progress = new ScrubProgress(0, 0, clock.instant());
         } finally {
             // Also saved if the drive fails. Otherwise the next scrub would fail at the same place.
@@ -107,11 +108,22 @@ final class Scrub {
         }
     }
 
+    private List<Segment> remainingSegments() {
+        return segments.all().stream()
+                .filter(segment -> segment.liveBytes() > 0 && segment.number() <= progress.lastSegment())
+                .filter(segment -> segment.key() >= RecordLocation.segmentOf(progress.after()))
+                .sorted(Comparator.comparingInt(Segment::key))
+                .toList();
+    }
+
     /** Returns false if the scrub was stopped. */
-    private boolean verify(List<ShardIndex.LocatedUnit> page, Sleeper sleeper) {
-        long bytesPerSecond = settings.bytesPerSecondFor(log.bytes());
-        for (ShardIndex.LocatedUnit unit : page) {
-            verify(unit);
+    private boolean verify(Segment segment, List<ShardRecord> records, Sleeper sleeper) {
+        long bytesPerSecond = settings.bytesPerSecondFor(index.totals().segmentBytes);
+        for (ShardRecord unit : records) {
+            if (unit.slot() < 0 || unit.location() <= progress.after()) {
+                continue;
+            }
+            verify(segment, unit);
             progress = new ScrubProgress(unit.location(), progress.lastSegment(), progress.finished());
             if (bytesSincePause > bytesPerSecond / SLICES_PER_SECOND && !endSlice(bytesPerSecond, sleeper)) {
                 return false;
@@ -129,18 +141,16 @@ final class Scrub {
         return progress.finished();
     }
 
-    private void verify(ShardIndex.LocatedUnit unit) {
-        Segment segment = log.find(RecordLocation.segmentOf(unit.location()));
+    private void verify(Segment segment, ShardRecord unit) {
         // Reading damaged places again takes long and has no benefit.
-        if (segment == null || segment.number() > progress.lastSegment() || quarantine.contains(unit.shard())) {
+        if (quarantine.contains(unit.shard())) {
             return;
         }
-        bytesSincePause += RecordLocation.sizeOf(unit.location());
+        bytesSincePause += unit.size();
         try {
-            verifiedBytes.add(reader.read(unit.shard(), unit.stripe(), this::bufferOf)
-                    .buffer()
-                    .remaining());
-        } catch (ShardNotFound | ShardCorrupt _) {
+            verifiedBytes.add(
+                    reader.read(segment, unit, this::bufferOf).payload().remaining());
+        } catch (ShardCorrupt _) {
             // The shard was deleted in the meantime, or it is corrupt and the reader has recorded that.
             return;
         }

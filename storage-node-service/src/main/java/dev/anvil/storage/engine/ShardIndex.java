@@ -1,390 +1,250 @@
 package dev.anvil.storage.engine;
 
 import dev.anvil.model.ShardId;
-import dev.anvil.storage.engine.segment.RecordLocation;
+import dev.anvil.storage.engine.StorageFailure.DriveFailed;
+import dev.anvil.storage.engine.index.IndexException;
+import dev.anvil.storage.engine.index.IndexStore;
+import dev.anvil.storage.engine.index.WriteBuffer;
+import dev.anvil.storage.engine.segment.Segment;
+import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
-import java.util.PriorityQueue;
-import java.util.UUID;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.IntUnaryOperator;
+import java.util.NavigableMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The index of sealed shards: an open-addressing hash table with four longs per slot (two for the id, location,
- * length), which takes 43 to 86 bytes of heap for a shard with one record. The location is a packed
- * {@link RecordLocation} or, if negative, the index in {@code spans} of the locations of a shard with several records.
+ * The index of a drive (ADR 66). It is derived from the segments, which are also its write-ahead log: changes stay in
+ * memory until a checkpoint, and a start replays the records behind the last one.
+ *
+ * <p>An error never looks like an unknown shard. It fails the drive and discards the index, which is rebuilt when the
+ * drive is opened again.
+ *
+ * <p>Thread-safe. Lookups may read the disk, and do not wait for updates or checkpoints.
  */
 final class ShardIndex {
-    private static final int LONGS_PER_SLOT = 4;
-    private static final int LOCATION = 2;
-    private static final int LENGTH = 3;
-    private static final int MIN_BITS = 10;
-    /** The largest table that fits in an array. */
-    private static final int MAX_BITS = 28;
+    /** This many changed rows, or this many new segments, start a checkpoint at once. */
+    private static final int CHECKPOINT_ROWS = 16_384;
 
-    /** The header of an array, and the reference to it. */
-    private static final int SPAN_OVERHEAD_BYTES = 24;
+    static final int CHECKPOINT_SEGMENTS = 16;
 
-    /** Adding a record to a page takes about as long as scanning this many slots. */
-    private static final int INSERTION_COST = 32;
+    /** Fewer rows are replayed quickly even if each needs a seek, so they are not worth a periodic checkpoint. */
+    private static final int FEW_ROWS = 1_000;
 
-    private static final int SLOTS_PER_SCAN_STEP = 1 << 16;
-    private static final long SCAN_PAUSE_NANOS = 50_000;
-    private static final Comparator<SealedShard> BY_ID = Comparator.<SealedShard, Long>comparing(
-                    shard -> shard.id().value().getMostSignificantBits(), Long::compareUnsigned)
-            .thenComparing(shard -> shard.id().value().getLeastSignificantBits(), Long::compareUnsigned);
+    private static final long CHECKPOINT_SECONDS = 10;
 
-    private volatile long maxHeapBytes;
-    private final int slotsPerScanStep;
-    private final Runnable scanPause;
+    /** From this many changed rows on, updates wait for a checkpoint. */
+    private static final int MAX_ROWS = 4 * CHECKPOINT_ROWS;
 
-    private int bits = MIN_BITS;
-    private long[] table = new long[LONGS_PER_SLOT << MIN_BITS];
-    private int count;
-    private long bytes;
+    private final IndexStore store;
+    private final WriteBuffer rows;
+    private final SegmentTable segments;
+    private final DriveHealth health;
+    private final Object checkpointLock = new Object();
+    private final Semaphore checkpointRequests = new Semaphore(0);
 
-    private long[] @Nullable [] spans = new long[16][];
-    private int spansUsed;
-    private long spanBytes;
-    private final ArrayList<Integer> freeSpans = new ArrayList<>();
+    private volatile IndexTotals totals = new IndexTotals(null);
+    private volatile int checkpointedSegment;
+    private volatile boolean outOfSpace;
+    private volatile boolean failed;
 
-    ShardIndex() {
-        this(Long.MAX_VALUE);
+    ShardIndex(IndexStore store, SegmentTable segments, DriveHealth health) {
+        this.store = store;
+        this.rows = new WriteBuffer(store);
+        this.segments = segments;
+        this.health = health;
     }
 
-    /** @param maxHeapBytes the memory within which the index has room for new shards */
-    ShardIndex(long maxHeapBytes) {
-        // Without a pause, the scanning thread would often take the monitor again before a waiting thread wakes up.
-        this(maxHeapBytes, SLOTS_PER_SCAN_STEP, () -> LockSupport.parkNanos(SCAN_PAUSE_NANOS));
-    }
-
-    /** @param scanPause runs between two steps of a scan, while other threads can use the index */
-    ShardIndex(long maxHeapBytes, int slotsPerScanStep, Runnable scanPause) {
-        this.maxHeapBytes = maxHeapBytes;
-        this.slotsPerScanStep = slotsPerScanStep;
-        this.scanPause = scanPause;
-    }
-
-    synchronized int size() {
-        return count;
-    }
-
-    /**
-     * The number of shards from which the drive refuses new ones. The index accepts more, so that shards that are
-     * already durable can always be found.
-     */
-    synchronized int maxShards() {
-        return maxShardsBeside(spanBytes);
-    }
-
-    /** Returns whether the index would be full with a quarter more shards of the same sizes. */
-    synchronized boolean isAlmostFull() {
-        return count + count / 4 >= maxShardsBeside(spanBytes + spanBytes / 4);
-    }
-
-    /** Tells an operator what limits the index, and what helps. */
-    String describeLimit() {
-        return maxShards() == maxCount(MAX_BITS)
-                ? "a drive can have " + maxCount(MAX_BITS) + " shards; add drives"
-                : "it may use " + Math.ceilDiv(maxHeapBytes, 1 << 20)
-                        + " MiB of the heap; double the memory of the node, or its -Xmx";
-    }
-
-    void limitTo(long heapBytes) {
-        maxHeapBytes = heapBytes;
-    }
-
-    private int maxShardsBeside(long otherBytes) {
-        long slots = Math.clamp((maxHeapBytes - otherBytes) / (LONGS_PER_SLOT * Long.BYTES), 1, 1 << MAX_BITS);
-        return maxCount(Long.numberOfTrailingZeros(Long.highestOneBit(slots)));
-    }
-
-    private static long bytesOf(long[] span) {
-        return SPAN_OVERHEAD_BYTES + (long) Long.BYTES * span.length;
-    }
-
-    /** Returns an upper limit of the number of units. */
-    synchronized long estimatedUnits() {
-        return count + spanBytes / Long.BYTES;
-    }
-
-    private static int maxCount(int bits) {
-        return (int) ((1L << bits) * 3 / 4);
-    }
-
-    /** Returns the total payload size of all shards. */
-    synchronized long bytes() {
-        return bytes;
-    }
-
-    synchronized boolean contains(ShardId shard) {
-        return locationAt(slotOf(shard)) != 0;
-    }
-
-    synchronized Optional<ShardRecordLocations> find(ShardId shard) {
-        return recordsAt(slotOf(shard));
-    }
-
-    /** Adds a shard that is not in the index. */
-    synchronized void add(ShardId shard, ShardRecordLocations records) {
-        if (count >= maxCount(bits) && bits < MAX_BITS) {
-            grow();
-        }
-        if (count + 1 == 1 << bits) {
-            throw new IllegalStateException("the index of the drive has no slot left for shard " + shard);
-        }
-        int slot = slotOf(shard);
-        if (locationAt(slot) != 0) {
-            throw new IllegalStateException("shard " + shard + " is already in the index");
-        }
-        put(slot, shard, records.isSingleRecord() ? records.packed()[0] : ~addSpan(records.packed()), records.length());
-        count++;
-        bytes += records.length();
-    }
-
-    synchronized Optional<ShardRecordLocations> remove(ShardId shard) {
-        int slot = slotOf(shard);
-        long location = locationAt(slot);
-        Optional<ShardRecordLocations> records = recordsAt(slot);
-        if (records.isPresent()) {
-            if (location < 0) {
-                spans[(int) ~location] = null;
-                spanBytes -= bytesOf(records.get().packed());
-                freeSpans.add((int) ~location);
-            }
-            closeGapAt(slot);
-            count--;
-            bytes -= records.get().length();
-        }
-        return records;
-    }
-
-    /** Updates the location of a record that was copied. Its shard must be in the index with the old location. */
-    synchronized void move(ShardId shard, long from, long to) {
-        int slot = slotOf(shard);
-        long location = locationAt(slot);
-        if (location == from) {
-            table[slot * LONGS_PER_SLOT + LOCATION] = to;
-            return;
-        }
-        long[] span = location < 0 ? spans[(int) ~location] : null;
-        if (span == null) {
-            throw new IllegalStateException("shard " + shard + " has no record at " + RecordLocation.unpack(from));
-        }
-        // Readers may be using the old array, so it is replaced.
-        spans[(int) ~location] =
-                Arrays.stream(span).map(packed -> packed == from ? to : packed).toArray();
-    }
-
-    /**
-     * Returns the next shards in the order of their ids. Scans all slots, about 10 ms for a million shards; designed
-     * for the sweep, which requests pages of thousands. Reads and writes continue between the steps of the scan.
-     */
-    List<SealedShard> page(@Nullable ShardId after, int limit) {
-        PriorityQueue<SealedShard> smallest = new PriorityQueue<>(BY_ID.reversed());
-        scan(smallest::clear, slot -> {
-            if (isCandidate(slot, after, smallest, limit)) {
-                if (smallest.size() == limit) {
-                    smallest.remove();
-                }
-                smallest.add(new SealedShard(shardAt(slot), table[slot * LONGS_PER_SLOT + LENGTH]));
-            }
-            return 1;
+    /** Reads the totals and the segments of the last checkpoint. */
+    void load() {
+        totals = new IndexTotals(get(IndexKey.TOTALS.of()));
+        checkpointedSegment = totals.lastSegment;
+        scan(IndexKey.SEGMENT.of(), IndexKey.SEGMENT.end(), (key, value) -> {
+            Segment segment = Segment.decode(IndexKey.numberIn(key, 0), value);
+            segments.add(segment);
+            segments.rank(segment);
+            return true;
         });
-        List<SealedShard> page = new ArrayList<>(smallest);
-        page.sort(BY_ID);
+    }
+
+    IndexTotals totals() {
+        return totals;
+    }
+
+    IndexedShard find(ShardId shard) {
+        return new IndexedShard(shard, get(IndexKey.SHARD.of(shard, 0)), this::get);
+    }
+
+    boolean contains(ShardId shard) {
+        return find(shard).isSealed();
+    }
+
+    /** Returns false if the record was moved or deleted. */
+    boolean isLive(ShardRecord record) {
+        return find(record.shard()).locationOf(record.slot()) == record.location();
+    }
+
+    /** Returns a number that includes all updates that a lookup has seen. */
+    synchronized long liveBytesOf(Segment segment) {
+        return segment.liveBytes();
+    }
+
+    /** Returns the next sealed shards in the order of their ids. */
+    List<SealedShard> page(@Nullable ShardId after, int limit) {
+        List<SealedShard> page = new ArrayList<>();
+        forEachShard(after, shard -> {
+            if (shard.isSealed()) {
+                page.add(new SealedShard(shard.id(), shard.length()));
+            }
+            return page.size() < limit;
+        });
         return page;
     }
 
-    /** A unit of a shard with its packed {@link RecordLocation}. */
-    record LocatedUnit(ShardId shard, int stripe, long location) {}
+    /** Visits the known shards in the order of their ids, until the visitor returns false. */
+    void forEachShard(@Nullable ShardId after, Predicate<IndexedShard> visitor) {
+        scan(
+                after == null ? IndexKey.SHARD.of() : IndexKey.SHARD.of(after, 1),
+                IndexKey.SHARD.end(),
+                (key, value) -> !IndexKey.isFirstPage(key)
+                        || visitor.test(new IndexedShard(IndexKey.shardIn(key), value, this::get)));
+    }
 
-    /** Returns the next units in the order of their locations. Scans all slots, like {@link #page}. */
-    List<LocatedUnit> unitsAfter(long after, int limit) {
-        Comparator<LocatedUnit> byLocation = Comparator.comparingLong(LocatedUnit::location);
-        PriorityQueue<LocatedUnit> first = new PriorityQueue<>(byLocation.reversed());
-        scan(first::clear, slot -> {
-            long entry = locationAt(slot);
-            long[] span = entry < 0 ? spans[(int) ~entry] : null;
-            int units = span == null ? 1 : span.length - 1;
-            int cost = units;
-            for (int stripe = 0; stripe < units; stripe++) {
-                long location = span == null ? entry : span[stripe];
-                if (location > after
-                        && (first.size() < limit || location < first.element().location())) {
-                    if (first.size() == limit) {
-                        first.remove();
-                    }
-                    first.add(new LocatedUnit(shardAt(slot), stripe, location));
-                    cost += INSERTION_COST;
-                }
-            }
-            return cost;
+    void forEachIncomplete(Consumer<IndexedShard> action) {
+        scan(IndexKey.INCOMPLETE.of(), IndexKey.INCOMPLETE.end(), (key, _) -> {
+            action.accept(find(IndexKey.shardIn(key)));
+            return true;
         });
-        return first.stream().sorted(byLocation).toList();
     }
 
-    /** @param visit receives each occupied slot, and returns its work as a number of slots */
-    private void scan(Runnable begin, IntUnaryOperator visit) {
-        Scan scan = new Scan();
-        while (!advance(scan, begin, visit)) {
-            scanPause.run();
-        }
-    }
-
-    /**
-     * The progress of a scan. It starts and pauses at empty slots: a removal moves other shards towards their home
-     * slots, but never across a slot that was empty, so no shard is missed or found twice.
-     */
-    private static final class Scan {
-        private int bits;
-        private int start;
-        private int scanned;
-    }
-
-    /** Scans the next slots. Returns whether the scan is complete. */
-    private synchronized boolean advance(Scan scan, Runnable begin, IntUnaryOperator visit) {
-        if (scan.bits != bits) {
-            // The scan begins, or begins again because the table has grown and all shards have moved.
-            scan.bits = bits;
-            scan.start = firstEmptySlot();
-            scan.scanned = 0;
-            begin.run();
-        }
-        int slots = 1 << bits;
-        long work = 0;
-        while (scan.scanned < slots) {
-            int slot = (scan.start + scan.scanned) & (slots - 1);
-            boolean empty = locationAt(slot) == 0;
-            if (empty && work >= slotsPerScanStep) {
+    /** Returns the next dead ranges from a position in the log on. All of them are in the same segment. */
+    List<DeadRange> deadRanges(int segment, long offset, int beforeSegment, int limit) {
+        List<DeadRange> ranges = new ArrayList<>();
+        byte[] from = IndexKey.DEAD_RANGE.of(segment, Math.toIntExact(offset));
+        scan(from, IndexKey.DEAD_RANGE.of(beforeSegment), (key, value) -> {
+            DeadRange range = DeadRange.decode(key, value);
+            if (!ranges.isEmpty() && range.segment() != ranges.getFirst().segment()) {
                 return false;
             }
-            work += empty ? 1 : visit.applyAsInt(slot);
-            scan.scanned++;
+            ranges.add(range);
+            return ranges.size() < limit;
+        });
+        return ranges;
+    }
+
+    /** Makes the changes atomically. May wait for the disk, so the caller must not hold the drive's lock. */
+    void update(Consumer<IndexUpdate> changes) {
+        apply(changes);
+        if (rows.size() >= MAX_ROWS) {
+            synchronized (checkpointLock) {
+                // A checkpoint that was running may have made room.
+                if (rows.size() >= MAX_ROWS) {
+                    checkpoint();
+                }
+            }
+        } else if (isCheckpointDue(CHECKPOINT_ROWS)) {
+            requestCheckpoint();
         }
-        return true;
     }
 
-    private int firstEmptySlot() {
-        int slot = 0;
-        while (locationAt(slot) != 0) {
-            slot++;
+    private synchronized void apply(Consumer<IndexUpdate> changes) {
+        requireIntact();
+        try {
+            IndexTotals next = new IndexTotals(totals.encode());
+            IndexUpdate update = new IndexUpdate(this::find, segments, next);
+            changes.accept(update);
+            rows.putAll(update.finish());
+            totals = next;
+        } catch (IndexException e) {
+            throw fail(e);
+        } catch (RuntimeException | Error e) {
+            // The last checkpoint is still right, but the counters in memory may contain a part of the changes.
+            var _ = health.fail("updating the index", e);
+            failed = true;
+            throw e;
         }
-        return slot;
     }
 
-    private boolean isCandidate(int slot, @Nullable ShardId after, PriorityQueue<SealedShard> smallest, int limit) {
-        if (after != null && compare(slot, after) <= 0) {
-            return false;
-        }
-        SealedShard largest = smallest.peek();
-        return largest == null || smallest.size() < limit || compare(slot, largest.id()) < 0;
-    }
-
-    private int compare(int slot, ShardId other) {
-        UUID id = other.value();
-        int high = Long.compareUnsigned(table[slot * LONGS_PER_SLOT], id.getMostSignificantBits());
-        return high != 0 ? high : Long.compareUnsigned(table[slot * LONGS_PER_SLOT + 1], id.getLeastSignificantBits());
-    }
-
-    private Optional<ShardRecordLocations> recordsAt(int slot) {
-        long location = locationAt(slot);
-        long length = table[slot * LONGS_PER_SLOT + LENGTH];
-        if (location == 0) {
-            return Optional.empty();
-        }
-        if (location > 0) {
-            return Optional.of(ShardRecordLocations.ofSingle(length, location));
-        }
-        long[] span = spans[(int) ~location];
-        return span == null ? Optional.empty() : Optional.of(new ShardRecordLocations(length, span));
-    }
-
-    private long addSpan(long[] span) {
-        spanBytes += bytesOf(span);
-        if (!freeSpans.isEmpty()) {
-            int free = freeSpans.removeLast();
-            spans[free] = span;
-            return free;
-        }
-        if (spansUsed == spans.length) {
-            spans = Arrays.copyOf(spans, spans.length * 2);
-        }
-        spans[spansUsed] = span;
-        return spansUsed++;
-    }
-
-    /** Returns the slot of the shard, or the empty slot where it would be added. */
-    private int slotOf(ShardId shard) {
-        long high = shard.value().getMostSignificantBits();
-        long low = shard.value().getLeastSignificantBits();
-        int mask = (1 << bits) - 1;
-        int slot = homeOf(hashOf(shard));
-        while (locationAt(slot) != 0
-                && (table[slot * LONGS_PER_SLOT] != high || table[slot * LONGS_PER_SLOT + 1] != low)) {
-            slot = (slot + 1) & mask;
-        }
-        return slot;
-    }
-
-    private void put(int slot, ShardId shard, long location, long length) {
-        table[slot * LONGS_PER_SLOT] = shard.value().getMostSignificantBits();
-        table[slot * LONGS_PER_SLOT + 1] = shard.value().getLeastSignificantBits();
-        table[slot * LONGS_PER_SLOT + LOCATION] = location;
-        table[slot * LONGS_PER_SLOT + LENGTH] = length;
-    }
-
-    private long locationAt(int slot) {
-        return table[slot * LONGS_PER_SLOT + LOCATION];
-    }
-
-    private ShardId shardAt(int slot) {
-        return new ShardId(new UUID(table[slot * LONGS_PER_SLOT], table[slot * LONGS_PER_SLOT + 1]));
-    }
-
-    private void grow() {
-        long[] old = table;
-        table = new long[2 * old.length];
-        bits++;
-        for (int at = 0; at < old.length; at += LONGS_PER_SLOT) {
-            if (old[at + LOCATION] != 0) {
-                ShardId shard = new ShardId(new UUID(old[at], old[at + 1]));
-                put(slotOf(shard), shard, old[at + LOCATION], old[at + LENGTH]);
+    /** Makes all updates durable, unless the disk is full. Only the duration of the next start depends on that. */
+    void checkpoint() {
+        synchronized (checkpointLock) {
+            NavigableMap<byte[], byte[]> snapshot;
+            synchronized (this) {
+                requireIntact();
+                snapshot = rows.snapshot();
+                checkpointedSegment = totals.lastSegment;
+            }
+            try {
+                outOfSpace = !rows.flush(snapshot);
+            } catch (IndexException e) {
+                throw fail(e);
             }
         }
     }
 
-    /** Empties a slot and moves the following entries that could not be found any more. */
-    private void closeGapAt(int emptied) {
-        int mask = (1 << bits) - 1;
-        int gap = emptied;
-        int slot = emptied;
-        while (true) {
-            table[gap * LONGS_PER_SLOT + LOCATION] = 0;
-            do {
-                slot = (slot + 1) & mask;
-                if (locationAt(slot) == 0) {
-                    return;
-                }
-            } while (((slot - homeOf(hashOf(shardAt(slot)))) & mask) < ((slot - gap) & mask));
-            System.arraycopy(table, slot * LONGS_PER_SLOT, table, gap * LONGS_PER_SLOT, LONGS_PER_SLOT);
-            gap = slot;
+    /** Waits for a request or for the end of a period, and returns whether a checkpoint is due. */
+    boolean awaitCheckpoint() throws InterruptedException {
+        boolean requested = checkpointRequests.tryAcquire(CHECKPOINT_SECONDS, TimeUnit.SECONDS);
+        return isCheckpointDue(requested ? CHECKPOINT_ROWS : FEW_ROWS);
+    }
+
+    /** Ends the wait of {@link #awaitCheckpoint()}. */
+    void requestCheckpoint() {
+        if (checkpointRequests.availablePermits() == 0) {
+            checkpointRequests.release();
         }
     }
 
-    private int homeOf(long hash) {
-        return (int) (hash >>> (Long.SIZE - bits));
+    private boolean isCheckpointDue(int minRows) {
+        return outOfSpace || rows.size() >= minRows || totals.lastSegment - checkpointedSegment >= CHECKPOINT_SEGMENTS;
     }
 
-    private static long hashOf(ShardId shard) {
-        long hash = shard.value().getMostSignificantBits() * 0x9e37_79b9_7f4a_7c15L
-                ^ shard.value().getLeastSignificantBits();
-        hash = (hash ^ hash >>> 32) * 0xd6e8_feb8_6659_fd93L;
-        hash = (hash ^ hash >>> 32) * 0xd6e8_feb8_6659_fd93L;
-        return hash ^ hash >>> 32;
+    /** Returns whether further changes would fit neither on the disk nor in memory. */
+    boolean isFull() {
+        return outOfSpace && rows.size() >= MAX_ROWS;
+    }
+
+    /** Fails the drive, discards the index and returns the exception to throw. */
+    DriveFailed fail(IndexException cause) {
+        DriveFailed failure = health.fail("its index", cause);
+        failed = true;
+        try {
+            store.discard();
+        } catch (IOException e) {
+            failure.addSuppressed(e);
+        }
+        return failure;
+    }
+
+    private void requireIntact() {
+        if (failed) {
+            health.requireWritable();
+        }
+    }
+
+    /** Rows of a failed index are still returned, because a read verifies the record to which they lead. */
+    private byte @Nullable [] get(byte[] key) {
+        try {
+            byte[] row = rows.get(key);
+            if (row == null) {
+                requireIntact();
+            }
+            return row;
+        } catch (IndexException e) {
+            throw fail(e);
+        }
+    }
+
+    private void scan(byte[] from, byte[] upTo, BiPredicate<byte[], byte[]> visitor) {
+        requireIntact();
+        try {
+            rows.scan(from, upTo, visitor);
+        } catch (IndexException e) {
+            throw fail(e);
+        }
     }
 }

@@ -2,14 +2,17 @@ package dev.anvil.storage.engine;
 
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
+import dev.anvil.storage.engine.StorageFailure.DriveFull;
 import dev.anvil.storage.engine.StorageFailure.DriveRefused;
+import dev.anvil.storage.engine.disk.DiskFullException;
 import dev.anvil.storage.engine.disk.DriveDirectory;
 import dev.anvil.storage.engine.disk.DriveFile;
 import dev.anvil.storage.engine.disk.ReadableFile;
+import dev.anvil.storage.engine.index.IndexException;
 import dev.anvil.storage.engine.segment.RecordHeader;
-import dev.anvil.storage.engine.segment.RecordLocation;
 import dev.anvil.storage.engine.segment.RecordType;
 import dev.anvil.storage.engine.segment.Segment;
+import dev.anvil.storage.engine.segment.Segment.Flag;
 import dev.anvil.storage.engine.segment.SegmentEntry;
 import dev.anvil.storage.engine.segment.SegmentFooter;
 import dev.anvil.storage.engine.segment.SegmentScan;
@@ -17,159 +20,168 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.LongConsumer;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rebuilds the index from the segments at start, newest record first. A deletion is therefore found before the records
- * that it deletes, and the first copy of a record is the one that counts. Everything else that may still have
- * content is left to the {@link Wiper}.
+ * Brings the index up to date when a drive is opened, by replaying the records that it does not contain yet. A rebuild
+ * is the same replay into an empty index, so it needs little memory, and continues after an interruption.
+ *
+ * <p>A checkpoint of any age will do, as long as its segments still exist: a later record that changes their meaning is
+ * live, and has therefore not been dropped. Any other index is rejected.
  */
 final class ShardIndexRecovery {
+    private static final int RECORDS_PER_UPDATE = 1_024;
+
     private final DriveDirectory directory;
     private final DriveId drive;
-    private final SegmentLog log;
+    private final SegmentTable segments;
     private final ShardIndex index;
     private final Quarantine quarantine;
     private final ReadErrorClassifier readErrors;
     private final WipeCheckpoint wiped;
+    private final Consumer<LoadProgress> listener;
 
-    private final Map<ShardId, Segment> deletedIn = new HashMap<>();
-    private final Map<ShardId, RecoveredShard> found = new HashMap<>();
     private final List<String> warnings = new ArrayList<>();
 
-    private @Nullable Unfinished unfinished;
-    private boolean hasUnreadableRecords;
+    /** Shards whose seal reached the disk without all of their units, and which were never acknowledged. */
+    private final Set<ShardId> torn = new HashSet<>();
 
-    /** The segment that was being written when the process ended. */
-    private record Unfinished(Segment segment, List<SegmentEntry> entries) {}
+    private LoadProgress progress = new LoadProgress(false, 0);
+    private boolean hasUnreadableRecords;
 
     ShardIndexRecovery(
             DriveDirectory directory,
             DriveId drive,
-            SegmentLog log,
+            SegmentTable segments,
             ShardIndex index,
             Quarantine quarantine,
             ReadErrorClassifier readErrors,
-            WipeCheckpoint wiped) {
+            WipeCheckpoint wiped,
+            Consumer<LoadProgress> listener) {
         this.directory = directory;
         this.drive = drive;
-        this.log = log;
+        this.segments = segments;
         this.index = index;
         this.quarantine = quarantine;
         this.readErrors = readErrors;
         this.wiped = wiped;
+        this.listener = listener;
     }
 
-    void run() throws IOException {
-        // The last segments may have been dropped. With their numbers, new deletions would count as wiped.
-        log.reserveNumber(wiped.segment() - 1);
-        List<Integer> numbers = directory.list().stream()
-                .map(Segment::numberOf)
+    /** Returns descriptions of the unreadable parts, for operators. */
+    List<String> run() throws IOException {
+        index.load();
+        int[] files = directory.list().stream()
+                .mapToInt(Segment::numberOf)
                 .filter(number -> number > 0)
-                .sorted(Comparator.reverseOrder())
-                .toList();
-        for (int number : numbers) {
-            log.reserveFile(number);
-            read(number, number == numbers.getFirst());
+                .sorted()
+                .toArray();
+        requireSameSegments(files);
+        // The newest segment of the index may have further records.
+        int first = Math.max(0, segments.all().size() - 1);
+        int count = files.length - first;
+        boolean rebuilding = count > (segments.all().isEmpty() ? 1 : 2 * ShardIndex.CHECKPOINT_SEGMENTS);
+        for (int i = first; i < files.length; i++) {
+            progress = new LoadProgress(rebuilding, (int) (100L * (i - first) / count));
+            try (DriveFile file = directory.open(Segment.nameOf(files[i]))) {
+                replay(files[i], file, i == files.length - 1);
+            }
         }
-        Set<ShardId> incomplete = new HashSet<>();
-        found.forEach((shard, parts) -> {
-            Optional<ShardRecordLocations> records = parts.records();
-            if (records.isPresent()) {
-                add(shard, records.get());
-                return;
-            }
-            // A shard may be complete again when the disk can read all of its records.
-            if (hasUnreadableRecords) {
-                parts.forEachRecord(location -> log.segmentOf(location).setHeld(true));
-            } else {
-                parts.forEachUnit(log::addDeadRecord);
-            }
-            if (parts.isSealed()) {
-                if (unfinished != null && parts.isSealedIn(unfinished.segment())) {
-                    // The write order on the drive is undefined, and this shard was never acknowledged.
-                    incomplete.add(shard);
-                } else {
-                    // Bytes that had been durable are corrupt.
-                    quarantine.add(shard);
-                }
-            }
-        });
+        index.forEachIncomplete(this::abort);
+        if (rebuilding) {
+            index.checkpoint();
+        }
         if (quarantine.size() > 0) {
             warnings.add(quarantine.size() + " shards have missing units");
         }
-        if (unfinished != null) {
-            finish(unfinished, incomplete);
-        }
-    }
-
-    /** Writes the missing footer of the segment, without records that would look like damage at the next start. */
-    private static void finish(Unfinished unfinished, Set<ShardId> incomplete) throws IOException {
-        SegmentFooter footer = new SegmentFooter();
-        unfinished.entries().stream()
-                .filter(entry -> !incomplete.contains(entry.shard()))
-                .forEach(footer::add);
-        footer.writeTo(unfinished.segment());
-    }
-
-    /** Describes the unreadable parts, for operators. */
-    List<String> warnings() {
+        segments.all().stream()
+                .filter(segment -> segment.is(Flag.UNRECOGNIZED))
+                .map(segment -> segment.name() + " has neither a readable header nor a footer, and is ignored")
+                .forEach(warnings::add);
         return List.copyOf(warnings);
     }
 
-    private void read(int number, boolean isLast) throws IOException {
-        DriveFile file = directory.open(Segment.nameOf(number));
-        Optional<Segment> segment;
-        try {
-            segment = identify(number, file, isLast);
-        } catch (IOException | RuntimeException e) {
-            file.close();
-            throw e;
+    private void requireSameSegments(int[] files) throws IOException {
+        for (Segment segment : segments.all()) {
+            if (Arrays.binarySearch(files, segment.number()) < 0) {
+                require(segment.is(Flag.DROPPING), segment.number(), "is missing");
+                update(update -> update.remove(segment));
+            } else if (segment.is(Flag.UNRECOGNIZED)) {
+                try (ReadableFile file = tolerant(directory.open(segment.name()), segment.name())) {
+                    require(readHeader(file).isEmpty(), segment.number(), "has become readable");
+                }
+            }
+            require(!segment.is(Flag.HELD), segment.number(), "has shards that were unreadable at the last start");
         }
-        if (segment.isEmpty()) {
-            file.close();
-            return;
+        int last = index.totals().lastSegment;
+        for (int number : files) {
+            require(number > last || segments.withNumber(number) != null, number, "is not in the index");
         }
-        // From here on, the log closes the file.
-        log.adopt(segment.get());
-        collect(segment.get(), entriesOf(segment.get(), isLast));
     }
 
-    /** Returns empty if the file contains no records that could be read. */
-    private Optional<Segment> identify(int number, DriveFile file, boolean isLast) throws IOException {
+    private void require(boolean condition, int segment, String otherwise) {
+        if (!condition) {
+            throw index.fail(new IndexException(Segment.nameOf(segment) + " " + otherwise));
+        }
+    }
+
+    private void replay(int number, DriveFile file, boolean isLast) throws IOException {
         String name = Segment.nameOf(number);
-        BadBlockTolerantFile bytes = new BadBlockTolerantFile(file, name, readErrors);
+        BadBlockTolerantFile bytes = tolerant(file, name);
         Optional<SegmentHeader> header = readHeader(bytes);
-        if (isLast && file.size() <= RecordHeader.SIZE && header.isEmpty()) {
+        header.ifPresent(found -> requireOurs(name, number, found));
+        if (isLast && file.size() <= RecordHeader.SIZE && header.isEmpty() && segments.withNumber(number) == null) {
             // The process ended while it created this segment, so nothing was written to it.
             directory.delete(name);
             directory.syncDirectory();
-            return Optional.empty();
+            return;
         }
         OptionalLong salt =
                 header.isPresent() ? OptionalLong.of(header.get().salt()) : saltOfRecords(bytes, file.size());
+        Segment segment = adopt(number, salt.orElse(0));
         if (salt.isEmpty()) {
-            warnings.add(name + " has neither a readable header nor a footer, and is ignored");
+            segment.set(Flag.UNRECOGNIZED, true);
+            segment.set(Flag.HELD, !bytes.isFullyReadable());
             hasUnreadableRecords |= !bytes.isFullyReadable();
-            return Optional.empty();
+            add(segment, List.of(), RecordHeader.SIZE);
+            return;
         }
-        Segment segment = new Segment(number, salt.getAsLong(), file, file.size());
-        if (header.isPresent()) {
-            requireOurs(name, number, header.get());
-        } else {
+        if (header.isEmpty()) {
             warnings.add(name + " has no readable header; it was recovered from its records");
-            segment.markDamaged();
+            segment.set(Flag.DAMAGED, true);
         }
-        return Optional.of(segment);
+        if (isLast) {
+            // A killed process leaves changes that are not durable, and the index must not be ahead of the log.
+            file.truncate(file.size());
+            file.sync();
+        }
+        List<SegmentEntry> listed = isLast
+                ? storedFooter(segment, file.size())
+                : SegmentFooter.readFrom(bytes, file.size(), segment.salt());
+        if (listed == null) {
+            scan(segment, file, isLast);
+        } else {
+            add(segment, listed, file.size() - SegmentFooter.recordSize(listed.size()));
+        }
+    }
+
+    private Segment adopt(int number, long salt) throws IOException {
+        Segment segment = segments.withKey(Segment.keyOf(number));
+        if (segment == null) {
+            segment = new Segment(number, salt);
+            segments.add(segment);
+        } else if (segment.number() != number) {
+            throw new IOException(segment.name() + " was deleted long ago and has been put back: remove it");
+        }
+        require(segment.salt() == salt, number, "is not the file that was indexed");
+        return segment;
     }
 
     private record SegmentHeader(RecordHeader record, long salt) {}
@@ -209,171 +221,119 @@ final class ShardIndexRecovery {
         }
     }
 
-    private List<SegmentEntry> entriesOf(Segment segment, boolean isLast) throws IOException {
-        ReadableFile bytes = new BadBlockTolerantFile(segment.file(), segment.name(), readErrors);
-        List<SegmentEntry> listed = SegmentFooter.readFrom(bytes, segment.file().size(), segment.salt());
-        if (listed == null) {
-            return scan(segment, isLast);
-        }
-        // The footer does not count as dead space.
-        segment.endAt(segment.file().size() - SegmentFooter.recordSize(listed.size()));
-        addGaps(segment, listed);
-        return listed;
+    private BadBlockTolerantFile tolerant(ReadableFile file, String name) {
+        return new BadBlockTolerantFile(file, name, readErrors);
     }
 
-    /** The bytes between the known records belong to torn or damaged ones, or to an earlier use of the file. */
-    private void addGaps(Segment segment, List<SegmentEntry> entries) {
-        long end = RecordHeader.SIZE;
-        for (SegmentEntry entry : entries) {
-            log.addDeadRange(segment, end, entry.offset());
-            end = entry.end();
-        }
-        log.addDeadRange(segment, end, segment.end());
+    /**
+     * Bypasses the page cache, which may contain data that a failed sync did not write. Such copies would count as
+     * valid, and their originals would be deleted.
+     */
+    private BadBlockTolerantFile openStored(Segment segment) throws IOException {
+        return tolerant(directory.openUncached(segment.name()), segment.name());
     }
 
-    private List<SegmentEntry> scan(Segment segment, boolean isLast) throws IOException {
+    private @Nullable List<SegmentEntry> storedFooter(Segment segment, long size) throws IOException {
+        try (ReadableFile stored = openStored(segment)) {
+            return SegmentFooter.readFrom(stored, size, segment.salt());
+        }
+    }
+
+    private void scan(Segment segment, DriveFile file, boolean isLast) throws IOException {
+        long size = file.size();
         SegmentScan scan;
         boolean fullyReadable;
-        // Bypasses the page cache, which may contain data that a failed sync did not write. Such copies would count as
-        // valid, and their originals would be deleted.
-        try (BadBlockTolerantFile stored =
-                new BadBlockTolerantFile(directory.openUncached(segment.name()), segment.name(), readErrors)) {
-            scan = SegmentScan.of(segment, stored);
+        try (BadBlockTolerantFile stored = openStored(segment)) {
+            scan = SegmentScan.of(stored, size, segment.salt());
             fullyReadable = stored.isFullyReadable();
         }
         if (!fullyReadable) {
             // The file is not truncated at unreadable places, because they may be readable later.
             warnings.add(segment.name() + " has unreadable areas");
             hasUnreadableRecords = true;
-            segment.setHeld(true);
-            segment.markDamaged();
-        } else if (isLast) {
-            // There is no data behind the last record.
-            segment.endAt(scan.end());
-            segment.file().truncate(scan.end());
-            unfinished = new Unfinished(segment, scan.entries());
+            segment.set(Flag.HELD, true);
+            segment.set(Flag.DAMAGED, true);
+            add(segment, scan.entries(), size);
+            return;
         }
-        if (fullyReadable && scan.brokenBytes() > 0) {
+        if (scan.brokenBytes() > 0) {
             warnings.add(segment.name() + " has " + scan.brokenBytes() + " unrecognized bytes between records");
         }
-        if (fullyReadable) {
-            addGaps(segment, scan.entries());
-        }
-        return scan.entries();
-    }
-
-    private void collect(Segment segment, List<SegmentEntry> entries) {
-        for (SegmentEntry entry : entries.reversed()) {
-            ShardId shard = entry.shard();
-            Segment deletionSegment = deletedIn.get(shard);
-            if (entry.type() == RecordType.DELETE) {
-                deletedIn.putIfAbsent(shard, segment);
-                segment.addDeletion();
-            } else if (deletionSegment != null) {
-                deletionSegment.addSegmentWithDeletedShards(segment.number());
-                if (deletionSegment.number() >= wiped.segment()) {
-                    log.addDeadRange(segment, entry.offset(), entry.end());
-                }
-            } else if (entry.type() == RecordType.LAST_UNIT && entry.number() == 0) {
-                collectSingle(segment, shard, entry);
-            } else if (!found.computeIfAbsent(shard, _ -> new RecoveredShard()).add(entry, segment)) {
-                addOlderCopy(segment, entry);
-            }
-        }
-    }
-
-    private void collectSingle(Segment segment, ShardId shard, SegmentEntry entry) {
-        if (index.contains(shard)) {
-            addOlderCopy(segment, entry);
+        if (isLast) {
+            add(segment, scan.entries(), scan.end());
+            finish(segment, file, scan.entries());
         } else {
-            add(
-                    shard,
-                    ShardRecordLocations.ofSingle(
-                            entry.total(), entry.locationIn(segment).pack()));
+            add(segment, scan.entries(), size);
         }
     }
 
-    private void addOlderCopy(Segment segment, SegmentEntry entry) {
-        log.markStale(segment);
-        log.addDeadRange(segment, entry.offset(), entry.end());
+    /** Adds those records of a segment that the index does not contain yet. */
+    private void add(Segment segment, List<SegmentEntry> entries, long end) {
+        long indexed = segment.indexedEnd();
+        require(indexed <= end, segment.number(), "has lost records at its end");
+        segment.endAt(end);
+        List<SegmentEntry> added =
+                entries.stream().filter(entry -> entry.offset() >= indexed).toList();
+        for (int from = 0; from < added.size(); from += RECORDS_PER_UPDATE) {
+            List<SegmentEntry> batch = added.subList(from, Math.min(added.size(), from + RECORDS_PER_UPDATE));
+            update(update -> batch.forEach(entry -> {
+                skipTo(update, segment, entry.offset());
+                update.add(segment, entry, segment.number() >= wiped.segment());
+            }));
+        }
+        update(update -> skipTo(update, segment, end));
     }
 
-    private void add(ShardId shard, ShardRecordLocations records) {
-        index.add(shard, records);
-        records.forEach(log::countLive);
+    /** The bytes between the known records belong to torn or damaged ones, or to an earlier use of the file. */
+    private static void skipTo(IndexUpdate update, Segment segment, long offset) {
+        if (!segment.is(Flag.HELD)) {
+            update.addDeadRange(segment, Math.max(RecordHeader.SIZE, segment.indexedEnd()), offset);
+        }
+        update.advance(segment, offset);
     }
 
-    /** The records of a shard that recovery has found so far, from the last to the first. */
-    private static final class RecoveredShard {
-        private long[] units = new long[4];
-        private long seal;
-        private int sealedUnits = -1;
-        private long length;
-
-        /** Returns false if a newer copy of the record was found before. */
-        boolean add(SegmentEntry entry, Segment segment) {
-            long location = entry.locationIn(segment).pack();
-            return switch (entry.type()) {
-                case UNIT -> addUnit(entry.number(), location);
-                case LAST_UNIT -> {
-                    boolean isNew = addUnit(entry.number(), location);
-                    yield addSeal(entry.number() + 1, entry.total(), location) && isNew;
-                }
-                case SEAL -> addSeal(entry.number(), entry.total(), location);
-                case SEGMENT, FOOTER, DELETE ->
-                    throw new IllegalArgumentException("invalid record of a shard: " + entry);
-            };
-        }
-
-        boolean isSealed() {
-            return sealedUnits >= 0;
-        }
-
-        boolean isSealedIn(Segment segment) {
-            return isSealed() && RecordLocation.segmentOf(seal) == segment.key();
-        }
-
-        /** Returns the records if the shard is sealed and complete. */
-        Optional<ShardRecordLocations> records() {
-            if (!isSealed() || sealedUnits > units.length) {
-                return Optional.empty();
+    /** Writes the missing footer of the last segment, without records that would look like damage to a rebuild. */
+    private void finish(Segment segment, DriveFile file, List<SegmentEntry> entries) throws IOException {
+        Set<ShardId> sealedHere = entries.stream()
+                .filter(entry -> entry.type() != RecordType.UNIT && entry.number() > 0)
+                .map(SegmentEntry::shard)
+                .collect(Collectors.toSet());
+        index.forEachIncomplete(shard -> {
+            if (!hasUnreadableRecords && sealedHere.contains(shard.id())) {
+                torn.add(shard.id());
             }
-            long[] records = Arrays.copyOf(units, sealedUnits + 1);
-            records[sealedUnits] = seal;
-            boolean complete = Arrays.stream(records).allMatch(location -> location != 0);
-            return complete ? Optional.of(new ShardRecordLocations(length, records)) : Optional.empty();
+        });
+        SegmentFooter footer = new SegmentFooter();
+        entries.stream().filter(entry -> !torn.contains(entry.shard())).forEach(footer::add);
+        // There is no data behind the last record.
+        file.truncate(segment.end());
+        try {
+            footer.writeTo(file, segment.salt(), segment.end());
+        } catch (DiskFullException _) {
+            // A full drive must open. Until compaction has replaced this segment, its records are found by scans.
+            update(update -> update.set(segment, Flag.COMPACT_SOON, true));
         }
+    }
 
-        void forEachRecord(LongConsumer action) {
-            forEachUnit(action);
-            if (isSealed()) {
-                action.accept(seal);
-            }
+    private void abort(IndexedShard shard) {
+        if (shard.hasSeal() && !torn.contains(shard.id())) {
+            // Bytes that had been durable are corrupt.
+            quarantine.add(shard.id());
         }
-
-        void forEachUnit(LongConsumer action) {
-            Arrays.stream(units).filter(location -> location != 0).forEach(action);
-        }
-
-        private boolean addUnit(int stripe, long location) {
-            if (stripe >= units.length) {
-                units = Arrays.copyOf(units, Math.max(stripe + 1, units.length * 2));
+        update(update -> {
+            if (hasUnreadableRecords) {
+                // The shard may be complete again when the disk can read all of its records.
+                shard.liveRecords().forEach(record -> update.set(segments.of(record.location()), Flag.HELD, true));
             }
-            if (units[stripe] != 0) {
-                return false;
-            }
-            units[stripe] = location;
-            return true;
-        }
+            update.abort(shard.id(), !hasUnreadableRecords);
+        });
+    }
 
-        private boolean addSeal(int count, long total, long location) {
-            if (isSealed()) {
-                return false;
-            }
-            sealedUnits = count;
-            length = total;
-            seal = location;
-            return true;
+    private void update(Consumer<IndexUpdate> changes) {
+        listener.accept(progress);
+        index.update(changes);
+        if (index.isFull()) {
+            throw new DriveFull("drive " + drive + " has no free space for its index: free some space on its disk");
         }
     }
 }

@@ -5,7 +5,7 @@ import java.io.IOException;
 
 /**
  * The number of the first segment that may record the deletion of a shard that is not wiped yet. It is stored as the
- * name of an empty file. If it is outdated or lost, the drive wipes some records again.
+ * name of an empty file, outside of the index, so that a rebuild does not cause all dead records to be wiped again.
  */
 final class WipeCheckpoint {
     private static final String PREFIX = "wiped-";

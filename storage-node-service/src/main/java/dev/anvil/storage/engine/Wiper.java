@@ -5,7 +5,6 @@ import dev.anvil.storage.engine.disk.DiskFullException;
 import dev.anvil.storage.engine.disk.DriveDirectory;
 import dev.anvil.storage.engine.disk.DriveFile;
 import dev.anvil.storage.engine.disk.ZeroFiller;
-import dev.anvil.storage.engine.segment.DeadRanges.Range;
 import dev.anvil.storage.engine.segment.RecordHeader;
 import dev.anvil.storage.engine.segment.Segment;
 import java.io.IOException;
@@ -13,8 +12,10 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Removes the content of dead records from the files of a drive. Compaction alone would leave it beside live records
@@ -22,7 +23,8 @@ import java.util.concurrent.locks.ReentrantLock;
  *
  * <p>A pass overwrites these records with zeros where they are, and removes what reused files contain of their earlier
  * segments. The death of a record is durable before it is overwritten, and footers and deletions are not changed, so a
- * crash at any point leaves the same index. Recovery finds the remaining work by the {@link WipeCheckpoint}.
+ * crash at any point leaves the same index. The index lists the remaining work, and a rebuild finds it by the
+ * {@link WipeCheckpoint}.
  *
  * <p>Runs on the thread of compaction, so no segment is dropped during a step.
  */
@@ -31,12 +33,17 @@ final class Wiper {
     private static final long MIN_WRITE_COST = 64 << 10;
 
     private static final long SYNC_COST = 1 << 20;
+    private static final int RANGES_PER_SYNC = 8_192;
 
     /** The header of the first record stays, because recovery needs its salt if the segment's header is damaged. */
     private static final long FIRST_PAYLOAD = 2L * RecordHeader.SIZE;
 
     private final DriveDirectory directory;
     private final SegmentLog log;
+    private final SegmentTable segments;
+    private final ShardIndex index;
+    private final GroupCommit commits;
+    private final DriveHealth health;
     private final SpareSegments spares;
     private final WipeCheckpoint checkpoint;
     private final ReadErrorClassifier errors;
@@ -47,12 +54,21 @@ final class Wiper {
     private Instant began = Instant.EPOCH;
     private boolean running;
     private boolean incomplete;
-    private int nextCheckpoint;
+
+    /** The pass covers the segments before this one. */
+    private int endSegment;
+
+    private int nextSegment;
+    private long nextOffset;
     private volatile Instant wipedUntil = Instant.EPOCH;
 
     Wiper(
             DriveDirectory directory,
             SegmentLog log,
+            SegmentTable segments,
+            ShardIndex index,
+            GroupCommit commits,
+            DriveHealth health,
             SpareSegments spares,
             WipeCheckpoint checkpoint,
             ReadErrorClassifier errors,
@@ -61,6 +77,10 @@ final class Wiper {
             Compaction.RateLimiter rateLimiter) {
         this.directory = directory;
         this.log = log;
+        this.segments = segments;
+        this.index = index;
+        this.commits = commits;
+        this.health = health;
         this.spares = spares;
         this.checkpoint = checkpoint;
         this.errors = errors;
@@ -74,71 +94,116 @@ final class Wiper {
         return wipedUntil;
     }
 
-    /** Begins a pass if one is due, and continues it for about this many bytes. Returns whether work remains. */
+    /** Returns whether the current pass is responsible for this segment. */
+    boolean isWiping(Segment segment) {
+        return running && segment.number() < endSegment;
+    }
+
+    /** Begins a pass if one is due, and continues it for about the bytes of a segment. Returns whether work remains. */
     boolean step(long bytes) throws IOException {
         if (!running) {
             // A clock that was set back must not postpone the pass.
             if (Duration.between(began, clock.instant()).abs().compareTo(WipeSchedule.INTERVAL) < 0) {
                 return false;
             }
-            begin();
+            begin(bytes / 4);
         }
         long spent = 0;
-        for (var next = log.takeRangesToWipe(); next != null; next = log.takeRangesToWipe()) {
-            List<Range> ranges = next.getValue().merged();
-            if (!wipe(next.getKey(), ranges)) {
+        while (spent < bytes) {
+            List<DeadRange> ranges = index.deadRanges(nextSegment, nextOffset, endSegment, RANGES_PER_SYNC);
+            if (ranges.isEmpty()) {
+                finish();
+                return false;
+            }
+            nextSegment = ranges.getLast().segment();
+            nextOffset = ranges.getLast().from() + 1;
+            Segment segment = segments.withNumber(nextSegment);
+            if (segment == null || segment.salt() != ranges.getFirst().salt()) {
+                markWiped(ranges);
+            } else if (wipe(segment, ranges)) {
+                spent += merged(ranges).stream().mapToLong(Wiper::cost).sum();
+            } else {
                 incomplete = true;
                 return false;
             }
-            spent += SYNC_COST + ranges.stream().mapToLong(Wiper::cost).sum();
-            if (spent >= bytes) {
-                return true;
-            }
+            spent += SYNC_COST;
         }
-        running = false;
-        if (!incomplete) {
-            wipedUntil = began;
-            checkpoint.advanceTo(nextCheckpoint);
-        }
-        return false;
+        return true;
     }
 
-    private void begin() throws IOException {
+    private void finish() throws IOException {
+        running = false;
+        index.checkpoint();
+        if (!incomplete) {
+            wipedUntil = began;
+            checkpoint.advanceTo(endSegment);
+        }
+    }
+
+    private void begin(long smallSegmentBytes) throws IOException {
         Instant now = clock.instant();
         // This comes first, so that no such file becomes the active segment after that was examined.
         spares.deleteUsed();
-        lock.lock();
-        try {
-            nextCheckpoint = log.beginWipe();
-        } finally {
-            lock.unlock();
+        indexAllRecords();
+        Segment completed = completeActiveIfItHasDeadContent();
+        indexAllRecords();
+        if (completed != null && completed.end() < smallSegmentBytes) {
+            // Without compaction, a quiet drive would gain a small file in each pass.
+            index.update(update -> update.set(completed, Segment.Flag.COMPACT_SOON, true));
         }
+        nextSegment = 0;
+        nextOffset = 0;
         began = now;
         running = true;
         incomplete = false;
     }
 
+    private void indexAllRecords() {
+        commits.commit();
+        health.requireWritable();
+    }
+
+    /** Only complete segments are overwritten. Completing one also cuts off the earlier content of its file. */
+    private @Nullable Segment completeActiveIfItHasDeadContent() throws IOException {
+        boolean hasDeadRecords =
+                !index.deadRanges(log.lastNumber(), 0, Integer.MAX_VALUE, 1).isEmpty();
+        lock.lock();
+        try {
+            Segment active = log.active();
+            if (active != null && !hasDeadRecords && !log.activeFileWasUsed()) {
+                endSegment = active.number();
+                return null;
+            }
+            log.roll();
+            endSegment = log.lastNumber() + 1;
+            return active;
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /** Returns false if the drive is being closed. */
-    private boolean wipe(Segment segment, List<Range> ranges) {
+    private boolean wipe(Segment segment, List<DeadRange> ranges) {
         // The segment's own file may have been opened for sequential writes only.
         try (DriveFile file = directory.open(segment.name())) {
             if (!isFileOf(segment, file)) {
-                leaveToCompaction(segment, ranges);
+                leaveToCompaction(segment);
                 return true;
             }
-            for (Range range : ranges) {
+            for (DeadRange range : merged(ranges)) {
                 ZeroFiller.write(Math.max(FIRST_PAYLOAD, range.from()), range.upTo(), file::write);
                 if (!rateLimiter.pauseAfter(cost(range))) {
                     return false;
                 }
             }
             file.sync();
+            markWiped(ranges);
         } catch (DiskFullException _) {
             // A file system with copy-on-write needs space to overwrite bytes.
-            leaveToCompaction(segment, ranges);
+            leaveToCompaction(segment);
         } catch (IOException e) {
             // Writing a part of a page reads it first, so this may be one bad sector and not a failure of the drive.
-            leaveToCompaction(segment, ranges);
+            leaveToCompaction(segment);
             errors.add(segment.name(), ranges.getFirst().from(), e);
         }
         return rateLimiter.pauseAfter(SYNC_COST);
@@ -157,19 +222,30 @@ final class Wiper {
     }
 
     /** Lets compaction delete the file. If it still exists in the next pass, that tries again. */
-    private void leaveToCompaction(Segment segment, List<Range> ranges) {
+    private void leaveToCompaction(Segment segment) {
         incomplete = true;
-        lock.lock();
-        try {
-            segment.markDamaged();
-            log.markStale(segment);
-            ranges.forEach(range -> log.addDeadRange(segment, range.from(), range.upTo()));
-        } finally {
-            lock.unlock();
-        }
+        index.update(update -> {
+            update.set(segment, Segment.Flag.DAMAGED, true);
+            update.set(segment, Segment.Flag.COMPACT_SOON, true);
+        });
     }
 
-    private static long cost(Range range) {
+    private void markWiped(List<DeadRange> ranges) {
+        index.update(update -> ranges.forEach(update::removeDeadRange));
+    }
+
+    /** Joins adjacent ranges. */
+    private static List<DeadRange> merged(List<DeadRange> ranges) {
+        List<DeadRange> merged = new ArrayList<>();
+        for (DeadRange range : ranges) {
+            boolean adjacent = !merged.isEmpty() && merged.getLast().upTo() == range.from();
+            long from = adjacent ? merged.removeLast().from() : range.from();
+            merged.add(new DeadRange(range.segment(), range.salt(), from, range.upTo()));
+        }
+        return merged;
+    }
+
+    private static long cost(DeadRange range) {
         return Math.max(MIN_WRITE_COST, range.upTo() - range.from());
     }
 }

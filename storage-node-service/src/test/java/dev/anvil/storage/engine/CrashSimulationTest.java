@@ -6,6 +6,8 @@ import dev.anvil.model.NodeId;
 import dev.anvil.model.ShardId;
 import dev.anvil.model.WipeSchedule;
 import dev.anvil.storage.engine.Shards.Shard;
+import dev.anvil.storage.engine.index.IndexStore;
+import dev.anvil.storage.engine.segment.Segment;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Seed;
@@ -17,8 +19,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -29,6 +33,7 @@ import java.util.concurrent.CompletableFuture;
  * Writes, seals, deletes, compacts and loses power, thousands of times. Afterwards an acknowledged shard is complete, a
  * deleted one does not exist, and any other shard is either complete or does not exist.
  * After a pass of the wiper, no file has the content of a shard that does not exist.
+ * The index is sometimes lost or replaced by an older one, and must always equal one that is rebuilt from the segments.
  */
 @RunsIn({Level.CI, Level.MODELS})
 class CrashSimulationTest {
@@ -82,6 +87,7 @@ class CrashSimulationTest {
         private Instant now = Instant.parse("2026-01-01T00:00:00Z");
         private final int flips;
         private int flipped;
+        private NavigableMap<byte[], byte[]> olderIndex = IndexStore.newRows();
         private FakeDisk disk;
         private Drive drive;
 
@@ -117,14 +123,16 @@ class CrashSimulationTest {
             }
             if (flips == 0) {
                 checkWiped();
+                compareWithRebuiltIndex();
                 deleteEverything();
+                compareWithRebuiltIndex();
             }
         }
 
         private void step() {
             try {
-                switch (random.nextInt(15)) {
-                    case 0, 1, 2, 3 -> write();
+                switch (random.nextInt(17)) {
+                    case 0, 1, 2, 3 -> write(randomShard());
                     case 4 -> writeWithoutSeal();
                     case 5, 6 -> delete();
                     case 7, 8, 9 -> drive.commit();
@@ -135,6 +143,8 @@ class CrashSimulationTest {
                         now = now.plus(WipeSchedule.INTERVAL);
                         drive.wipe();
                     }
+                    case 14 -> drive.checkpoint();
+                    case 15 -> writeAgainAfterAbort();
                     default -> drive.maintain();
                 }
             } catch (StorageFailure e) {
@@ -157,8 +167,20 @@ class CrashSimulationTest {
             }
         }
 
-        private void write() {
-            Shard shard = randomShard();
+        /** The first attempt is indexed, and is longer than the second. */
+        private void writeAgainAfterAbort() {
+            Shard shard = shards.shard(500);
+            written.put(shard.id(), shard);
+            fates.put(shard.id(), Fate.OPEN);
+            drive.append(
+                    shard.id(), UnitData.of(0, ByteBuffer.wrap(shard.units().getFirst())));
+            drive.append(shard.id(), UnitData.of(1, ByteBuffer.allocate(100)));
+            drive.commit();
+            drive.abort(shard.id());
+            write(shard);
+        }
+
+        private void write(Shard shard) {
             fates.put(shard.id(), Fate.UNKNOWN);
             whenDone(Shards.write(drive, shard, random.nextBoolean()), () -> {
                 if (fates.get(shard.id()) == Fate.UNKNOWN) {
@@ -184,7 +206,9 @@ class CrashSimulationTest {
             int units = random.nextInt(4) == 0 ? random.nextInt(1, 6) : 1;
             int[] lengths = random.ints(units, 0, random.nextInt(8) == 0 ? 20_000 : 2_000)
                     .toArray();
-            Shard shard = shards.shard(lengths);
+            // Some shards need several rows of the index.
+            Shard shard = shards.shard(
+                    random.nextInt(60) == 0 ? random.ints(140, 0, 11).toArray() : lengths);
             written.put(shard.id(), shard);
             return shard;
         }
@@ -218,6 +242,12 @@ class CrashSimulationTest {
             flipped = random.nextInt(flips + 1);
             for (int i = 0; i < flipped; i++) {
                 disk.flipSomeBit();
+            }
+            switch (random.nextInt(10)) {
+                case 0 -> disk.index().discard();
+                case 1 -> disk.index().restore(olderIndex);
+                case 2, 3, 4, 5 -> olderIndex = disk.index().rows();
+                default -> {}
             }
             drive = open();
             if (random.nextInt(4) == 0) {
@@ -310,6 +340,39 @@ class CrashSimulationTest {
                     .isEmpty();
             drive = open();
             check();
+        }
+
+        private void compareWithRebuiltIndex() throws IOException {
+            // This completes the dropping of segments, of which a rebuild knows nothing.
+            drive.maintain();
+            drive.checkpoint();
+            FakeDisk copy = disk.afterPowerLoss();
+            copy.index().discard();
+            Drive rebuilt = Drive.openWithoutThreads(copy, superblock, SETTINGS, () -> now, random);
+            rebuilt.checkpoint();
+            assertThat(describeIndex(disk, drive)).isEqualTo(describeIndex(copy, rebuilt));
+        }
+
+        /** Leaves out the flags of segments and the dead ranges, because a rebuild may wipe a range again. */
+        private static List<String> describeIndex(FakeDisk disk, Drive drive) {
+            List<String> lines = new ArrayList<>();
+            NavigableMap<byte[], byte[]> rows = disk.index().rows();
+            HexFormat hex = HexFormat.of();
+            rows.headMap(IndexKey.INCOMPLETE.end())
+                    .forEach((key, row) -> lines.add(hex.formatHex(key) + "=" + hex.formatHex(row)));
+            rows.subMap(IndexKey.SEGMENT.of(), IndexKey.SEGMENT.end()).forEach((key, row) -> {
+                Segment segment = Segment.decode(IndexKey.numberIn(key, 0), row);
+                lines.add(segment.name() + ": " + segment.liveBytes() + " of " + segment.end());
+            });
+            DriveStatus status = drive.status();
+            lines.add(List.of(
+                            status.shards(),
+                            status.liveBytes(),
+                            status.usedBytes(),
+                            status.garbageBytes(),
+                            status.deletionRecords())
+                    .toString());
+            return lines;
         }
 
         private void deleteEverything() {

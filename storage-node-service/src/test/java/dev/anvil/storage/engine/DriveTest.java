@@ -505,39 +505,18 @@ class DriveTest {
     }
 
     @Test
-    void driveWithTheMaximumNumberOfShardsIsFullAndCanBeOpened() throws IOException {
-        int slots = 1 << 10;
-        List<Shard> stored = new ArrayList<>();
-        for (int i = 0; i < slots * 7 / 8; i++) {
-            stored.add(sealed(1));
-        }
-
-        drive = Drive.openWithoutThreads(disk, superblock, SETTINGS, new ShardIndex(32L * slots), () -> now, random);
-
-        stored.forEach(this::assertReadable);
-        assertThatThrownBy(() -> sealed(1)).isInstanceOf(DriveFull.class).hasMessageContaining("double the memory");
-        assertThat(drive.status().failure()).isEmpty();
-        assertThat(drive.status().isFull()).isTrue();
-        assertThat(drive.status().usableBytes())
-                .as("free space, without which history is deleted")
-                .isPositive();
-        assertThat(drive.status().warnings()).singleElement().asString().contains("index is full");
-
-        delete(stored.stream().limit(slots / 8 + 1).map(Shard::id).toArray(ShardId[]::new));
-        assertReadable(sealed(1));
-        assertThatThrownBy(() -> sealed(1)).isInstanceOf(DriveFull.class);
-    }
-
-    @Test
     void failedStartLeavesNoFileOpen() throws IOException {
         fill(3);
         drive.close();
         assertThat(disk.openFiles()).isZero();
         int failures = 0;
-        for (int opens = 0; disk.openFiles() == 0; opens++) {
+        boolean opened = false;
+        for (int opens = 0; !opened; opens++) {
+            disk.index().discard();
             disk.failAfterOpens(opens);
             try {
                 restart();
+                opened = true;
             } catch (IOException _) {
                 failures++;
                 assertThat(disk.openFiles()).as("after %d opened files", opens).isZero();

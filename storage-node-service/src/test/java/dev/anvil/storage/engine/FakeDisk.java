@@ -2,22 +2,27 @@ package dev.anvil.storage.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anvil.model.DriveId;
 import dev.anvil.storage.engine.disk.DiskFullException;
 import dev.anvil.storage.engine.disk.DriveDirectory;
 import dev.anvil.storage.engine.disk.DriveFile;
 import dev.anvil.storage.engine.disk.ReadableFile;
 import dev.anvil.storage.engine.disk.SharedFileSystemSpace;
+import dev.anvil.storage.engine.index.IndexException;
+import dev.anvil.storage.engine.index.IndexStore;
 import dev.anvil.storage.engine.segment.RecordHeader;
 import dev.anvil.storage.engine.segment.Segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -38,6 +43,7 @@ final class FakeDisk implements DriveDirectory {
     private final Map<String, FakeFile> durable = new TreeMap<>();
     private long capacity = Long.MAX_VALUE / 2;
     private final SharedFileSystemSpace space = new SharedFileSystemSpace();
+    private final FakeIndex index = new FakeIndex();
     private double failureRate;
     private volatile Runnable afterListing = () -> {};
     private LongConsumer onRead = _ -> {};
@@ -84,6 +90,10 @@ final class FakeDisk implements DriveDirectory {
         onRead = action;
     }
 
+    FakeIndex index() {
+        return index;
+    }
+
     int openFiles() {
         return openFiles.get();
     }
@@ -104,6 +114,8 @@ final class FakeDisk implements DriveDirectory {
             }
         });
         kept.forEach((name, file) -> next.put(name, file.afterPowerLoss(next)));
+        next.index.restore(index.rows());
+        next.index.discarded = index.discarded && random.nextBoolean();
         return next;
     }
 
@@ -246,10 +258,19 @@ final class FakeDisk implements DriveDirectory {
     public synchronized DriveFile open(String name) throws IOException {
         FakeFile file = visible.get(name);
         if (file == null) {
-            throw new IOException(name + " does not exist");
+            throw new NoSuchFileException(name);
         }
         countOpen();
         return file;
+    }
+
+    @Override
+    public IndexStore openIndex(DriveId drive) throws IOException {
+        countOpen();
+        if (index.discarded) {
+            index.restore(IndexStore.newRows());
+        }
+        return index;
     }
 
     private void countOpen() throws IOException {
@@ -327,6 +348,70 @@ final class FakeDisk implements DriveDirectory {
     @Override
     public String toString() {
         return "fake disk";
+    }
+
+    /** Fails and fills up together with its disk. A write that fails may have taken effect. */
+    final class FakeIndex implements IndexStore {
+        private NavigableMap<byte[], byte[]> rows = IndexStore.newRows();
+        private volatile boolean discarded;
+
+        synchronized NavigableMap<byte[], byte[]> rows() {
+            return new TreeMap<>(rows);
+        }
+
+        synchronized void restore(NavigableMap<byte[], byte[]> earlier) {
+            rows = new TreeMap<>(earlier);
+            discarded = false;
+        }
+
+        @Override
+        public synchronized byte @Nullable [] get(byte[] key) {
+            // Lookups are so frequent that they would otherwise cause most failures.
+            failWith(failureRate * failureRate);
+            return rows.get(key);
+        }
+
+        @Override
+        public synchronized NavigableMap<byte[], byte[]> scan(byte[] from, byte[] upTo, int limit) {
+            failWith(failureRate);
+            NavigableMap<byte[], byte[]> page = IndexStore.newRows();
+            rows.subMap(from, upTo).entrySet().stream()
+                    .limit(limit)
+                    .forEach(row -> page.put(row.getKey(), row.getValue()));
+            return page;
+        }
+
+        @Override
+        public synchronized boolean write(NavigableMap<byte[], byte[]> changes) {
+            if (usableBytes() <= 0 || (failureRate > 0 && random.nextInt(8) == 0)) {
+                return false;
+            }
+            failWith(failureRate);
+            changes.forEach((key, value) -> rows.compute(key, (_, _) -> value.length == 0 ? null : value));
+            failWith(failureRate);
+            return true;
+        }
+
+        private void failWith(double probability) {
+            if (probability > 0 && random.nextDouble() < probability) {
+                throw new IndexException("injected failure of the index");
+            }
+        }
+
+        @Override
+        public long bytes() {
+            return 0;
+        }
+
+        @Override
+        public void discard() {
+            discarded = true;
+        }
+
+        @Override
+        public void close() {
+            openFiles.decrementAndGet();
+        }
     }
 
     /** Written bytes, or the length to which the file was truncated. */

@@ -16,14 +16,17 @@ import org.junit.jupiter.api.Test;
 class GroupCommitTest {
     private final DriveHealth health = new DriveHealth("drive");
     private final ReentrantLock lock = new ReentrantLock();
-    private final GroupCommit commits = new GroupCommit(emptyLog(), health, lock, 1 << 20);
+    private final GroupCommit commits;
 
-    private static SegmentLog emptyLog() {
+    GroupCommitTest() {
         SplittableRandom random = new SplittableRandom(1);
         FakeDisk disk = new FakeDisk(random);
         DriveSettings settings = DriveSettings.DEFAULTS;
-        return new SegmentLog(
-                disk, DriveId.create(), settings, random, new SpareSegments(disk, settings.segmentBytes(), 0));
+        SegmentTable segments = new SegmentTable();
+        SpareSegments spares = new SpareSegments(disk, settings.segmentBytes(), 0);
+        SegmentLog log =
+                new SegmentLog(disk, DriveId.create(), settings, random, spares, segments, new SegmentFiles(disk));
+        commits = new GroupCommit(log, new ShardIndex(disk.index(), segments, health), health, lock, 1 << 20);
     }
 
     private CompletableFuture<Void> whenDurable(Runnable publish) {

@@ -1,5 +1,7 @@
 package dev.anvil.storage.engine.disk;
 
+import dev.anvil.model.DriveId;
+import dev.anvil.storage.engine.index.IndexStore;
 import java.io.IOException;
 import java.util.List;
 
@@ -23,6 +25,9 @@ public interface DriveDirectory {
 
     /** Opens a file for reads that bypass the page cache, if the file system supports this. */
     ReadableFile openUncached(String name) throws IOException;
+
+    /** Opens the store of a drive's index, which is empty if there is none. It need not be on the same disk. */
+    IndexStore openIndex(DriveId drive) throws IOException;
 
     /** Atomic, and durable after {@link #syncDirectory()}. */
     void rename(String from, String to) throws IOException;

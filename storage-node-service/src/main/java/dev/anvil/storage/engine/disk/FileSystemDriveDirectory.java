@@ -1,7 +1,10 @@
 package dev.anvil.storage.engine.disk;
 
+import dev.anvil.model.DriveId;
 import dev.anvil.model.EphemeralMode;
 import dev.anvil.nativecode.FileAllocator;
+import dev.anvil.storage.engine.index.IndexStore;
+import dev.anvil.storage.engine.index.RocksDbStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -121,6 +124,14 @@ public final class FileSystemDriveDirectory implements DriveDirectory {
         ReadableFile direct = directIo != DirectIo.NONE ? DirectReader.open(folder.resolve(name), staging) : null;
         // Without direct I/O, the file is read through the page cache.
         return direct != null ? direct : ChannelFile.complete(FileChannel.open(folder.resolve(name)));
+    }
+
+    /** RocksDB finds its files by their paths. With the id in them, it cannot write to a disk that was swapped in. */
+    @Override
+    public IndexStore openIndex(DriveId drive) throws IOException {
+        Path index = folder.resolve("index").resolve(drive.toString());
+        createFolder(index);
+        return new RocksDbStore(index);
     }
 
     private DriveFile openForWriting(String name, OpenOption... options) throws IOException {

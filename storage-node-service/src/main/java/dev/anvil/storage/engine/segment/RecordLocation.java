@@ -34,6 +34,11 @@ public record RecordLocation(int segment, long offset, int size) {
         return (int) (packed & 0x7fff) * ALIGNMENT;
     }
 
+    /** Returns the location of a record of the same size directly behind this one, and 0 for 0. */
+    public static long following(long packed) {
+        return packed + ((packed & 0x7fff) << 15);
+    }
+
     /** Returns a positive number. */
     public long pack() {
         return (long) segment << 39 | offset / ALIGNMENT << 15 | size / ALIGNMENT;

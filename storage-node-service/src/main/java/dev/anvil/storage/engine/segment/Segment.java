@@ -1,19 +1,9 @@
 package dev.anvil.storage.engine.segment;
 
-import dev.anvil.storage.engine.disk.DriveFile;
-import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.HashSet;
-import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.jspecify.annotations.Nullable;
+import java.util.regex.Pattern;
 
-/**
- * A file of records. Its counters of live and dead records are guarded by the drive's lock.
- *
- * <p>Readers acquire the segment before they read and release it afterwards. A segment that is dropped in the meantime
- * is removed after the last of them has released it.
- */
+/** What a drive keeps in memory about a file of records. Only updates of the index change its counters. */
 public final class Segment {
     /** Numbers are never used again. With segments of 64 MiB, they last until 127 PB have been written to a drive. */
     public static final int MAX_NUMBER = 1_900_000_000;
@@ -21,34 +11,72 @@ public final class Segment {
     private static final String PREFIX = "segment-";
     private static final String SUFFIX = ".log";
 
+    private static final Pattern DIGITS = Pattern.compile("\\d{8}|[1-9]\\d{8}|1\\d{9}");
+
+    /** The bits are stored in the index. */
+    public enum Flag {
+        /** Data was lost. The segment takes no more records, and its file is not reused. */
+        DAMAGED(1),
+        /** The segment is compacted however little of it is dead. */
+        COMPACT_SOON(2),
+        /**
+         * The segment may have records of a shard that is not in the index only because the disk could not read all of
+         * it. It is neither compacted nor dropped, and the next start rebuilds the index.
+         */
+        HELD(4),
+        /** The file has neither a header nor a footer, and is left alone. */
+        UNRECOGNIZED(8),
+        /** The segment is dead, and the rows of its shards may no longer mention it. */
+        DROPPING(16),
+        /**
+         * Compaction has copied everything that is readable, and tries again only after a restart. The segment is
+         * dropped once the shards with unreadable records are deleted.
+         */
+        EXHAUSTED(32);
+
+        private final int bit;
+
+        Flag(int bit) {
+            this.bit = bit;
+        }
+    }
+
     private final int number;
     private final long salt;
-    private final DriveFile file;
-    private final AtomicInteger users = new AtomicInteger(1);
-    private volatile long end;
+    private volatile long end = RecordHeader.SIZE;
+    private volatile long indexedEnd;
+    private volatile long liveBytes;
+    private int flags;
+    private double rank;
 
-    private long liveBytes;
-    private int deletions;
-    private int pendingDeletions;
-    private boolean stale;
-    private boolean exhausted;
-    private boolean held;
-    private volatile boolean damaged;
-
-    /**
-     * Segments with records of shards whose deletion is recorded in this segment; see the fifth rule of the package.
-     */
-    private final Set<Integer> segmentsWithDeletedShards = new HashSet<>();
-
-    public Segment(int number, long salt, DriveFile file, long end) {
+    public Segment(int number, long salt) {
         this.number = number;
         this.salt = salt;
-        this.file = file;
-        this.end = end;
+    }
+
+    /** Reads a row of the index. */
+    public static Segment decode(int number, byte[] stored) {
+        ByteBuffer row = ByteBuffer.wrap(stored);
+        Segment segment = new Segment(number, row.getLong());
+        segment.indexedEnd = row.getLong();
+        segment.end = segment.indexedEnd;
+        segment.liveBytes = row.getLong();
+        segment.flags = row.get();
+        return segment;
+    }
+
+    public synchronized byte[] encode() {
+        return ByteBuffer.allocate(3 * Long.BYTES + 1)
+                .putLong(salt)
+                .putLong(indexedEnd)
+                .putLong(liveBytes)
+                .put((byte) (flags & ~Flag.EXHAUSTED.bit))
+                .array();
     }
 
     public static String nameOf(int number) {
-        return PREFIX + String.format("%08d", number) + SUFFIX;
+        String digits = Integer.toString(number);
+        return PREFIX + "0".repeat(Math.max(0, 8 - digits.length())) + digits + SUFFIX;
     }
 
     /** Returns the number in a segment's file name, or -1 if the file is not a segment. */
@@ -57,14 +85,14 @@ public final class Segment {
             return -1;
         }
         String digits = name.substring(PREFIX.length(), name.length() - SUFFIX.length());
-        return digits.matches("\\d{8}|[1-9]\\d{8}|1\\d{9}") ? Integer.parseInt(digits) : -1;
+        return DIGITS.matcher(digits).matches() ? Integer.parseInt(digits) : -1;
     }
 
     public int number() {
         return number;
     }
 
-    /** Identifies the segment in memory, in fewer bits than its number. No two files of a drive have the same key. */
+    /** Identifies the segment in a location, in fewer bits than its number. No two files have the same key. */
     public int key() {
         return keyOf(number);
     }
@@ -81,10 +109,6 @@ public final class Segment {
         return salt;
     }
 
-    public DriveFile file() {
-        return file;
-    }
-
     /** Returns the position of the next record. */
     public long end() {
         return end;
@@ -94,123 +118,52 @@ public final class Segment {
         end = newEnd;
     }
 
-    public boolean acquire() {
-        return users.getAndUpdate(n -> n == 0 ? 0 : n + 1) > 0;
+    /** Returns the position of the first record that the index does not contain yet. */
+    public long indexedEnd() {
+        return indexedEnd;
     }
 
-    /** Closes the file unless it is being read. In that case returns false, and the last reader closes it. */
-    public boolean closeUnlessRead() throws IOException {
-        if (users.compareAndSet(1, 0)) {
-            file.close();
-            return true;
-        }
-        release();
-        return false;
+    public void indexedUpTo(long position) {
+        indexedEnd = position;
     }
 
-    public void release() throws IOException {
-        if (users.decrementAndGet() == 0) {
-            file.close();
-        }
+    public boolean isIndexed() {
+        return indexedEnd == end;
     }
 
+    /** Returns the size of the indexed records that are still needed, including those of deletions. */
     public long liveBytes() {
         return liveBytes;
     }
 
-    public void addLive(long bytes) {
-        liveBytes += bytes;
-        assert liveBytes >= 0 : "segment " + number + " has " + liveBytes + " live bytes";
+    public void setLiveBytes(long bytes) {
+        liveBytes = bytes;
     }
 
-    public void addPendingDeletions(int count) {
-        pendingDeletions += count;
+    public synchronized boolean is(Flag flag) {
+        return (flags & flag.bit) != 0;
     }
 
-    public void addDeletion() {
-        deletions++;
+    public synchronized void set(Flag flag, boolean value) {
+        flags = value ? flags | flag.bit : flags & ~flag.bit;
     }
 
-    public Set<Integer> segmentsWithDeletedShards() {
-        return segmentsWithDeletedShards;
-    }
-
-    public void addSegmentWithDeletedShards(int segment) {
-        if (segment != number) {
-            segmentsWithDeletedShards.add(segment);
-        }
-    }
-
-    /** Returns whether nothing in this segment is needed any more. */
+    /** Returns whether none of the indexed records is needed any more. */
     public boolean isDead() {
-        return !held && liveBytes == 0 && pendingDeletions == 0 && segmentsWithDeletedShards.isEmpty();
-    }
-
-    /**
-     * Returns whether the segment may have records of a shard that is not in the index only because the disk could not
-     * read all of it at the start. Such a segment is neither compacted nor dropped.
-     */
-    public boolean isHeld() {
-        return held;
-    }
-
-    public void setHeld(boolean held) {
-        this.held = held;
-    }
-
-    /**
-     * Returns whether the segment contains older copies of records, because a compaction was interrupted and must be
-     * repeated.
-     */
-    public boolean isStale() {
-        return stale;
-    }
-
-    public void markStale() {
-        stale = true;
-    }
-
-    /** Returns whether data was lost. Such a segment takes no more records, and its file is not reused. */
-    public boolean isDamaged() {
-        return damaged;
-    }
-
-    public void markDamaged() {
-        damaged = true;
-    }
-
-    /**
-     * Returns whether compaction has copied everything that is readable. The segment is removed once the shards with
-     * unreadable records are deleted.
-     */
-    public boolean isExhausted() {
-        return exhausted;
-    }
-
-    public void markExhausted() {
-        exhausted = true;
-    }
-
-    public int deletions() {
-        return deletions;
-    }
-
-    public boolean hasPendingDeletions() {
-        return pendingDeletions > 0;
+        return liveBytes == 0 && !is(Flag.HELD) && !is(Flag.UNRECOGNIZED);
     }
 
     /** Returns the share of bytes that compaction would not copy. */
     public double deadRatio() {
-        long needed =
-                segmentsWithDeletedShards.isEmpty() ? liveBytes : liveBytes + (long) deletions * RecordHeader.SIZE;
-        return 1.0 - (double) needed / Math.max(1, end - RecordHeader.SIZE);
+        return 1.0 - (double) liveBytes / Math.max(1, indexedEnd - RecordHeader.SIZE);
     }
 
-    /** Returns the whole record including its header, or null if the file ends before it. */
-    @Nullable
-    public ByteBuffer read(long offset, int size, ReadBufferAllocator buffers) throws IOException {
-        ByteBuffer record = buffers.take(size);
-        file.read(offset, record);
-        return record.hasRemaining() ? null : record.flip();
+    /** Returns the value by which the table of segments has sorted this one. */
+    public double rank() {
+        return rank;
+    }
+
+    public void setRank(double rank) {
+        this.rank = rank;
     }
 }

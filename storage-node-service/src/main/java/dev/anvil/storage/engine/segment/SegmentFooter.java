@@ -1,16 +1,18 @@
 package dev.anvil.storage.engine.segment;
 
+import dev.anvil.storage.engine.disk.DriveFile;
 import dev.anvil.storage.engine.disk.ReadableFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The list of all records of a full segment, written as its last record. With it, a restart reads kilobytes per segment
+ * The list of all records of a full segment, written as its last record. With it, a rebuild reads kilobytes per segment
  * instead of megabytes. The file ends with the footer's offset and a magic number, so that it is found from the end.
  */
 public final class SegmentFooter {
@@ -38,6 +40,12 @@ public final class SegmentFooter {
         count++;
     }
 
+    public List<SegmentEntry> entries() {
+        ByteBuffer payload = ByteBuffer.allocate(count * ENTRY_SIZE);
+        payload.asLongBuffer().put(entries, 0, count * LONGS_PER_ENTRY);
+        return Objects.requireNonNull(decode(payload, count));
+    }
+
     public boolean isFull() {
         return count == MAX_ENTRIES;
     }
@@ -48,10 +56,9 @@ public final class SegmentFooter {
     }
 
     /** Completes the segment: syncs its records and then appends the footer. */
-    public void writeTo(Segment segment) throws IOException {
+    public void writeTo(DriveFile file, long salt, long offset) throws IOException {
         // The listed records are trusted without reading them, so they must be on the drive before the footer is.
-        segment.file().sync();
-        long offset = segment.end();
+        file.sync();
         // The trailer must be at the end of the file, so the payload is padded before it.
         int size = recordSize(count);
         ByteBuffer payload = ByteBuffer.allocate(size - RecordHeader.SIZE);
@@ -60,9 +67,9 @@ public final class SegmentFooter {
         payload.putLong(payload.limit() - Long.BYTES, TRAILER_MAGIC);
         RecordHeader header =
                 new RecordHeader(RecordType.FOOTER, 0, 0, count, payload.limit(), 0, RecordHeader.crcOf(payload));
-        segment.file().write(offset, header.encode(segment.salt(), offset), payload);
-        segment.file().truncate(offset + size);
-        segment.file().sync();
+        file.write(offset, header.encode(salt, offset), payload);
+        file.truncate(offset + size);
+        file.sync();
     }
 
     /** Returns the entries in the order in which they were written, or null if there is no intact footer. */

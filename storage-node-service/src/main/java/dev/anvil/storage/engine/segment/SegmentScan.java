@@ -23,16 +23,15 @@ public final class SegmentScan {
     private long end = RecordHeader.SIZE;
     private long brokenBytes;
 
-    private SegmentScan(Segment segment, ReadableFile bytes) throws IOException {
+    private SegmentScan(ReadableFile bytes, long fileSize, long salt) {
         this.bytes = bytes;
-        this.salt = segment.salt();
-        this.fileSize = segment.file().size();
+        this.salt = salt;
+        this.fileSize = fileSize;
         this.window = ByteBuffer.allocate((int) Math.min(MAX_WINDOW, fileSize)).limit(0);
     }
 
-    /** @param bytes the source of the segment's bytes */
-    public static SegmentScan of(Segment segment, ReadableFile bytes) throws IOException {
-        SegmentScan scan = new SegmentScan(segment, bytes);
+    public static SegmentScan of(ReadableFile bytes, long fileSize, long salt) throws IOException {
+        SegmentScan scan = new SegmentScan(bytes, fileSize, salt);
         scan.run();
         return scan;
     }
@@ -70,6 +69,10 @@ public final class SegmentScan {
             return 0;
         }
         load(position, header.recordSize());
+        if (window.remaining() < header.recordSize()) {
+            // The file has become shorter during the scan.
+            return 0;
+        }
         ByteBuffer payload = window.slice(window.position() + RecordHeader.SIZE, header.length());
         if (!header.matches(payload)) {
             return 0;

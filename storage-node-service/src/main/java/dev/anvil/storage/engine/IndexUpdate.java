@@ -1,0 +1,194 @@
+package dev.anvil.storage.engine;
+
+import dev.anvil.model.ShardId;
+import dev.anvil.storage.engine.index.IndexException;
+import dev.anvil.storage.engine.segment.RecordHeader;
+import dev.anvil.storage.engine.segment.RecordLocation;
+import dev.anvil.storage.engine.segment.RecordType;
+import dev.anvil.storage.engine.segment.Segment;
+import dev.anvil.storage.engine.segment.SegmentEntry;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * One atomic change of the index. These are the only rules by which records become rows: a running drive, the replay
+ * after a crash and a rebuild all apply them to the same log, and therefore arrive at the same index.
+ */
+final class IndexUpdate {
+    private static final byte[] NO_ROW = {};
+
+    private final Function<ShardId, IndexedShard> stored;
+    private final SegmentTable segments;
+    private final IndexTotals totals;
+    private final Map<ShardId, IndexedShard> changedShards = new HashMap<>();
+    private final Set<Segment> changedSegments = new HashSet<>();
+    private final List<Map.Entry<byte[], byte[]>> rows = new ArrayList<>();
+
+    IndexUpdate(Function<ShardId, IndexedShard> stored, SegmentTable segments, IndexTotals totals) {
+        this.stored = stored;
+        this.segments = segments;
+        this.totals = totals;
+    }
+
+    void apply(LogEvent event) {
+        switch (event) {
+            case LogEvent.SegmentBegun(Segment segment) -> advance(segment, RecordHeader.SIZE);
+            case LogEvent.RecordAppended(Segment segment, SegmentEntry entry) -> add(segment, entry, true);
+            case LogEvent.ShardAborted(ShardId shard) -> abort(shard, true);
+        }
+    }
+
+    /**
+     * Adds the next record of the log. It replaces an earlier copy of itself.
+     *
+     * @param wipeDeleted false if the records that a deletion in this segment refers to are known to be wiped
+     */
+    void add(Segment segment, SegmentEntry entry, boolean wipeDeleted) {
+        ShardRecord record = ShardRecord.of(segment, entry);
+        IndexedShard shard = shard(record.shard());
+        replace(shard, ShardRecord.DELETION, 0, false);
+        replace(shard, record.slot(), record.location(), true);
+        if (entry.type() == RecordType.DELETE) {
+            clear(shard, wipeDeleted);
+            // Records in this segment cannot outlast this copy of the deletion.
+            shard.segmentsWithDeadRecords().remove(segment.number());
+            releaseDeletionIfObsolete(shard);
+        } else if (entry.type() != RecordType.UNIT) {
+            int units = entry.type() == RecordType.SEAL ? entry.number() : entry.number() + 1;
+            // An aborted attempt to write the shard may have had more units.
+            clearFrom(shard, units, true);
+            shard.seal(units, entry.total());
+        }
+        advance(segment, entry.end());
+    }
+
+    /** Lets the records of an incomplete shard die. */
+    void abort(ShardId id, boolean wipe) {
+        IndexedShard shard = shard(id);
+        if (shard.isIncomplete()) {
+            clear(shard, wipe);
+            shard.segmentsWithDeadRecords().clear();
+        }
+    }
+
+    /** Notes that all records of a segment before this offset have been added. */
+    void advance(Segment segment, long offset) {
+        if (offset > segment.indexedEnd()) {
+            totals.segmentBytes += offset - segment.indexedEnd();
+            segment.indexedUpTo(offset);
+        }
+        totals.lastSegment = Math.max(totals.lastSegment, segment.number());
+        changedSegments.add(segment);
+    }
+
+    void set(Segment segment, Segment.Flag flag, boolean value) {
+        segment.set(flag, value);
+        changedSegments.add(segment);
+    }
+
+    /** Notes that the dead records of a shard in this segment are about to disappear. */
+    void forget(ShardId id, Segment dropping) {
+        IndexedShard shard = shard(id);
+        shard.segmentsWithDeadRecords().remove(dropping.number());
+        releaseDeletionIfObsolete(shard);
+    }
+
+    /** Removes a segment whose file is gone. */
+    void remove(Segment segment) {
+        totals.segmentBytes -= segment.indexedEnd();
+        segments.remove(segment);
+        put(IndexKey.SEGMENT.of(segment.number()), NO_ROW);
+    }
+
+    void addDeadRange(Segment segment, long from, long upTo) {
+        if (from < upTo) {
+            DeadRange range = new DeadRange(segment.number(), segment.salt(), from, upTo);
+            put(range.key(), range.encode());
+        }
+    }
+
+    void removeDeadRange(DeadRange range) {
+        put(range.key(), NO_ROW);
+    }
+
+    /** Returns the changed rows. */
+    List<Map.Entry<byte[], byte[]>> finish() {
+        for (IndexedShard shard : changedShards.values()) {
+            totals.count(shard, 1);
+            shard.writeTo(this::put);
+        }
+        for (Segment segment : changedSegments) {
+            segments.rank(segment);
+            put(IndexKey.SEGMENT.of(segment.number()), segment.encode());
+        }
+        if (!rows.isEmpty()) {
+            put(IndexKey.TOTALS.of(), totals.encode());
+        }
+        return rows;
+    }
+
+    private IndexedShard shard(ShardId id) {
+        return changedShards.computeIfAbsent(id, _ -> {
+            IndexedShard shard = stored.apply(id);
+            totals.count(shard, -1);
+            return shard;
+        });
+    }
+
+    private void releaseDeletionIfObsolete(IndexedShard shard) {
+        // A segment with a damaged footer may have been dropped without naming this shard.
+        shard.segmentsWithDeadRecords().removeIf(number -> segments.withNumber(number) == null);
+        if (shard.segmentsWithDeadRecords().isEmpty()) {
+            replace(shard, ShardRecord.DELETION, 0, false);
+        }
+    }
+
+    private void clear(IndexedShard shard, boolean wipe) {
+        clearFrom(shard, ShardRecord.SEAL, wipe);
+        shard.reset();
+    }
+
+    private void clearFrom(IndexedShard shard, int firstSlot, boolean wipe) {
+        for (int slot = firstSlot; slot < shard.units(); slot++) {
+            replace(shard, slot, 0, wipe);
+        }
+    }
+
+    private void replace(IndexedShard shard, int slot, long location, boolean wipe) {
+        long previous = shard.replace(slot, location);
+        if (location != 0) {
+            addLive(segments.of(location), RecordLocation.sizeOf(location));
+        }
+        if (previous == 0) {
+            return;
+        }
+        Segment segment = segments.of(previous);
+        RecordLocation dead = RecordLocation.unpack(previous);
+        addLive(segment, -dead.size());
+        if (slot != ShardRecord.DELETION) {
+            shard.segmentsWithDeadRecords().add(segment.number());
+        }
+        if (wipe) {
+            addDeadRange(segment, dead.offset(), dead.offset() + dead.size());
+        }
+    }
+
+    private void addLive(Segment segment, long bytes) {
+        long live = segment.liveBytes() + bytes;
+        if (live < 0) {
+            throw new IndexException(segment.name() + " has more live records than were counted");
+        }
+        segment.setLiveBytes(live);
+        totals.liveRecordBytes += bytes;
+        changedSegments.add(segment);
+    }
+
+    private void put(byte[] key, byte[] value) {
+        rows.add(Map.entry(key, value));
+    }
+}
