@@ -27,7 +27,7 @@ x-common: &common
   ANVIL_LOG_LEVEL: ${ANVIL_LOG_LEVEL:-}
   JDK_JAVA_OPTIONS: ${JDK_JAVA_OPTIONS:--Xmx384m -XX:MaxDirectMemorySize=256m}
 
-# The heap of a storage node grows with the index of its drive.
+# The heap of a storage node grows with the number of segments on its drive.
 x-storage: &storage
   <<: *common
   JDK_JAVA_OPTIONS: ${JDK_JAVA_OPTIONS:--Xms64m -XX:MaxDirectMemorySize=256m}

@@ -206,7 +206,7 @@ storage:
   allowScaleDown: false
   # Also refuses `kubectl scale` to fewer nodes. Requires Kubernetes 1.30 and permissions for the whole cluster.
   admissionPolicy: false
-  # Unless `limits.memory` is given, it is 2Gi, and 1Gi more for every 3 TB of a node's drives, for their indexes.
+  # Unless `limits.memory` is given, it is 2Gi, and 1Gi more for every 100 TB of a node's drives, for their indexes.
   resources:
     requests: { cpu: 500m, memory: 1Gi }
   # Never runs two storage nodes on one machine. With false they are distributed as far as possible.

@@ -362,11 +362,11 @@ metadata:
 automountServiceAccountToken: false
 {{- end -}}
 
-{{/* The resources of a storage node. Its memory limit grows with its drives, whose indexes are in the heap. */}}
+{{/* The resources of a storage node. Its memory limit grows with its drives, whose indexes are partly cached. */}}
 {{- define "anvil.storageResources" -}}
 {{- $size := toString .drives.size -}}
 {{- $terabytesPerUnit := get (dict "M" 0.000001 "G" 0.001 "T" 1 "P" 1000) (regexFind "[MGTP]" $size) | default 0 -}}
 {{- $terabytes := mulf (regexFind "^[0-9.]+" $size) $terabytesPerUnit .drives.count -}}
-{{- $limit := printf "%dGi" (add 2 (div (int $terabytes) 3)) -}}
+{{- $limit := printf "%dGi" (add 2 (div (int $terabytes) 100)) -}}
 {{- toYaml (merge (deepCopy (.resources | default dict)) (dict "limits" (dict "memory" $limit))) -}}
 {{- end -}}

@@ -24,6 +24,9 @@ import java.util.function.Supplier;
 final class Compaction {
     private static final long COMMIT_EVERY_BYTES = 8 << 20;
 
+    /** After a mass deletion, the rest of the maintenance gets its turn in between. */
+    private static final int MAX_DROP_ROUNDS = 8;
+
     /** How many segments are considered if the best ones do not fit in the free space. */
     private static final int MAX_CANDIDATES = 256;
 
@@ -81,11 +84,15 @@ final class Compaction {
         this.rateLimiter = rateLimiter;
     }
 
-    /** Deletes segments without live records. Each deletion may make another segment deletable. */
-    void dropDeadSegments() {
-        do {
+    /** Deletes segments without live records, which may let others die. Returns whether more may be waiting. */
+    boolean dropDeadSegments() {
+        for (int round = 0; round < MAX_DROP_ROUNDS; round++) {
             completeActiveIf(active -> active.isIndexed() && active.isDead() && active.end() > RecordHeader.SIZE);
-        } while (dead.dropSome());
+            if (!dead.dropSome()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /**

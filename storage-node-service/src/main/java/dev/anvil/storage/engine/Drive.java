@@ -576,9 +576,9 @@ public final class Drive implements AutoCloseable {
             expireIdleShardsAndHolds();
             // No caller waits for aborts, so they may not have reached the index yet.
             commits.commit();
-            compaction.dropDeadSegments();
+            boolean moreToDrop = compaction.dropDeadSegments();
             measureSpace();
-            return compaction.compactOne();
+            return moreToDrop || compaction.compactOne();
         } finally {
             maintenanceStall.end();
         }

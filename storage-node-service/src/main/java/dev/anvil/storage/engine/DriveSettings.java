@@ -5,7 +5,7 @@ import java.time.Duration;
 /**
  * Settings of the storage engine.
  *
- * @param segmentBytes size at which a segment is full; larger segments need fewer open files, smaller ones are
+ * @param segmentBytes size at which a segment is full; larger segments need fewer files, smaller ones are
  * compacted sooner
  * @param zeroAheadBytes how far the file is filled with zeros ahead of small writes, so that most syncs do not change
  * the file size

@@ -281,7 +281,9 @@ final class ShardIndexRecovery {
                 update.add(segment, entry, segment.number() >= wiped.segment());
             }));
         }
-        update(update -> skipTo(update, segment, end));
+        if (segment.indexedEnd() < end || segment.is(Flag.HELD)) {
+            update(update -> skipTo(update, segment, end));
+        }
     }
 
     /** The bytes between the known records belong to torn or damaged ones, or to an earlier use of the file. */

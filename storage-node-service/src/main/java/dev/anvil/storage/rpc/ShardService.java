@@ -92,17 +92,23 @@ final class ShardService implements BindableService, ShardServiceGrpc.AsyncServi
             Drive drive = drive(request.getDriveId());
             IdProtoConverter.stamp(request.getCatalogue()).ifPresent(drive::requireCatalogue);
             ShardId shard = IdProtoConverter.shard(request.getShardId());
-            int units = drive.units(shard);
             int first = request.getFirstStripe();
-            int count = request.getStripes() == 0 ? units - first : request.getStripes();
-            if (first < 0 || count < 0 || first > units - count) {
-                throw ServiceFailure.invalid("shard " + shard + " has " + units + " units; requested were " + count
-                        + " from unit " + first + " on");
-            }
+            // Reading the only unit of a small shard checks that it exists, which saves a lookup.
+            int count = first == 0 && request.getStripes() == 1 ? 1 : checkedCount(request, shard, drive.units(shard));
             ServerCallStreamObserver<OutgoingShardUnit> call = (ServerCallStreamObserver<OutgoingShardUnit>) out;
             call.setOnCancelHandler(() -> {});
             call.setOnReadyHandler(new ReadStream(drive, shard, first, first + count, call, buffers));
         });
+    }
+
+    private static int checkedCount(ReadShardRequest request, ShardId shard, int units) {
+        int first = request.getFirstStripe();
+        int count = request.getStripes() == 0 ? units - first : request.getStripes();
+        if (first < 0 || count < 0 || first > units - count) {
+            throw ServiceFailure.invalid("shard " + shard + " has " + units + " units; requested were " + count
+                    + " from unit " + first + " on");
+        }
+        return count;
     }
 
     @Override

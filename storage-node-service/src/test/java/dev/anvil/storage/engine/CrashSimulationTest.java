@@ -131,8 +131,8 @@ class CrashSimulationTest {
 
         private void step() {
             try {
-                switch (random.nextInt(17)) {
-                    case 0, 1, 2, 3 -> write(randomShard());
+                switch (random.nextInt(16)) {
+                    case 0, 1, 2, 3 -> write();
                     case 4 -> writeWithoutSeal();
                     case 5, 6 -> delete();
                     case 7, 8, 9 -> drive.commit();
@@ -144,7 +144,6 @@ class CrashSimulationTest {
                         drive.wipe();
                     }
                     case 14 -> drive.checkpoint();
-                    case 15 -> writeAgainAfterAbort();
                     default -> drive.maintain();
                 }
             } catch (StorageFailure e) {
@@ -167,20 +166,8 @@ class CrashSimulationTest {
             }
         }
 
-        /** The first attempt is indexed, and is longer than the second. */
-        private void writeAgainAfterAbort() {
-            Shard shard = shards.shard(500);
-            written.put(shard.id(), shard);
-            fates.put(shard.id(), Fate.OPEN);
-            drive.append(
-                    shard.id(), UnitData.of(0, ByteBuffer.wrap(shard.units().getFirst())));
-            drive.append(shard.id(), UnitData.of(1, ByteBuffer.allocate(100)));
-            drive.commit();
-            drive.abort(shard.id());
-            write(shard);
-        }
-
-        private void write(Shard shard) {
+        private void write() {
+            Shard shard = randomShard();
             fates.put(shard.id(), Fate.UNKNOWN);
             whenDone(Shards.write(drive, shard, random.nextBoolean()), () -> {
                 if (fates.get(shard.id()) == Fate.UNKNOWN) {

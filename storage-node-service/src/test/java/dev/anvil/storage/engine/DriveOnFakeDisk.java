@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** A drive without threads. Each step runs when the test calls it. */
 final class DriveOnFakeDisk {
@@ -34,6 +35,23 @@ final class DriveOnFakeDisk {
 
     void restart() throws IOException {
         drive = open();
+    }
+
+    void rebuild() throws IOException {
+        disk.index().discard();
+        restart();
+    }
+
+    /** Runs maintenance until it has nothing left to do. */
+    void settle() {
+        for (int rounds = 0; drive.maintain() || drive.wipe(); rounds++) {
+            assertThat(rounds).as("rounds of maintenance").isLessThan(10_000);
+        }
+    }
+
+    /** Writes shards with one unit each. */
+    List<Shard> fill(int count, int length) {
+        return Stream.generate(() -> sealed(length)).limit(count).toList();
     }
 
     Shard sealed(int... lengths) {

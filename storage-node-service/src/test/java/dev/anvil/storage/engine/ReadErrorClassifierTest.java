@@ -181,7 +181,7 @@ class ReadErrorClassifierTest {
         fixture.assertReadable(shards);
 
         fixture.disk.damageSector(Segment.nameOf(2), 0);
-        fixture.restart();
+        fixture.rebuild();
         assertThat(fixture.drive.status().warnings()).hasSize(3);
         Shard besideTheHeader = shards.remove(PER_SEGMENT);
         fixture.assertReadable(shards);

@@ -68,9 +68,11 @@ class ScrubTest {
 
         fixture.drive.scrub();
 
-        assertThat(positions).hasSize(2_500);
+        // The footer of each complete segment takes two reads, and a seek before and after the second.
+        int footers = fixture.drive.status().segments() - 1;
+        assertThat(positions).hasSize(2_500 + 2 * footers);
         assertThat(IntStream.range(1, positions.size()).filter(i -> positions.get(i) < positions.get(i - 1)))
-                .hasSizeLessThan(fixture.disk.list().size());
+                .hasSize(2 * footers + 1);
     }
 
     @Test

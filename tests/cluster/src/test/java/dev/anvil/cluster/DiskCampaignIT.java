@@ -17,6 +17,7 @@ import dev.anvil.status.EnumWords;
 import dev.anvil.status.NodeInfo;
 import dev.anvil.testkit.Checkout;
 import dev.anvil.testkit.Level;
+import dev.anvil.testkit.LoopDisk;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Seed;
 import dev.anvil.testkit.SeededTest;

@@ -14,6 +14,7 @@ import dev.anvil.client.StoreHealth;
 import dev.anvil.testkit.Document;
 import dev.anvil.testkit.Instance;
 import dev.anvil.testkit.Level;
+import dev.anvil.testkit.LoopDisk;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Tool;
 import java.io.IOException;

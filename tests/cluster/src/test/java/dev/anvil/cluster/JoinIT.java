@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.anvil.testkit.Checkout;
 import dev.anvil.testkit.Document;
 import dev.anvil.testkit.Level;
+import dev.anvil.testkit.LoopDisk;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Tool;
 import java.io.IOException;

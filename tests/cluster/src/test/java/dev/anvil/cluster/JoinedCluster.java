@@ -7,6 +7,7 @@ import dev.anvil.client.StoreHealth;
 import dev.anvil.model.finding.Finding;
 import dev.anvil.model.redundancy.RedundancyReport;
 import dev.anvil.testkit.Checkout;
+import dev.anvil.testkit.LoopDisk;
 import dev.anvil.testkit.Tool;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -3,6 +3,7 @@ package dev.anvil.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.anvil.testkit.LoopDisk;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -10,6 +10,7 @@ import dev.anvil.testkit.Checkout;
 import dev.anvil.testkit.Document;
 import dev.anvil.testkit.FreePorts;
 import dev.anvil.testkit.Level;
+import dev.anvil.testkit.LoopDisk;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Tool;
 import java.io.InputStream;

@@ -38,7 +38,7 @@ public final class ElasticHeap {
     /** A smaller growth since the last shrinking is not worth a pause. */
     private static final long MIN_GAIN_BYTES = 32 << 20;
 
-    /** The pause grows with the content of the heap, which the indexes of drives can make very large. */
+    /** The pause grows with the content of the heap, which the segments of many drives can make large. */
     private static final long MAX_COLLECTED_BYTES = 512 << 20;
 
     /** Those of the serial collector, and of G1, which the JVM chooses in most containers. */

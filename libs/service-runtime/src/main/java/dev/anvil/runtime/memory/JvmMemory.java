@@ -7,7 +7,7 @@ import java.lang.management.ManagementFactory;
 final class JvmMemory {
     private JvmMemory() {}
 
-    /** The heap that clients share. It is less than the maximum if the rest is meant for the indexes of drives. */
+    /** The heap that clients share. It is less than the maximum if the rest is meant for lists of segments. */
     static long heapBytes() {
         Long usualMib = Long.getLong("anvil.usual-heap-mib");
         boolean fixed = ManagementFactory.getRuntimeMXBean().getInputArguments().stream()

@@ -1,16 +1,15 @@
-package dev.anvil.cluster;
+package dev.anvil.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.anvil.testkit.Tool;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
 /** An ext4 file system in a file, which can lose power, die and be replaced. Requires root and loop devices. */
-final class LoopDisk {
+public final class LoopDisk {
     private static final Tool TOOL = new Tool(Path.of("/"), Map.of());
     private static final String SIZE = "4G";
 
@@ -27,51 +26,51 @@ final class LoopDisk {
     private boolean dead;
     private boolean hanging;
 
-    LoopDisk(Path image, Path folder) {
+    public LoopDisk(Path image, Path folder) {
         this.image = image;
         this.folder = folder;
         replace();
     }
 
     /** Images in memory are not slowed down by the flushes of other tests. */
-    static void mountMemory(Path images) {
+    public static void mountMemory(Path images) {
         TOOL.run("mount", "--mkdir", "-t", "tmpfs", "anvil-test", images.toString())
                 .succeeded();
     }
 
     /** The kernel releases the images of loop devices in the background. */
-    static void unmountMemory(Path images) {
+    public static void unmountMemory(Path images) {
         TOOL.run("umount", "--lazy", images.toString()).succeeded();
     }
 
     /** Discards all that was not synced. Every further access fails until the disk is mounted again. */
-    static void cutPower(List<LoopDisk> disks) {
+    public static void cutPower(List<LoopDisk> disks) {
         List<String> command = new ArrayList<>(List.of("python3", "-c", SHUT_DOWN));
         disks.stream().filter(disk -> disk.mounted && !disk.dead).forEach(disk -> command.add(disk.folder.toString()));
         TOOL.run(command).succeeded();
     }
 
-    static void destroy(List<LoopDisk> disks) {
+    public static void destroy(List<LoopDisk> disks) {
         cutPower(disks);
         disks.forEach(disk -> disk.dead = true);
     }
 
-    Path folder() {
+    public Path folder() {
         return folder;
     }
 
-    boolean isDead() {
+    public boolean isDead() {
         return dead;
     }
 
     /** Takes all free space, as another program might. */
-    void fill() {
+    public void fill() {
         assertThat(TOOL.run("env", "LC_ALL=C", "fallocate", "-l", SIZE, filler())
                         .output())
                 .contains("No space left");
     }
 
-    void free() {
+    public void free() {
         TOOL.run("rm", filler()).succeeded();
     }
 
@@ -80,14 +79,14 @@ final class LoopDisk {
     }
 
     /** Makes all writes wait, without an error. */
-    void hang() {
+    public void hang() {
         // Otherwise the command would stop the file system that contains the mount point.
         assertThat(mounted).isTrue();
         TOOL.run("fsfreeze", "--freeze", folder.toString()).succeeded();
         hanging = true;
     }
 
-    void resume() {
+    public void resume() {
         if (hanging) {
             TOOL.run("fsfreeze", "--unfreeze", folder.toString()).succeeded();
             hanging = false;
@@ -95,7 +94,7 @@ final class LoopDisk {
     }
 
     /** Makes this an empty disk. It must not be mounted. */
-    void replace() {
+    public void replace() {
         TOOL.run("rm", "-f", image.toString()).succeeded();
         TOOL.run("mkfs.ext4", "-q", "-m0", "-Elazy_journal_init", image.toString(), SIZE)
                 .succeeded();
@@ -103,7 +102,7 @@ final class LoopDisk {
     }
 
     /** A dead disk leaves its mount point empty. The journal is written only for syncs, not every five seconds. */
-    void mount() {
+    public void mount() {
         TOOL.run("mkdir", "-p", folder.toString()).succeeded();
         if (!dead && !mounted) {
             leaveEarlierMounts();
@@ -125,7 +124,7 @@ final class LoopDisk {
     }
 
     /** Killed processes keep their files open for a moment. */
-    void unmount() {
+    public void unmount() {
         if (mounted) {
             await("the disk at " + folder + " is unmounted")
                     .untilAsserted(() -> TOOL.run("umount", "--no-canonicalize", folder.toString())

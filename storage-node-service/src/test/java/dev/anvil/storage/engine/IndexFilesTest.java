@@ -1,0 +1,133 @@
+package dev.anvil.storage.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.anvil.storage.engine.StorageFailure.DriveFailed;
+import dev.anvil.testkit.Level;
+import dev.anvil.testkit.RunsIn;
+import dev.anvil.testkit.Seed;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.CancellationException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What happens to the files of RocksDB cannot harm a drive. */
+@RunsIn(Level.CI)
+class IndexFilesTest {
+    private final SplittableRandom random = new SplittableRandom(Seed.value());
+    private final DriveInFolder on;
+
+    IndexFilesTest(@TempDir Path folder) throws IOException {
+        on = new DriveInFolder(folder);
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        on.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {".sst", "MANIFEST", "CURRENT"})
+    void flippedBitCausesARebuildAndNoWrongAnswer(String kindOfFile) throws IOException {
+        on.write(500, 10);
+        int rebuilds = 0;
+        for (int round = 0; round < 8; round++) {
+            on.write(20, 10);
+            on.delete(5, random);
+            on.close();
+            List<Path> files = on.indexFiles().stream()
+                    .filter(file -> file.toString().contains(kindOfFile))
+                    .toList();
+            Path file = files.get(random.nextInt(files.size()));
+            byte[] bytes = Files.readAllBytes(file);
+            bytes[random.nextInt(bytes.length)] ^= (byte) (1 << random.nextInt(8));
+            Files.write(file, bytes);
+
+            on.open(_ -> {});
+            try {
+                on.assertContent();
+                rebuilds += on.drive.rebuildReason().isPresent() ? 1 : 0;
+            } catch (DriveFailed _) {
+                on.close();
+                on.open(_ -> {});
+                on.assertContent();
+                rebuilds++;
+            }
+        }
+        assertThat(rebuilds).isPositive();
+    }
+
+    @Test
+    void indexThatIsRemovedWhileItIsOpenIsNotTakenForAnEmptyOne() throws IOException {
+        on.write(10, 10);
+        on.close();
+        on.open(_ -> {});
+        removeIndex();
+
+        assertThatThrownBy(() -> {
+                    on.write(1, 10);
+                    on.drive.checkpoint();
+                })
+                .hasMessageContaining("its index failed");
+
+        on.close();
+        on.open(_ -> {});
+        on.assertContent();
+    }
+
+    @Test
+    void interruptedRebuildContinuesFromItsLastCheckpoint() throws IOException {
+        for (int i = 0; i < 20; i++) {
+            on.write(4_000, 1);
+        }
+        on.close();
+        removeIndex();
+        List<LoadProgress> first = new ArrayList<>();
+        assertThatThrownBy(() -> on.open(progress -> {
+                    first.add(progress);
+                    if (progress.percent() >= 90) {
+                        throw new CancellationException();
+                    }
+                }))
+                .isInstanceOf(CancellationException.class);
+        assertThat(first)
+                .allMatch(LoadProgress::rebuilding)
+                .map(LoadProgress::percent)
+                .isSorted();
+
+        List<LoadProgress> second = new ArrayList<>();
+        on.open(second::add);
+
+        assertThat(second).hasSizeLessThan(first.size() / 2);
+        assertThat(on.drive.status().shards()).isEqualTo(80_000);
+        assertThat(on.drive.status().indexBytes()).isPositive();
+    }
+
+    private void removeIndex() throws IOException {
+        for (Path file : on.indexFiles()) {
+            Files.deleteIfExists(file);
+        }
+    }
+
+    @Test
+    void driveWithoutWritesLeavesTheFilesOfItsIndexAlone() throws IOException {
+        on.write(10, 10);
+        on.close();
+        List<Path> before = on.indexFiles();
+
+        on.open(_ -> {});
+        on.assertContent();
+        on.close();
+
+        assertThat(on.indexFiles()).isEqualTo(before).noneMatch(file -> file.endsWith("LOG"));
+    }
+}

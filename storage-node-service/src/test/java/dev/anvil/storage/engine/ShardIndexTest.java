@@ -1,0 +1,227 @@
+package dev.anvil.storage.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.anvil.model.ShardId;
+import dev.anvil.storage.engine.Shards.Shard;
+import dev.anvil.storage.engine.StorageFailure.DriveFailed;
+import dev.anvil.storage.engine.StorageFailure.ShardRefused;
+import dev.anvil.storage.engine.disk.DriveFile;
+import dev.anvil.storage.engine.segment.Segment;
+import dev.anvil.testkit.Seed;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class ShardIndexTest {
+    /** A segment takes 15 units of this size. */
+    private static final int UNIT = 4_000;
+
+    private static final DriveSettings SETTINGS = new DriveSettings(
+            64 << 10, 0, 32 << 10, 0, 8, Duration.ofMinutes(10), 0.5, 1L << 40, Duration.ofSeconds(1));
+
+    private final DriveOnFakeDisk on;
+
+    ShardIndexTest() throws IOException {
+        on = new DriveOnFakeDisk(SETTINGS);
+    }
+
+    @Test
+    void readsOfAStartAndOpenFilesDoNotFollowTheNumberOfSegments() throws IOException {
+        List<Shard> shards = on.fill(3 * SegmentFiles.MAX_OPEN, 40_000);
+        on.assertReadable(shards);
+        assertThat(on.disk.openFiles()).isLessThanOrEqualTo(SegmentFiles.MAX_OPEN + 2);
+        on.drive.checkpoint();
+        Shard behindTheCheckpoint = on.sealed(40_000);
+        AtomicInteger reads = new AtomicInteger();
+        on.disk.onRead(_ -> reads.incrementAndGet());
+
+        on.restart();
+
+        assertThat(reads).hasValueLessThan(10);
+        on.assertReadable(shards);
+        on.assertReadable(List.of(behindTheCheckpoint));
+    }
+
+    @Test
+    void listingMergesStoredAndChangedRows() {
+        List<Shard> shards = new ArrayList<>(on.fill(2_000, 1));
+        shards.add(on.sealed(new int[200]));
+        on.drive.checkpoint();
+        on.delete(shards.subList(300, 1_500));
+        shards.subList(300, 1_500).clear();
+        shards.addAll(on.fill(700, 1));
+
+        List<ShardId> listed = new ArrayList<>();
+        List<SealedShard> page = on.drive.list(Optional.empty(), 267);
+        while (!page.isEmpty()) {
+            page.forEach(shard -> listed.add(shard.id()));
+            page = on.drive.list(Optional.of(listed.getLast()), 267);
+        }
+
+        assertThat(listed).isEqualTo(shards.stream().map(Shard::id).toList());
+    }
+
+    @Test
+    void adjacentUnitsAreStoredAsExtents() {
+        Shard shard = on.sealed(IntStream.generate(() -> 10).limit(500).toArray());
+        on.drive.checkpoint();
+
+        assertThat(on.disk.index().rows().headMap(IndexKey.SHARD.end()).values())
+                .hasSize(8)
+                .allMatch(row -> row.length < 24);
+        on.assertReadable(List.of(shard));
+    }
+
+    @Test
+    void errorOfTheIndexNeverMeansThatAShardIsMissing() throws IOException {
+        List<Shard> shards = on.fill(20, UNIT);
+        ShardId id = shards.getFirst().id();
+        on.drive.checkpoint();
+        on.disk.failWithProbability(1);
+
+        assertThatThrownBy(() -> on.drive.missing(List.of(id))).isInstanceOf(DriveFailed.class);
+        assertThatThrownBy(() -> on.drive.read(id, 0)).isInstanceOf(DriveFailed.class);
+        assertThatThrownBy(() -> on.drive.delete(List.of(id))).isInstanceOf(DriveFailed.class);
+        assertThatThrownBy(() -> on.drive.list(Optional.empty(), 1)).isInstanceOf(DriveFailed.class);
+        assertThat(on.drive.status().failure().orElseThrow()).contains("its index failed");
+
+        on.disk.failWithProbability(0);
+        on.restart();
+        on.assertReadable(shards);
+    }
+
+    @Test
+    void segmentWithAWrongCounterIsNotDropped() throws IOException {
+        List<Shard> shards = on.fill(20, UNIT);
+        on.drive.checkpoint();
+        NavigableMap<byte[], byte[]> rows = on.disk.index().rows();
+        rows.computeIfPresent(IndexKey.SEGMENT.of(1), (_, row) -> {
+            Segment segment = Segment.decode(1, row);
+            segment.setLiveBytes(0);
+            return segment.encode();
+        });
+
+        assertMaintenanceRejects(rows, "more live records");
+        on.assertReadable(shards);
+    }
+
+    @Test
+    void compactionDoesNotDiscardAShardWhoseRowIsLost() throws IOException {
+        List<Shard> shards = on.fill(20, UNIT);
+        on.delete(shards.subList(2, 15));
+        on.drive.checkpoint();
+        NavigableMap<byte[], byte[]> rows = on.disk.index().rows();
+        rows.remove(IndexKey.SHARD.of(shards.getFirst().id(), 0));
+
+        assertMaintenanceRejects(rows, "fewer live records");
+        on.assertReadable(shards.subList(0, 2));
+    }
+
+    private void assertMaintenanceRejects(NavigableMap<byte[], byte[]> rows, String reason) throws IOException {
+        on.disk.index().restore(rows);
+        on.restart();
+        assertThatThrownBy(on::settle).isInstanceOf(DriveFailed.class).hasMessageContaining(reason);
+        on.restart();
+        on.settle();
+    }
+
+    @Test
+    void scrubReportsShardsThatWereLostTogetherWithTheirFooter() throws IOException {
+        List<Shard> shards = on.fill(20, UNIT);
+        truncate(1, 14);
+
+        on.drive.scrub();
+
+        assertThat(on.drive.corrupt(10)).containsExactly(shards.get(14).id());
+    }
+
+    @Test
+    void indexThatIsAheadOfTheSegmentsIsRebuilt() throws IOException {
+        List<Shard> shards = on.fill(20, UNIT);
+        on.drive.checkpoint();
+        truncate(2, 3);
+
+        on.restart();
+
+        assertThat(on.drive.rebuildReason()).hasValue("segment-00000002.log has lost records at its end");
+        assertThat(on.drive.status().shards()).isEqualTo(18);
+        on.assertReadable(shards.subList(0, 18));
+    }
+
+    private void truncate(int segment, int records) throws IOException {
+        try (DriveFile file = on.disk.open(Segment.nameOf(segment))) {
+            file.truncate(records * 4_096L + 100);
+        }
+    }
+
+    @Test
+    void segmentThatDisappearsAndReturnsCausesRebuilds() throws IOException {
+        List<Shard> shards = on.fill(40, UNIT);
+        on.drive.checkpoint();
+        on.disk.rename(Segment.nameOf(1), "moved");
+        on.restart();
+        assertThat(on.drive.rebuildReason()).hasValue("segment-00000001.log is missing");
+        assertThat(on.drive.status().shards()).isEqualTo(25);
+
+        on.disk.rename("moved", Segment.nameOf(1));
+        on.restart();
+
+        assertThat(on.drive.rebuildReason()).hasValue("segment-00000001.log is not in the index");
+        on.assertReadable(shards);
+    }
+
+    @Test
+    void crashAfterCompactionNeedsNoRebuild() throws IOException {
+        List<Shard> shards = on.fill(60, UNIT);
+        on.drive.checkpoint();
+        on.delete(shards.subList(2, 50));
+        on.drive.maintain();
+
+        on.restart();
+
+        assertThat(on.disk.list()).doesNotContain(Segment.nameOf(1));
+        assertThat(on.drive.rebuildReason()).isEmpty();
+    }
+
+    @Test
+    void deadSegmentIsDroppedFromADiskThatIsTooFullForACheckpoint() throws IOException {
+        List<Shard> shards = on.fill(20, UNIT);
+        on.drive.checkpoint();
+        on.delete(shards.subList(0, 15));
+        on.disk.capacity(0);
+
+        on.drive.maintain();
+
+        assertThat(on.disk.list()).doesNotContain(Segment.nameOf(1));
+        on.restart();
+        assertThat(on.drive.status().shards()).isEqualTo(5);
+        on.assertReadable(shards.subList(15, 20));
+    }
+
+    @Test
+    void idCanBeUsedAgainAfterAnAbortButNotBesideItsDeletion() throws IOException {
+        Shard shard = new Shards(Seed.random()).shard(100);
+        on.drive.append(shard.id(), UnitData.of(0, ByteBuffer.allocate(10)));
+        on.drive.append(shard.id(), UnitData.of(1, ByteBuffer.allocate(10)));
+        on.drive.commit();
+        on.drive.abort(shard.id());
+        var _ = Shards.write(on.drive, shard, false);
+        on.settle();
+        on.assertReadable(List.of(shard));
+        on.rebuild();
+        on.assertReadable(List.of(shard));
+
+        on.delete(List.of(shard));
+
+        assertThatThrownBy(() -> Shards.write(on.drive, shard, false)).isInstanceOf(ShardRefused.class);
+    }
+}
