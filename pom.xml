@@ -121,6 +121,7 @@
     <playwright.version>1.64.0</playwright.version>
     <qrcodegen.version>1.8.0</qrcodegen.version>
     <resilience4j.version>2.4.0</resilience4j.version>
+    <rocksdb.version>11.8.1</rocksdb.version>
     <spotless.version>3.11.0</spotless.version>
     <spring-cloud-aws.version>4.1.1</spring-cloud-aws.version>
     <uplot.version>1.6.30</uplot.version>

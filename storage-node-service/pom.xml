@@ -29,6 +29,13 @@
       <artifactId>shared-proto</artifactId>
     </dependency>
     <dependency>
+      <!-- The classifier has all 64-bit platforms of Linux, including ARM64. A release keeps only its own. -->
+      <groupId>org.rocksdb</groupId>
+      <artifactId>rocksdbjni</artifactId>
+      <version>${rocksdb.version}</version>
+      <classifier>linux64</classifier>
+    </dependency>
+    <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-grpc-server</artifactId>
     </dependency>

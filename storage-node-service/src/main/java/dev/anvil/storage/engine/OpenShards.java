@@ -138,7 +138,7 @@ final class OpenShards {
     }
 
     private OpenShard begin(ShardId shard) {
-        // Ids grow with time, so filters and one cached block answer this for a new shard.
+        // Ids grow with time, so this hardly ever reads the disk.
         IndexedShard known = index.find(shard);
         if (known.isDeleted()) {
             // Compaction may copy the deletion behind the new records, where it would delete them.

@@ -13,6 +13,7 @@ import java.util.NavigableMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +49,10 @@ final class ShardIndex {
     private final Semaphore checkpointRequests = new Semaphore(0);
 
     private volatile IndexTotals totals = new IndexTotals(null);
-    private volatile int checkpointedSegment;
+
+    /** The totals at the beginning of the latest checkpoint. The store contains nothing newer. */
+    private volatile IndexTotals checkpointed = totals;
+
     private volatile boolean outOfSpace;
     private volatile boolean failed;
 
@@ -62,7 +66,7 @@ final class ShardIndex {
     /** Reads the totals and the segments of the last checkpoint. */
     void load() {
         totals = new IndexTotals(get(IndexKey.TOTALS.of()));
-        checkpointedSegment = totals.lastSegment;
+        checkpointed = totals;
         scan(IndexKey.SEGMENT.of(), IndexKey.SEGMENT.end(), (key, value) -> {
             Segment segment = Segment.decode(IndexKey.numberIn(key, 0), value);
             segments.add(segment);
@@ -76,7 +80,8 @@ final class ShardIndex {
     }
 
     IndexedShard find(ShardId shard) {
-        return new IndexedShard(shard, get(IndexKey.SHARD.of(shard, 0)), this::get);
+        long id = shard.value().getMostSignificantBits();
+        return new IndexedShard(shard, get(IndexKey.SHARD.of(shard, 0), () -> id <= checkpointed.newestId), this::get);
     }
 
     boolean contains(ShardId shard) {
@@ -176,7 +181,7 @@ final class ShardIndex {
             synchronized (this) {
                 requireIntact();
                 snapshot = rows.snapshot();
-                checkpointedSegment = totals.lastSegment;
+                checkpointed = totals;
             }
             try {
                 outOfSpace = !rows.flush(snapshot);
@@ -200,7 +205,9 @@ final class ShardIndex {
     }
 
     private boolean isCheckpointDue(int minRows) {
-        return outOfSpace || rows.size() >= minRows || totals.lastSegment - checkpointedSegment >= CHECKPOINT_SEGMENTS;
+        return outOfSpace
+                || rows.size() >= minRows
+                || totals.lastSegment - checkpointed.lastSegment >= CHECKPOINT_SEGMENTS;
     }
 
     /** Returns whether further changes would fit neither on the disk nor in memory. */
@@ -226,10 +233,14 @@ final class ShardIndex {
         }
     }
 
-    /** Rows of a failed index are still returned, because a read verifies the record to which they lead. */
     private byte @Nullable [] get(byte[] key) {
+        return get(key, () -> true);
+    }
+
+    /** Rows of a failed index are still returned, because a read verifies the record to which they lead. */
+    private byte @Nullable [] get(byte[] key, BooleanSupplier mayBeStored) {
         try {
-            byte[] row = rows.get(key);
+            byte[] row = rows.get(key, mayBeStored);
             if (row == null) {
                 requireIntact();
             }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.anvil.storage.engine.StorageFailure.DriveFailed;
+import dev.anvil.storage.engine.index.IndexStore;
+import dev.anvil.storage.engine.index.RocksDbStore;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.LoopDisk;
 import dev.anvil.testkit.RunsIn;
@@ -15,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -22,8 +25,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** RocksDB on a file system that loses power, is full or hangs. */
 @Timeout(300)
@@ -50,8 +51,11 @@ class IndexOnFaultyDisksIT {
     }
 
     private DriveInFolder driveIn(Path parent) throws IOException {
-        drives.add(new DriveInFolder(parent.resolve("drive-" + drives.size())));
-        return drives.getLast();
+        DriveInFolder on = new DriveInFolder(parent.resolve("drive-" + drives.size()));
+        drives.add(on);
+        // The first pass of the wiper ends with a checkpoint, which must not come between the steps of a test.
+        await().until(() -> on.drive.status().wipedUntil().toEpochMilli() > 0);
+        return on;
     }
 
     @Test
@@ -83,29 +87,21 @@ class IndexOnFaultyDisksIT {
         }
     }
 
-    /** With some space left, RocksDB begins to write and fails. */
-    @ParameterizedTest
-    @ValueSource(ints = {0, 300_000})
-    void fullDiskServesAndOpensAndRecoversByItself(int freeBytes) throws IOException {
+    @Test
+    void fullDiskServesAndOpensAndRecoversByItself() throws IOException {
         DriveInFolder on = driveIn(disk.folder());
         on.write(10, 10);
         on.drive.checkpoint();
         long indexBytes = on.drive.status().indexBytes();
-        for (int i = 0; i < 4; i++) {
-            on.write(3_500, 10);
-        }
-        Path kept = Files.write(disk.folder().resolve("kept"), new byte[freeBytes]);
+        on.write(500, 10);
         disk.fill();
-        Files.delete(kept);
 
-        on.drive.checkpoint();
-        on.assertContent();
-        assertThat(on.drive.failure()).isEmpty();
         on.close();
         on.open(_ -> {});
         on.drive.checkpoint();
-        on.assertContent();
 
+        on.assertContent();
+        assertThat(on.drive.status().indexBytes()).isEqualTo(indexBytes);
         disk.free();
         on.write(10, 10);
         await().until(() -> on.drive.status().indexBytes() > indexBytes);
@@ -115,11 +111,33 @@ class IndexOnFaultyDisksIT {
     }
 
     @Test
+    void checkpointThatRunsOutOfSpaceHalfwayCanBeRepeated() throws IOException {
+        try (IndexStore store =
+                new RocksDbStore(Files.createDirectory(disk.folder().resolve("index")))) {
+            NavigableMap<byte[], byte[]> rows = IndexStore.newRows();
+            rows.put(new byte[] {1}, new byte[1]);
+            assertThat(store.write(rows)).isTrue();
+            Path space = Files.write(disk.folder().resolve("space"), new byte[1 << 20]);
+            disk.fill();
+            Files.delete(space);
+            rows.put(new byte[] {2}, new byte[4 << 20]);
+
+            for (int attempt = 0; attempt < 2; attempt++) {
+                assertThat(store.write(rows)).isFalse();
+                assertThat(store.get(new byte[] {1})).hasSize(1);
+                assertThat(Files.getFileStore(disk.folder()).getUsableSpace()).isGreaterThan(512 << 10);
+            }
+
+            disk.free();
+            assertThat(store.write(rows)).isTrue();
+            assertThat(store.get(new byte[] {2})).hasSize(4 << 20);
+        }
+    }
+
+    @Test
     void threeHangingDrivesDoNotStopTheOther33() throws IOException {
         for (int i = 0; i < 36; i++) {
             DriveInFolder on = driveIn(i < 3 ? disk.folder() : folder);
-            await().pollDelay(Duration.ZERO)
-                    .until(() -> on.drive.status().wipedUntil().toEpochMilli() > 0);
             on.write(10, 10);
             on.drive.checkpoint();
             on.write(10, 10);

@@ -99,7 +99,7 @@ record DriveFolders(Path root) {
 
     /** Returns the disk space of all segments, without holes. */
     long bytes() {
-        try (Stream<Path> files = Files.walk(root)) {
+        try (Stream<Path> files = Files.walk(root, 2)) {
             return files.filter(file -> file.getFileName().toString().startsWith("segment-"))
                     .mapToLong(file -> file.toFile().length())
                     .sum();

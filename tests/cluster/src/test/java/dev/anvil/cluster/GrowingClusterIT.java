@@ -339,7 +339,7 @@ class GrowingClusterIT {
     }
 
     private static long bytesOfShards(ClusterNode node) throws IOException {
-        try (Stream<Path> files = Files.walk(node.data().resolve("drives"))) {
+        try (Stream<Path> files = Files.walk(node.data().resolve("drives"), 2)) {
             return files.filter(file -> file.getFileName().toString().startsWith("segment-"))
                     .mapToLong(file -> file.toFile().length())
                     .sum();

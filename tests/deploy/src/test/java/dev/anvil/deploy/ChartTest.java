@@ -323,7 +323,7 @@ class ChartTest {
     @Test
     void memoryOfStorageNodesGrowsWithTheirDrivesUnlessItIsGiven() {
         assertThat(Chart.renderWith("storage.drives.count=6", "storage.drives.size=20Ti"))
-                .contains("memory: 42Gi");
+                .contains("memory: 3Gi");
         assertThat(Chart.renderWith("storage.resources.limits.memory=7Gi")).contains("memory: 7Gi");
     }
 

@@ -1,6 +1,5 @@
 package dev.anvil.testkit;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
@@ -65,9 +64,11 @@ public final class LoopDisk {
 
     /** Takes all free space, as another program might. */
     public void fill() {
-        assertThat(TOOL.run("env", "LC_ALL=C", "fallocate", "-l", SIZE, filler())
-                        .output())
-                .contains("No space left");
+        String output =
+                TOOL.run("env", "LC_ALL=C", "fallocate", "-l", SIZE, filler()).output();
+        if (!output.contains("No space left")) {
+            throw new AssertionError("the disk was not filled: " + output);
+        }
     }
 
     public void free() {
@@ -81,7 +82,9 @@ public final class LoopDisk {
     /** Makes all writes wait, without an error. */
     public void hang() {
         // Otherwise the command would stop the file system that contains the mount point.
-        assertThat(mounted).isTrue();
+        if (!mounted) {
+            throw new IllegalStateException(this + " is not mounted");
+        }
         TOOL.run("fsfreeze", "--freeze", folder.toString()).succeeded();
         hanging = true;
     }

@@ -61,6 +61,7 @@ public final class RocksDbStore implements IndexStore {
             .setCompressionType(CompressionType.NO_COMPRESSION)
             .setBottommostCompressionType(CompressionType.LZ4_COMPRESSION)
             .setWriteBufferSize(16 << 20)
+            .setLevel0FileNumCompactionTrigger(8)
             .setMaxBytesForLevelBase(32 << 20)
             // A compaction must fit in the drive's reserve.
             .setTargetFileSizeBase(16 << 20)

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,13 +23,14 @@ public final class WriteBuffer {
         this.store = store;
     }
 
-    public byte @Nullable [] get(byte[] key) {
+    /** @param mayBeStored is asked if the buffer lacks the row, and saves the lookup in the store if it is false */
+    public byte @Nullable [] get(byte[] key, BooleanSupplier mayBeStored) {
         byte[] value;
         synchronized (this) {
             value = changed.get(key);
         }
         if (value == null) {
-            return store.get(key);
+            return mayBeStored.getAsBoolean() ? store.get(key) : null;
         }
         return value.length == 0 ? null : value;
     }
