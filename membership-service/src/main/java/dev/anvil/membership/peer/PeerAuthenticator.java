@@ -30,7 +30,7 @@ import org.slf4j.event.Level;
 final class PeerAuthenticator implements PeerListener {
     private static final Logger LOG = LoggerFactory.getLogger(PeerAuthenticator.class);
 
-    private static final String PROTOCOL = "/anvil/admission/1";
+    static final String PROTOCOL = "/anvil/admission/1";
     private static final String PURPOSE = "anvil-cluster-admission-v1";
     private static final int NONCE_BYTES = 32;
     private static final int MAX_BYTES = 64;
@@ -158,7 +158,12 @@ final class PeerAuthenticator implements PeerListener {
                     return;
                 }
             }
-            host.refuse(peer, BLOCK_DURATION, "no proof of the cluster secret");
+            if (host.keepsConnectionTo(peer) && !isAdmitted(peer)) {
+                // A block would cut off the challenges of that peer, so two busy peers could block each other in turn.
+                host.disconnect(peer, "no proof of the cluster secret");
+            } else {
+                host.refuse(peer, BLOCK_DURATION, "no proof of the cluster secret");
+            }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

@@ -61,6 +61,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
@@ -205,6 +206,24 @@ class ClusterGossipIT {
         authenticator.challengeUnadmitted();
 
         await().until(() -> authenticator.isAdmitted(other.host.peerId()));
+    }
+
+    @Test
+    void knownPeerThatMissesItsChallengesIsChallengedOnItsNextConnection() throws Exception {
+        Host busy = host(List.of(Multiaddr.parse("/ip4/127.0.0.1/udp/0/quic-v1")));
+        open.add(busy);
+        AtomicInteger blocked = new AtomicInteger();
+        busy.addListener((_, reason) -> blocked.addAndGet(reason.contains("blocked") ? 1 : 0));
+        Set<Connection> challenged = ConcurrentHashMap.newKeySet();
+        busy.addStreamHandler(PeerAuthenticator.PROTOCOL, 8, (connection, _, stream) -> {
+            challenged.add(connection);
+            stream.close();
+        });
+
+        var _ = new Participant(OURS, busy.start().addresses().getFirst().toString());
+
+        await().atMost(Duration.ofSeconds(30)).until(() -> challenged.size() > 1);
+        assertThat(blocked).hasValue(0);
     }
 
     @Test
