@@ -96,6 +96,7 @@ public final class ClusterProtoConverter {
                 .setName(announcement.name())
                 .setUnreachable(announcement.unreachable())
                 .setMissingLinks(announcement.missingLinks())
+                .setRevision(announcement.revision())
                 .build();
     }
 
@@ -152,7 +153,8 @@ public final class ClusterProtoConverter {
                         node.getProcessNodeId(),
                         node.getName(),
                         node.getUnreachable(),
-                        node.getMissingLinks()),
+                        node.getMissingLinks(),
+                        node.getRevision()),
                 MembershipProtoConverter.state(node.getState())
                         .orElseThrow(() -> new IllegalArgumentException("unknown state of a node")),
                 Instant.ofEpochMilli(node.getSinceMillis()));

@@ -4,6 +4,7 @@ import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
 import dev.anvil.runtime.membership.DriveView;
 import dev.anvil.runtime.membership.NodeRole;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -15,6 +16,7 @@ import java.util.Set;
  * @param name the name of the node for operators, which is not unique; empty if it has none
  * @param unreachable no other peer reaches the address; the peer that the node is registered with adds this
  * @param missingLinks how many of its neighbours that peer hears only through others
+ * @param revision orders the lists of drives of a node: the Unix milliseconds at which that peer last saw a change
  */
 public record Announcement(
         NodeId node,
@@ -25,7 +27,8 @@ public record Announcement(
         String processNodeId,
         String name,
         boolean unreachable,
-        int missingLinks) {
+        int missingLinks,
+        long revision) {
     /** A longer list is a mistake or an attack. */
     public static final int MAX_DRIVES = 1_000;
 
@@ -60,14 +63,23 @@ public record Announcement(
             List<DriveView> drives,
             String processNodeId,
             String name) {
-        this(node, role, address, zone, drives, processNodeId, name, false, 0);
+        this(node, role, address, zone, drives, processNodeId, name, false, 0, 0);
     }
 
     Announcement withReachability(boolean nowUnreachable, int nowMissingLinks) {
         return nowUnreachable == unreachable && nowMissingLinks == missingLinks
                 ? this
                 : new Announcement(
-                        node, role, address, zone, drives, processNodeId, name, nowUnreachable, nowMissingLinks);
+                        node,
+                        role,
+                        address,
+                        zone,
+                        drives,
+                        processNodeId,
+                        name,
+                        nowUnreachable,
+                        nowMissingLinks,
+                        revision);
     }
 
     /** Returns whether this is the node with the given id, or a service of the process with that id. */
@@ -85,7 +97,20 @@ public record Announcement(
     }
 
     Announcement withDrives(List<DriveView> others) {
-        return new Announcement(node, role, address, zone, others, processNodeId, name, unreachable, missingLinks);
+        return new Announcement(
+                node, role, address, zone, others, processNodeId, name, unreachable, missingLinks, revision);
+    }
+
+    Announcement withRevision(long other) {
+        return new Announcement(
+                node, role, address, zone, drives, processNodeId, name, unreachable, missingLinks, other);
+    }
+
+    /** Returns this announcement with a higher revision than the previous one, unless nothing has changed. */
+    Announcement after(Announcement previous, Instant now) {
+        return withRevision(previous.revision).equals(previous)
+                ? previous
+                : withRevision(Math.max(previous.revision + 1, now.toEpochMilli()));
     }
 
     boolean differsOnlyInUse(Announcement other) {

@@ -1,10 +1,10 @@
 package dev.anvil.membership.view;
 
 import dev.anvil.model.DriveId;
-import dev.anvil.model.NodeId;
 import dev.anvil.runtime.membership.NodeState;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -14,8 +14,9 @@ import java.util.TreeMap;
  * Nodes with drives that did not return. Operators must know which data is missing, and workers must know which nodes
  * were removed, until no object has a shard on their drives.
  *
- * <p>Peers exchange this list, and the later of two entries for a node counts. A node without remaining drives is
- * kept as a hidden entry for a while, so that an older entry of another peer does not bring it back.
+ * <p>Peers exchange this list, and the entry with the later announcement counts. The time of the loss cannot decide,
+ * because a peer that was stopped or rolled back notices it last. A node without remaining drives is kept as a hidden
+ * entry for a while, so that an older entry of another peer does not bring it back.
  */
 final class LostNodes {
     /** Limits the size of the gossip messages. */
@@ -24,19 +25,25 @@ final class LostNodes {
     /** Longer than peers are usually disconnected from each other. */
     private static final Duration HIDDEN_ENTRY_RETENTION = Duration.ofDays(7);
 
+    private static final Comparator<NodeEntry> OLDEST_FIRST = Comparator.<NodeEntry>comparingLong(
+                    entry -> entry.announcement().revision())
+            .thenComparing(NodeEntry::since);
+
     private final Map<String, NodeEntry> nodes = new TreeMap<>();
 
     List<NodeEntry> all() {
         return List.copyOf(nodes.values());
     }
 
-    boolean contains(NodeId node) {
-        return nodes.containsKey(node.toString());
+    /** Returns whether the node is listed with this announcement or a later one. */
+    boolean contains(Announcement announcement) {
+        NodeEntry known = nodes.get(announcement.node().toString());
+        return known != null && known.announcement().revision() >= announcement.revision();
     }
 
     boolean isNew(NodeEntry lost) {
         NodeEntry known = nodes.get(lost.announcement().node().toString());
-        return known == null ? nodes.size() < MAX_NODES : lost.since().isAfter(known.since());
+        return known == null ? nodes.size() < MAX_NODES : OLDEST_FIRST.compare(lost, known) > 0;
     }
 
     /** Returns whether the entry was new. */
@@ -55,7 +62,7 @@ final class LostNodes {
             Announcement last = entry.getValue().announcement();
             Announcement remaining = last.without(drives);
             if (remaining != last) {
-                entry.setValue(new NodeEntry(remaining, NodeState.LOST, now));
+                entry.setValue(new NodeEntry(remaining.after(last, now), NodeState.LOST, now));
                 changed = true;
             }
         }

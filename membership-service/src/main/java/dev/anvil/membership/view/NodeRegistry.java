@@ -2,11 +2,13 @@ package dev.anvil.membership.view;
 
 import dev.anvil.model.DriveId;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A thread-safe {@link RegistryState} with a way to wait for the next view. A watcher waits for a view that is
@@ -168,6 +170,7 @@ public final class NodeRegistry {
      */
     public final class Registration {
         private final RegistrationId id;
+        private @Nullable Announcement last;
 
         private Registration(RegistrationId id) {
             this.id = id;
@@ -175,7 +178,11 @@ public final class NodeRegistry {
 
         /** @throws AnnouncementRefusedException if the node's identity conflicts with another one */
         public void announce(Announcement announcement) {
-            change(() -> registry.announce(id, announcement, clock.instant()));
+            change(() -> {
+                Instant now = clock.instant();
+                last = last == null ? announcement.withRevision(now.toEpochMilli()) : announcement.after(last, now);
+                registry.announce(id, last, now);
+            });
         }
 
         /** The node shut down. */

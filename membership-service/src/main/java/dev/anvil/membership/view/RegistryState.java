@@ -176,7 +176,7 @@ final class RegistryState {
         recordLostNodes(
                 expected.stream()
                         .map(NodeEntry::announcement)
-                        .filter(announcement -> !lost.contains(announcement.node()))
+                        .filter(announcement -> !lost.contains(announcement))
                         .toList(),
                 now);
         expected = List.of();

@@ -28,8 +28,7 @@ class SavedNodesTest {
     private static final DriveId DRIVE = DriveId.create();
 
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
-    private final NodeRegistry registry = new NodeRegistry(
-            new SilentNodeTimeouts(HOUR, HOUR.multipliedBy(2), HOUR.multipliedBy(3), Duration.ZERO, HOUR), () -> now);
+    private final NodeRegistry registry = newRegistry();
     private final Path lostPath;
     private final NodesFile lost;
     private final NodesFile expected;
@@ -49,12 +48,16 @@ class SavedNodesTest {
         saved.saveChanges();
         registration.announce(using(20));
         saved.saveChanges();
-        assertThat(expected.read()).extracting(NodeEntry::announcement).containsExactly(using(10));
+        assertThat(expected.read())
+                .extracting(node -> node.announcement().drives())
+                .containsExactly(using(10).drives());
 
         now = now.plusSeconds(60);
         saved.saveChanges();
 
-        assertThat(expected.read()).extracting(NodeEntry::announcement).containsExactly(using(20));
+        assertThat(expected.read())
+                .extracting(node -> node.announcement().drives())
+                .containsExactly(using(20).drives());
     }
 
     @Test
@@ -72,6 +75,37 @@ class SavedNodesTest {
         saved.saveChanges();
         assertThat(lost.read()).hasSize(1);
         assertThat(expected.read()).isEmpty();
+    }
+
+    @Test
+    void peerWithOldFilesDoesNotReplaceTheDrivesOfALostNode() {
+        NodeRegistry.Registration registration = registry.register();
+        registration.announce(using(10));
+        saved.saveChanges();
+        List<DriveView> later = List.of(new DriveView(DriveId.create(), 1_000, 10, true, true));
+        registration.announce(new Announcement(NODE, NodeRole.STORAGE, "a:1", "", later, "", ""));
+        now = now.plus(HOUR.multipliedBy(3));
+        registry.tick();
+
+        NodeRegistry restored = newRegistry();
+        var _ = new SavedNodes(lost, expected, restored, () -> now);
+        now = now.plus(HOUR);
+        restored.tick();
+        assertThat(restored.lost()).hasSize(1);
+        registry.addLost(restored.lost());
+        saved.saveChanges();
+        restored.addLost(lost.read());
+
+        assertThat(registry.lost())
+                .extracting(node -> node.announcement().drives())
+                .containsExactly(later);
+        assertThat(restored.lost()).isEqualTo(registry.lost());
+    }
+
+    private NodeRegistry newRegistry() {
+        return new NodeRegistry(
+                new SilentNodeTimeouts(HOUR, HOUR.multipliedBy(2), HOUR.multipliedBy(3), Duration.ZERO, HOUR),
+                () -> now);
     }
 
     private static Announcement using(long bytes) {
