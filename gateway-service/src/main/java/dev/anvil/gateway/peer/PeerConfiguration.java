@@ -27,7 +27,9 @@ class PeerConfiguration {
         CatalogueMemberCount count = members.orElse(() -> 0);
         Duration usual = ServiceChannelFactory.DEFAULT_DEADLINE;
         Duration withFailover = usual.plus(PrimaryWait.MAX_WAIT);
-        return channels.open(settings.metadata(), () -> count.get() > 1 ? withFailover : usual);
+        // A node without the role metadata does not know the members.
+        boolean usesOtherNodes = settings.metadata().stream().anyMatch(channels::isAlias);
+        return channels.open(settings.metadata(), () -> usesOtherNodes || count.get() > 1 ? withFailover : usual);
     }
 
     @Bean

@@ -199,6 +199,6 @@ public class ServiceRuntimeAutoConfiguration {
         builder.flowControlWindow(SERVER_FLOW_WINDOW_BYTES)
                 .maxInboundMessageSize(ServiceChannelFactory.MAX_MESSAGE_BYTES)
                 .permitKeepAliveWithoutCalls(true)
-                .permitKeepAliveTime(10, TimeUnit.SECONDS);
+                .permitKeepAliveTime(5, TimeUnit.SECONDS);
     }
 }

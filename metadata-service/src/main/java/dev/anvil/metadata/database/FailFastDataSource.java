@@ -113,7 +113,7 @@ final class FailFastDataSource extends DelegatingDataSource implements AutoClose
                 && ((SqlState.isLostSession(failure) && !hasWaited) || awaitPrimary() != number);
     }
 
-    private int awaitPrimary() throws SQLException {
+    int awaitPrimary() throws SQLException {
         int number = primary.awaitPrimary();
         if (number != primaryNumber) {
             changePrimary(number);

@@ -1,5 +1,7 @@
 package dev.anvil.metadata.database;
 
+import dev.anvil.runtime.database.PrimaryWait;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
@@ -10,6 +12,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Supplier;
 import org.springframework.dao.CannotAcquireLockException;
+import org.springframework.jdbc.CannotGetJdbcConnectionException;
 
 /**
  * Changes of the same key wait here for each other, before they take a connection. In the database, which has the
@@ -19,9 +22,11 @@ import org.springframework.dao.CannotAcquireLockException;
 final class KeyLocks {
     private final ConcurrentMap<ChangedKey, KeyLock> locks = new ConcurrentHashMap<>();
     private final Duration timeout;
+    private final PrimaryWait primary;
 
     /** @param timeout how long a change waits; then it fails as after a timeout of the database */
-    KeyLocks(Duration timeout) {
+    KeyLocks(Duration timeout, PrimaryWait primary) {
+        this.primary = primary;
         this.timeout = timeout;
     }
 
@@ -54,7 +59,7 @@ final class KeyLocks {
         }));
         try {
             Lock lock = mode.of(entry.lock);
-            if (!lock.tryLock(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
+            if (!acquire(lock)) {
                 throw new CannotAcquireLockException("timed out waiting for other changes of the same key");
             }
             try {
@@ -67,6 +72,20 @@ final class KeyLocks {
             throw new CancellationException("interrupted while waiting for other changes of the same key");
         } finally {
             locks.computeIfPresent(key, (_, used) -> --used.users == 0 ? null : used);
+        }
+    }
+
+    /** The time of a failover does not count, because the holder of the lock has waited for it too. */
+    private boolean acquire(Lock lock) throws InterruptedException {
+        if (lock.tryLock(0, TimeUnit.NANOSECONDS)) {
+            return true;
+        }
+        try {
+            int before = primary.awaitPrimary();
+            return lock.tryLock(timeout.toNanos(), TimeUnit.NANOSECONDS)
+                    || (primary.awaitPrimary() != before && lock.tryLock(timeout.toNanos(), TimeUnit.NANOSECONDS));
+        } catch (SQLException e) {
+            throw new CannotGetJdbcConnectionException("the catalogue has no primary", e);
         }
     }
 

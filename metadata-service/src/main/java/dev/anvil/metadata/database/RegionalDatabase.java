@@ -1,5 +1,6 @@
 package dev.anvil.metadata.database;
 
+import dev.anvil.runtime.database.PrimaryWait;
 import dev.anvil.runtime.failure.RefusalReason;
 import io.github.resilience4j.core.IntervalFunction;
 import io.github.resilience4j.retry.Retry;
@@ -52,11 +53,16 @@ public final class RegionalDatabase {
     /** As long as statements wait for a lock by default. */
     private static final Duration KEY_TIMEOUT = Duration.ofSeconds(5);
 
-    private final KeyLocks keys = new KeyLocks(KEY_TIMEOUT);
+    private final KeyLocks keys;
     private final JdbcClient jdbc;
     private final TransactionTemplate transactions;
 
     public RegionalDatabase(JdbcClient jdbc, TransactionTemplate transactions) {
+        this(jdbc, transactions, PrimaryWait.NONE);
+    }
+
+    RegionalDatabase(JdbcClient jdbc, TransactionTemplate transactions, PrimaryWait primary) {
+        this.keys = new KeyLocks(KEY_TIMEOUT, primary);
         this.jdbc = jdbc;
         this.transactions = transactions;
     }

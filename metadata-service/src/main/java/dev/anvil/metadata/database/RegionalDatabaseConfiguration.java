@@ -36,7 +36,10 @@ class RegionalDatabaseConfiguration {
     }
 
     @Bean
-    RegionalDatabase regionalDatabase(@Regional JdbcClient jdbc, @Regional TransactionTemplate transactions) {
-        return new RegionalDatabase(jdbc, transactions);
+    RegionalDatabase regionalDatabase(
+            @Regional JdbcClient jdbc,
+            @Regional TransactionTemplate transactions,
+            @Regional FailFastDataSource dataSource) {
+        return new RegionalDatabase(jdbc, transactions, dataSource::awaitPrimary);
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
+import dev.anvil.runtime.database.PrimaryWait;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -21,7 +22,7 @@ class KeyLocksTest {
 
     @Test
     void changesOfOneKeyDoNotOverlap() throws InterruptedException {
-        KeyLocks locks = new KeyLocks(LONG);
+        KeyLocks locks = new KeyLocks(LONG, PrimaryWait.NONE);
         AtomicInteger running = new AtomicInteger();
         AtomicInteger alone = new AtomicInteger();
         CountDownLatch ended = new CountDownLatch(CHANGES);
@@ -44,7 +45,7 @@ class KeyLocksTest {
 
     @Test
     void onlyChangesOfTheSameKeyWait() throws InterruptedException {
-        KeyLocks locks = new KeyLocks(Duration.ofMillis(1));
+        KeyLocks locks = new KeyLocks(Duration.ofMillis(1), PrimaryWait.NONE);
         CountDownLatch started = new CountDownLatch(1);
         CountDownLatch end = new CountDownLatch(1);
         Thread part = Thread.startVirtualThread(() -> locks.shared(key, () -> {
@@ -60,6 +61,27 @@ class KeyLocksTest {
         part.join();
         assertThat(locks.exclusive(key, () -> "changed")).isEqualTo("changed");
         assertThat(locks.size()).as("remaining locks").isZero();
+    }
+
+    @Test
+    void aChangeOutwaitsAFailoverThatDelaysTheOneBeforeIt() {
+        CountDownLatch started = new CountDownLatch(1);
+        CountDownLatch failover = new CountDownLatch(2);
+        CountDownLatch ended = new CountDownLatch(1);
+        KeyLocks locks = new KeyLocks(Duration.ofMillis(1), () -> {
+            failover.countDown();
+            return failover.getCount() == 0 && await(ended) ? 2 : 1;
+        });
+        Thread.startVirtualThread(() -> {
+            locks.exclusive(key, () -> {
+                started.countDown();
+                return await(failover);
+            });
+            ended.countDown();
+        });
+        assertThat(await(started)).isTrue();
+
+        assertThat(locks.exclusive(key, () -> "changed")).isEqualTo("changed");
     }
 
     private static boolean await(CountDownLatch latch) {

@@ -114,6 +114,11 @@ public final class ServiceChannelFactory {
         return inProcess.find(address).isPresent();
     }
 
+    /** Returns whether the address stands for the services on the other nodes of a joined cluster. */
+    public boolean isAlias(HostPort address) {
+        return inProcess.findAlias(address).isPresent();
+    }
+
     private InProcessChannelBuilder inProcess(InProcessServers.Server server, ClientInterceptor[] interceptors) {
         return InProcessChannelBuilder.forName(server.name()).intercept(interceptors);
     }
@@ -148,8 +153,9 @@ public final class ServiceChannelFactory {
                 .disableRetry()
                 .flowControlWindow(FLOW_WINDOW_BYTES)
                 .maxInboundMessageSize(MAX_MESSAGE_BYTES)
-                .keepAliveTime(30, TimeUnit.SECONDS)
-                .keepAliveTimeout(10, TimeUnit.SECONDS)
+                // Calls to an alias may wait for a failover, so their deadline is too long to notice a dead machine.
+                .keepAliveTime(alias.isPresent() ? 10 : 30, TimeUnit.SECONDS)
+                .keepAliveTimeout(alias.isPresent() ? 3 : 10, TimeUnit.SECONDS)
                 .keepAliveWithoutCalls(true)
                 .intercept(interceptors);
     }
