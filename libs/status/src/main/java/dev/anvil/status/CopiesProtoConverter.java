@@ -32,6 +32,7 @@ public final class CopiesProtoConverter {
                 .setAddress(server.address())
                 .setFolder(server.folder())
                 .setSizeBytes(server.sizeBytes())
+                .setStarting(server.starting())
                 .setQuorum(server.quorum())
                 .setWantedStandbys(server.wantedStandbys());
         Optional.ofNullable(server.freeBytes()).ifPresent(message::setFreeBytes);
@@ -100,7 +101,8 @@ public final class CopiesProtoConverter {
                 message.getWantedStandbys(),
                 message.getStandbysList().stream()
                         .map(CopiesProtoConverter::standby)
-                        .toList());
+                        .toList(),
+                message.getStarting());
     }
 
     private static Standby standby(StandbyDescription message) {

@@ -138,7 +138,8 @@ public final class CatalogueCopiesReader {
                 location.required("freeBytes").asLong(),
                 quorum,
                 location.required("wantedStandbys").asInt(),
-                standbys.toList());
+                standbys.toList(),
+                location.path("starting").asBoolean(false));
     }
 
     private static Standby standby(ResultSet row, SynchronousStandbyNames synchronous) throws SQLException {

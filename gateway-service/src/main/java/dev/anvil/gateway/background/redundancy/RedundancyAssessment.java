@@ -487,6 +487,9 @@ final class RedundancyAssessment {
     }
 
     private static String noFailover(CatalogueServer server) {
+        if (server.starting() && server.unreadyMembers().isEmpty()) {
+            return "The primary of the catalogue, " + server.host() + ", is still starting";
+        }
         return "The catalogue survives no further failure without "
                 + server.unreadyMembers().stream().map(Standby::name).collect(Collectors.joining(" and "));
     }

@@ -337,6 +337,18 @@ class RedundancyReporterTest {
         assertThat(registry.get("anvil.redundancy.known").gauge().value()).isZero();
     }
 
+    @Test
+    void aStartingPrimaryIsNamedAndNoNodeMayFail() {
+        useThreeNodes();
+        servers = List.of(new CatalogueServer(
+                List.of("regional"), "node0", "node0:1", "/postgres", 1, 1L, 2, 2, List.of(voter(1), voter(2)), true));
+
+        RedundancyReport report = reporter.report();
+
+        assertThat(report.nodes()).isZero();
+        assertThat(report.text()).contains("The primary of the catalogue, node0, is still starting");
+    }
+
     private void expect(State state, String text, String... findings) {
         RedundancyReport report = reporter.report();
         assertThat(report.text()).isEqualTo(text);
@@ -353,7 +365,7 @@ class RedundancyReporterTest {
 
     private void useMembers(int quorum, Standby... members) {
         servers = List.of(new CatalogueServer(
-                List.of("regional"), "node0", "node0:1", "/postgres", 1, 1L, quorum, 2, List.of(members)));
+                List.of("regional"), "node0", "node0:1", "/postgres", 1, 1L, quorum, 2, List.of(members), false));
     }
 
     private static Standby voter(int node) {

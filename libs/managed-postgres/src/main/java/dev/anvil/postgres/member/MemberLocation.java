@@ -42,6 +42,7 @@ final class MemberLocation {
                 .put("folder", folder.toString())
                 .put("freeBytes", freeBytes)
                 .put("capacityBytes", store.getTotalSpace())
+                .put("starting", failover.status().starting())
                 .put("wantedStandbys", Roster.SIZE - 1);
         Set<String> current =
                 failover.primaryStatus().map(MemberStatus.Primary::current).orElse(Set.of());

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param freeBytes the free space of its file system; null for an external server
  * @param quorum the number of standbys for which a commit waits
  * @param wantedStandbys the number of synchronous standbys that it should have
+ * @param starting whether the node of an elected primary has yet to start its services
  */
 public record CatalogueServer(
         List<String> databases,
@@ -24,7 +25,8 @@ public record CatalogueServer(
         @Nullable Long freeBytes,
         int quorum,
         int wantedStandbys,
-        List<Standby> standbys) {
+        List<Standby> standbys,
+        boolean starting) {
     /**
      * A copy of the server.
      *
@@ -131,7 +133,7 @@ public record CatalogueServer(
             int quorum,
             int wantedStandbys,
             List<Standby> standbys) {
-        this(databases, host, "", folder, sizeBytes, freeBytes, quorum, wantedStandbys, standbys);
+        this(databases, host, "", folder, sizeBytes, freeBytes, quorum, wantedStandbys, standbys, false);
     }
 
     public boolean hasFailover() {
@@ -155,7 +157,8 @@ public record CatalogueServer(
      * members but one, also while there are four, and the winner needs a standby.
      */
     public boolean survivesLossOfANode() {
-        return unreadyMembers().isEmpty()
+        return !starting
+                && unreadyMembers().isEmpty()
                 && standbys.stream().filter(Standby::canTakeOver).count() > 1;
     }
 
@@ -209,6 +212,6 @@ public record CatalogueServer(
 
     public CatalogueServer withStandbys(List<Standby> others) {
         return new CatalogueServer(
-                databases, host, address, folder, sizeBytes, freeBytes, quorum, wantedStandbys, others);
+                databases, host, address, folder, sizeBytes, freeBytes, quorum, wantedStandbys, others, starting);
     }
 }
