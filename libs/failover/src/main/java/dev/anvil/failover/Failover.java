@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  *   <dd>The primary serves only while a member has promised not to report, so no read misses the writes of a successor.
  * </dl>
  *
+ * <p>These rules assume that a member keeps what it has confirmed. One whose {@link Revisions} show that it was rolled
+ * back is ignored, and returns under a new id like one that has lost its disk.
+ *
  * <p>The node runs three loops, which may be delayed for any time: it takes the {@link #nextStep}, passes the
  * {@link #proposal} to Raft, and sends its {@link #status} to the {@link #nodesToCall}. Connections between the servers
  * ask for permission before they forward anything. Only LEASE depends on a clock, and only on its rate. Thread-safe.
@@ -45,6 +48,9 @@ public final class Failover {
 
     /** If the primary has not answered for this long, a node calls the other members too. */
     private static final long DOUBT_MILLIS = 1_000;
+
+    /** New statements then wait for the primary or its successor. A pool waits longer for a connection. */
+    private static final long HOLD_REQUESTS_MILLIS = 1_500;
 
     private static final long CHECK_INTERVAL_MILLIS = 1_000;
     private static final long HURRIED_CHECK_INTERVAL_MILLIS = 150;
@@ -90,6 +96,7 @@ public final class Failover {
     private final Contacts contacts;
     private Roster roster;
     private Roster saved;
+    private Revisions revisions;
     private TermState state = new TermState();
     private Optional<RunningStep> running = Optional.empty();
     private Map<String, MemberMachine> machines = Map.of();
@@ -99,6 +106,8 @@ public final class Failover {
     private boolean starting;
     private boolean stopping;
     private boolean dismissed;
+    private boolean comparedRevisions;
+    private boolean rolledBack;
 
     // Milliseconds on the clock.
     private long termChangedAt;
@@ -111,14 +120,16 @@ public final class Failover {
 
     /**
      * @param saved the last roster that this node has written; if the node is its single member, the primary runs
+     * @param revisions the last ones that this node has written
      * @param clock monotonic milliseconds
      */
-    public Failover(CatalogueMember self, Roster saved, LongSupplier clock) {
+    public Failover(CatalogueMember self, Roster saved, Revisions revisions, LongSupplier clock) {
         this.self = self;
         this.clock = clock;
         this.contacts = new Contacts(clock);
         this.roster = saved;
         this.saved = saved;
+        this.revisions = revisions;
         this.termChangedAt = clock.getAsLong();
         this.hurriedAt = termChangedAt;
         // The previous process may have given a promise just before its end.
@@ -166,8 +177,8 @@ public final class Failover {
     }
 
     public synchronized void answered(MemberStatus answer) {
-        hear(answer, true);
-        if (isOfThisTerm(answer.roster())
+        if (hear(answer, true)
+                && isOfThisTerm(answer.roster())
                 && roster.isPrimary(answer.sender().id())
                 && answer.phase().leads()) {
             state.promise = OptionalLong.of(answer.sentAt());
@@ -184,13 +195,24 @@ public final class Failover {
                         .isPresent();
     }
 
-    private void hear(MemberStatus other, boolean isAnswer) {
+    /** Returns false if the status does not count, because one of the two nodes is outdated. */
+    private boolean hear(MemberStatus other, boolean isAnswer) {
         if (isSingle()
                 && other.primary().filter(MemberStatus.Primary::serves).isPresent()
                 && roster.givesWayTo(other.roster())) {
             adopt(other.roster(), false);
         }
         learn(other.roster());
+        if (!rolledBack && other.revisions().of(self.id()) > revisions.of(self.id())) {
+            rolledBack = true;
+            dismissed = true;
+            resign();
+        }
+        if (rolledBack || isOutdated(other)) {
+            return false;
+        }
+        addRevisions(other.revisions());
+        comparedRevisions |= roster.lists(other.sender().id());
         contacts.add(other, isAnswer);
         if (isOfThisTerm(other.roster())
                 && other.promise().isPresent()
@@ -198,6 +220,32 @@ public final class Failover {
             state.primary.ifPresent(primary ->
                     primary.promised(other.sender().id(), other.promise().getAsLong()));
         }
+        return true;
+    }
+
+    private boolean isOutdated(MemberStatus other) {
+        String id = other.sender().id();
+        return other.revisions().of(id) < revisions.of(id);
+    }
+
+    /**
+     * Returns what a member writes next, and then passes to {@link #addRevisions}. Its own revision rises only beside a
+     * primary, or a restored member could catch up unnoticed while it is alone.
+     */
+    public synchronized Optional<Revisions> revisionsToSave() {
+        if (!roster.hasFailover() || !roster.isMember(self.id()) || dismissed) {
+            return Optional.empty();
+        }
+        return Optional.of(serves() || reachesPrimary() ? revisions.raise(self.id()) : revisions);
+    }
+
+    public synchronized void addRevisions(Revisions durable) {
+        revisions = revisions.merge(durable, id -> id.equals(self.id()) || roster.isMember(id));
+    }
+
+    /** Returns whether this node may exchange messages of Raft. With an old log, it could vote twice in an election. */
+    public synchronized boolean mayVote() {
+        return comparedRevisions && !rolledBack;
     }
 
     /** Takes the nodes with drives from the view of the cluster. */
@@ -241,6 +289,7 @@ public final class Failover {
         return new MemberStatus(
                 self,
                 roster,
+                revisions,
                 clock.getAsLong(),
                 state.phase,
                 state.promise,
@@ -329,6 +378,7 @@ public final class Failover {
             return Optional.empty();
         }
         Set<String> notNewer = otherMembers()
+                .filter(other -> !isOutdated(other))
                 .filter(other -> other.report()
                         .filter(end -> end.compareTo(own.get()) <= 0)
                         .isPresent())
@@ -426,7 +476,7 @@ public final class Failover {
     private @Nullable FailoverStep choose() {
         dismissed |= cannotVote() && !isElected() && othersSuffice();
         if (dismissed) {
-            return new FailoverStep.Leave(roster);
+            return new FailoverStep.Leave(roster, rolledBack);
         }
         if (!saved.equals(roster)) {
             return new FailoverStep.Save(roster);
@@ -645,7 +695,7 @@ public final class Failover {
     public synchronized Optional<Route> route() {
         Optional<CatalogueMember> via;
         if (isElected() || reachesPrimary()) {
-            via = roster.primary().filter(_ -> primaryServes() && !state.missesAnswer);
+            via = roster.primary().filter(_ -> primaryServes() && !missesAnswer());
         } else if (since(termChangedAt) < DOUBT_MILLIS) {
             // The new primary is about to answer this node too.
             via = Optional.empty();
@@ -657,6 +707,10 @@ public final class Failover {
                     .findFirst();
         }
         return via.map(node -> new Route(roster.term().number(), node));
+    }
+
+    private boolean missesAnswer() {
+        return state.missesAnswer || (!isElected() && since(promisedAt) >= HOLD_REQUESTS_MILLIS);
     }
 
     /** Returns whether a connection with a node, which began in this term, is still of use. */

@@ -40,6 +40,6 @@ public sealed interface FailoverStep {
     /** Restarts the server as the single member of a new generation, with a new id. This is the last step. */
     record ContinueAlone() implements FailoverStep {}
 
-    /** Gives up the id and the data, because the roster no longer lists them. This is the last step. */
-    record Leave(Roster roster) implements FailoverStep {}
+    /** Gives up the id and the data, because they are no longer listed or were rolled back. This is the last step. */
+    record Leave(Roster roster, boolean rolledBack) implements FailoverStep {}
 }

@@ -20,6 +20,7 @@ import java.util.Set;
 public record MemberStatus(
         CatalogueMember sender,
         Roster roster,
+        Revisions revisions,
         long sentAt,
         ServerPhase phase,
         OptionalLong promise,

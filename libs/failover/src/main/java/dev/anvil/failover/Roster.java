@@ -32,8 +32,9 @@ public record Roster(
      *
      * @param replaces the newest generation that the operator has given up, or 0
      * @param founders the ids of the first voters of Raft; empty while there is a single member
+     * @param origin the address of the formerly single member, where an old image of it would start alone
      */
-    public record Generation(long number, long replaces, List<String> founders) {
+    public record Generation(long number, long replaces, List<String> founders, Optional<String> origin) {
         public Generation {
             founders = List.copyOf(founders);
         }
@@ -61,7 +62,7 @@ public record Roster(
     /** Returns the first roster of a generation, for a primary that runs on this timeline. */
     public static Roster single(CatalogueMember member, int timeline, long generation, long replaces) {
         return new Roster(
-                new Generation(generation, replaces, List.of()),
+                new Generation(generation, replaces, List.of(), Optional.empty()),
                 1,
                 new Term(timeline, Optional.of(member.id()), false, Optional.empty()),
                 List.of(member),
@@ -183,7 +184,7 @@ public record Roster(
     /** The primary has every commit, and no election can follow once Raft has accepted this. */
     Roster dissolved() {
         return new Roster(
-                new Generation(generation.number(), generation.number(), List.of()),
+                new Generation(generation.number(), generation.number(), List.of(), Optional.empty()),
                 version + 1,
                 term,
                 List.of(primary().orElseThrow()),
@@ -195,7 +196,11 @@ public record Roster(
     Roster withFailover() {
         List<String> founders = listed().stream().map(CatalogueMember::id).toList();
         return new Roster(
-                new Generation(generation.number(), generation.replaces(), founders),
+                new Generation(
+                        generation.number(),
+                        generation.replaces(),
+                        founders,
+                        primary().map(CatalogueMember::address)),
                 version + 1,
                 new Term(term.number() + 1, Optional.empty(), true, term.primary()),
                 listed(),

@@ -97,6 +97,58 @@ class FailoverTest {
     }
 
     @Test
+    void aRestoredMemberDoesNotElectOneThatLacksCommits() {
+        start("a", "a");
+        Node primary = cluster.primary();
+        Node restored = standbys().getFirst();
+        Node behind = standbys().getLast();
+        Runnable restore = restored.takeImage();
+        cluster.run(11_000);
+        behind.kill();
+        cluster.run(5_000);
+        primary.kill();
+        restore.run();
+
+        restored.start();
+        Failover outdated = restored.failover;
+        cluster.run(MINUTE);
+        assertThat(outdated.mayVote()).isFalse();
+        behind.start();
+        cluster.run(MINUTE);
+        assertThat(outdated.mayVote()).isFalse();
+        assertThat(behind.failover.route()).isEmpty();
+
+        primary.start();
+        cluster.runUntil(cluster::isHealthy, MINUTE);
+        assertThat(cluster.roster().isMember(outdated.self().id())).isFalse();
+    }
+
+    @Test
+    void aCrashAtAnyTimeDoesNotPassForARollback() {
+        start("a", "a");
+        List<CatalogueMember> members = cluster.roster().members();
+
+        for (int millis = 0; millis <= 5_000; millis += 250) {
+            cluster.run(millis);
+            cluster.nodes.forEach(Node::kill);
+            cluster.nodes.forEach(Node::start);
+            cluster.runUntil(cluster::isHealthy, MINUTE);
+        }
+
+        assertThat(cluster.roster().members()).isEqualTo(members);
+    }
+
+    @Test
+    void requestsWaitForASilentPrimaryBeforeTheirPoolGivesUp() {
+        start("a", "a");
+        Failover standby = standbys().getFirst().failover;
+
+        isolate(cluster, cluster.primary());
+
+        assertThat(cluster.runUntil(() -> standby.route().isEmpty(), MINUTE)).isLessThan(2_000);
+    }
+
+    @Test
     void aDrainedPrimaryDoesNotWaitForADrainedMemberThatIsDead() {
         start("a", "a");
         List<Node> standbys = standbys();

@@ -150,6 +150,7 @@ final class SimulatedMembers {
         private final Map<String, Long> flushed = new TreeMap<>();
         private CatalogueMember self;
         private Roster saved = register;
+        private Revisions revisions = Revisions.NONE;
         private List<Integer> log = new ArrayList<>();
         private boolean up = true;
         private boolean busy;
@@ -172,7 +173,7 @@ final class SimulatedMembers {
         private Node(CatalogueMember self, String zone) {
             this.self = self;
             this.zone = zone;
-            this.failover = new Failover(self, saved, this::clock);
+            this.failover = new Failover(self, saved, revisions, this::clock);
             nodes.add(this);
         }
 
@@ -207,7 +208,7 @@ final class SimulatedMembers {
             if (!up) {
                 up = true;
                 busy = false;
-                failover = new Failover(self, saved, this::clock);
+                failover = new Failover(self, saved, revisions, this::clock);
                 leads = !saved.hasFailover() && saved.isPrimary(self.id())
                         ? saved.term().number()
                         : 0;
@@ -221,6 +222,19 @@ final class SimulatedMembers {
             if (defects.contains(Defect.REPORTS_LOST_DATA_AS_EMPTY)) {
                 log.add(1);
             }
+        }
+
+        /** Returns what stops the node, and gives it the present content of its disk again. */
+        Runnable takeImage() {
+            Roster oldRoster = saved;
+            Revisions oldRevisions = revisions;
+            List<Integer> oldLog = List.copyOf(log);
+            return () -> {
+                kill();
+                saved = oldRoster;
+                revisions = oldRevisions;
+                log = new ArrayList<>(oldLog);
+            };
         }
 
         void loseDisk() {
@@ -248,6 +262,10 @@ final class SimulatedMembers {
             // Raft repeats an entry whose first delivery was lost with a process.
             if (now % 60_000 == 0 && cut.isEmpty() && register.hasFailover() && register.isMember(self.id())) {
                 failover.learn(register);
+            }
+            if (now % 5_000 == 0) {
+                revisions = failover.revisionsToSave().orElse(revisions);
+                failover.addRevisions(revisions);
             }
             upstream.ifPresent(this::replicate);
             serveClients();
@@ -378,7 +396,7 @@ final class SimulatedMembers {
                     failover.primaryStopped();
                 }
                 case FailoverStep.ContinueAlone _ -> continueAlone();
-                case FailoverStep.Leave(Roster next) -> startAnew(next);
+                case FailoverStep.Leave(Roster next, boolean _) -> startAnew(next);
             }
         }
 

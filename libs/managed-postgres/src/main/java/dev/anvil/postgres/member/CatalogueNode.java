@@ -59,10 +59,16 @@ import org.slf4j.LoggerFactory;
  * thread of its own, so that neither a disk nor Raft can delay the renewal of a lease.
  */
 public final class CatalogueNode implements FailoverGrpcService.Handler, PrimaryWait, AutoCloseable {
+    static final String ROLLED_BACK = "The data folder is older than what other nodes know of it, so this node does not"
+            + " use its catalogue. See \"A machine was rolled back\" in docs/operations/recovery.md";
+
     private static final Logger LOG = LoggerFactory.getLogger(CatalogueNode.class);
     private static final Duration INTERVAL = Duration.ofMillis(500);
     private static final Duration HURRIED_INTERVAL = Duration.ofMillis(40);
     private static final Duration HANDOVER_TIMEOUT = Duration.ofSeconds(20);
+
+    /** A rollback by less than two of these intervals may go unnoticed. */
+    private static final Duration REVISION_INTERVAL = Duration.ofSeconds(5);
 
     /** Proposals fail for a moment in most failovers, until Raft has a leader. */
     private static final Duration PROPOSAL_WARNING_INTERVAL = Duration.ofSeconds(30);
@@ -90,6 +96,8 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
     private final BackgroundTask steps = new BackgroundTask("catalogue-server", this::takeStep);
     private final BackgroundTask proposals = new BackgroundTask("catalogue-roster", this::propose);
     private final BackgroundTask calls = new BackgroundTask("catalogue-status", this::callNodes);
+    private final BackgroundTask revisions =
+            BackgroundTask.every(REVISION_INTERVAL, "catalogue-revision", this::saveRevisions);
 
     /** The addresses to which a call is under way. */
     private final Set<String> called = ConcurrentHashMap.newKeySet();
@@ -132,12 +140,15 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
         if (!saved.roster().lists(saved.id())) {
             server.setDataAside();
         }
-        List.of(steps, proposals, calls).forEach(BackgroundTask::start);
+        List.of(steps, proposals, calls, revisions).forEach(BackgroundTask::start);
     }
 
-    private Failover newFailover(String id, Roster roster) {
-        Failover created =
-                new Failover(options.member(id), roster, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+    private Failover newFailover(String id, Roster roster) throws IOException {
+        Failover created = new Failover(
+                options.member(id),
+                roster,
+                folder.readRevisions(),
+                () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
         created.setStarting(starting);
         return created;
     }
@@ -217,7 +228,7 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
                 current.primaryStopped();
             }
             case FailoverStep.ContinueAlone _ -> continueAlone();
-            case FailoverStep.Leave(Roster roster) -> leave(roster);
+            case FailoverStep.Leave(Roster roster, boolean rolledBack) -> leave(roster, rolledBack);
         }
     }
 
@@ -232,6 +243,18 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
                 roster.learners().stream().map(CatalogueMember::address).toList());
         failoverClient.retain(
                 roster.listed().stream().map(CatalogueMember::address).collect(Collectors.toSet()));
+    }
+
+    private void saveRevisions() {
+        Failover current = failover;
+        current.revisionsToSave().ifPresent(next -> {
+            try {
+                folder.writeRevisions(next);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            current.addRevisions(next);
+        });
     }
 
     private void continueAlone() throws IOException, InterruptedException {
@@ -253,11 +276,15 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
     }
 
     /** The log of Raft is deleted last, when the node cannot return with the id that has voted. */
-    private void leave(Roster roster) throws IOException, InterruptedException {
+    private void leave(Roster roster, boolean rolledBack) throws IOException, InterruptedException {
         server.retireSinglePrimary();
         acceptSessions();
         MemberFolder.Saved last = folder.read().orElseThrow();
-        if (!last.roster().isMember(last.id()) || last.roster().generation().equals(roster.generation())) {
+        if (rolledBack) {
+            LOG.warn(ROLLED_BACK);
+            server.setDataAside();
+        } else if (!last.roster().isMember(last.id())
+                || last.roster().generation().equals(roster.generation())) {
             server.deleteData();
         } else {
             server.setDataAside();
@@ -351,7 +378,7 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
         connections.check();
         Stream<String> addresses = current.nodesToCall().stream().map(CatalogueMember::address);
         // All members that this node knows may have been replaced while it was stopped.
-        Stream<String> seeds = current.route().isEmpty() ? options.otherSeeds().stream() : Stream.empty();
+        Stream<String> seeds = current.route().isEmpty() ? seeds() : Stream.empty();
         Stream.concat(addresses, seeds)
                 .filter(called::add)
                 .forEach(address -> CALLERS.execute(() -> call(current, address)));
@@ -365,10 +392,15 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
         return current.route().isPresent() ? INTERVAL : interval();
     }
 
+    private Stream<String> seeds() {
+        return Stream.concat(options.instance().seeds().stream(), roster().generation().origin().stream())
+                .filter(address -> !address.equals(options.address()));
+    }
+
     private Stream<String> knownNodes() {
         return Stream.of(
                         roster().listed().stream().map(CatalogueMember::address),
-                        options.instance().seeds().stream(),
+                        seeds(),
                         MetadataNodes.in(view.get()).stream().map(HostPort::toString))
                 .flatMap(addresses -> addresses)
                 .filter(address -> !address.equals(options.address()))
@@ -486,6 +518,7 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
         if (!recipient.equals(failover.self().id())) {
             throw new IOException("this node has given up the id " + recipient);
         }
+        MemberVoter.requireCurrentLog(failover);
         return voter.register().receive(kind, message);
     }
 
@@ -518,7 +551,7 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
     public void watch(Supplier<ClusterView> clusterView) {
         view = clusterView;
         starting = false;
-        calls.wake();
+        hurry();
     }
 
     /**
@@ -603,7 +636,7 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
     public void close() throws IOException, InterruptedException {
         closed = true;
         connections.close();
-        List.of(calls, proposals, steps).forEach(BackgroundTask::close);
+        List.of(calls, proposals, steps, revisions).forEach(BackgroundTask::close);
         try (failoverClient;
                 voter;
                 upstream;

@@ -25,10 +25,16 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Finds out whether a node has the only catalogue, is one of its members, or has to ask other nodes for it. */
 public final class CatalogueNodeStart {
+    private static final Logger LOG = LoggerFactory.getLogger(CatalogueNodeStart.class);
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
+
+    /** Other nodes call about once a second. */
+    private static final Duration WAIT_FOR_CALLS = Duration.ofSeconds(3);
 
     /** The server of a cluster with fewer than three nodes, which has its standbys on the drives. */
     public interface SinglePrimary {
@@ -60,6 +66,9 @@ public final class CatalogueNodeStart {
     public CatalogueNode start(DatabaseSecrets secrets, SingleStart single) throws IOException, InterruptedException {
         String password = secrets.postgresPassword();
         Optional<MemberFolder.Saved> saved = folder.read();
+        if (saved.isPresent() && saved.get().isSingle()) {
+            saved = Optional.of(compareWithCallers(saved.get()));
+        }
         Optional<Enrolment> enrolment = saved.isEmpty() ? enrol() : Optional.empty();
         CatalogueNode node;
         if (enrolment.isPresent()) {
@@ -85,8 +94,27 @@ public final class CatalogueNodeStart {
         return node;
     }
 
+    /**
+     * A single member writes each roster before it publishes it, so a caller with a later one shows that this folder is
+     * an old image. The node cannot ask, because the image may be from a time when it knew no other node.
+     */
+    private MemberFolder.Saved compareWithCallers(MemberFolder.Saved saved) throws IOException, InterruptedException {
+        Optional<Roster> later = service.awaitCaller(saved.roster().generation().number(), WAIT_FOR_CALLS)
+                .filter(roster -> roster.supersedes(saved.roster()) && hasOtherMember(roster));
+        if (later.isEmpty()) {
+            return saved;
+        }
+        LOG.warn(CatalogueNode.ROLLED_BACK);
+        options.rememberMembers(later.get());
+        return save(MemberFolder.newId(), later.get());
+    }
+
+    private boolean hasOtherMember(Roster roster) {
+        return roster.members().stream().anyMatch(member -> !member.address().equals(options.address()));
+    }
+
     private void requireOtherMember(Roster roster) {
-        if (roster.members().stream().allMatch(member -> member.address().equals(options.address()))) {
+        if (!hasOtherMember(roster)) {
             boolean hasData = EmbeddedPostgres.hasDatabases(options.folder().postgres());
             throw new CommandFailure("this node had the only catalogue of its cluster, but files in "
                     + options.folder().postgres() + " are missing: run `"
@@ -111,8 +139,9 @@ public final class CatalogueNodeStart {
     /** The data of a single member may have been recovered or restored since its last start, so learners begin anew. */
     static MemberFolder.Saved beginGeneration(MemberOptions options, MemberFolder folder, SinglePrimary primary)
             throws IOException {
-        Roster.Generation last =
-                folder.read().map(found -> found.roster().generation()).orElse(new Roster.Generation(0, 0, List.of()));
+        Roster.Generation last = folder.read()
+                .map(found -> found.roster().generation())
+                .orElse(new Roster.Generation(0, 0, List.of(), Optional.empty()));
         String id = MemberFolder.newId();
         try {
             MemberFolder.Saved first = new MemberFolder.Saved(

@@ -2,6 +2,7 @@ package dev.anvil.postgres.member;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.anvil.datafolder.DataFolder;
+import dev.anvil.failover.Revisions;
 import dev.anvil.failover.Roster;
 import dev.anvil.failover.raft.RosterJson;
 import dev.anvil.model.DurableFile;
@@ -33,10 +34,12 @@ public final class MemberFolder {
 
     private final Path root;
     private final Path file;
+    private final Path revisions;
 
     public MemberFolder(DataFolder folder) {
         this.root = new PostgresFolder(folder.postgres()).member();
         this.file = root.resolve("roster.json");
+        this.revisions = root.resolve("revisions.json");
     }
 
     static String newId() {
@@ -69,7 +72,24 @@ public final class MemberFolder {
 
     private void store(Saved saved) throws IOException {
         DurableFile.syncName(Files.createDirectories(root));
-        DurableFile.write(file, ChecksummedLine.encode(new String(RosterJson.write(saved), StandardCharsets.UTF_8)));
+        DurableFile.write(file, encode(saved));
+    }
+
+    /** A member whose file is missing or damaged cannot show that it is current, and counts as rolled back. */
+    Revisions readRevisions() throws IOException {
+        return Files.notExists(revisions)
+                ? Revisions.NONE
+                : ChecksummedLine.decode(Files.readAllBytes(revisions))
+                        .map(json -> RosterJson.read(json.getBytes(StandardCharsets.UTF_8), Revisions.class))
+                        .orElse(Revisions.NONE);
+    }
+
+    void writeRevisions(Revisions next) throws IOException {
+        DurableFile.write(revisions, encode(next));
+    }
+
+    private static String encode(Record value) {
+        return ChecksummedLine.encode(new String(RosterJson.write(value), StandardCharsets.UTF_8));
     }
 
     /** Ratis would begin a new log if it finds none, and the member could then vote twice in one election. */

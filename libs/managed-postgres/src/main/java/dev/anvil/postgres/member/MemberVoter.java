@@ -58,7 +58,14 @@ final class MemberVoter implements Closeable {
         failover.setRaftFailure("");
     }
 
+    static void requireCurrentLog(Failover failover) throws IOException {
+        if (!failover.mayVote()) {
+            throw new IOException("no other member has confirmed that the data folder of this one is current");
+        }
+    }
+
     private byte[] send(Failover failover, String recipient, RaftNetwork.Kind kind, byte[] message) throws IOException {
+        requireCurrentLog(failover);
         if (kind == RaftNetwork.Kind.APPEND_ENTRIES && failover.mayHaveHangingDisk()) {
             throw new IOException("this member leaves the lead to another one, because its disk is slow");
         }

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -95,6 +96,56 @@ class CatalogueNodeIT {
 
         standby.startServices();
         await().atMost(LIMIT).ignoreExceptions().until(() -> standby.copies().survivesLossOfANode());
+    }
+
+    @Test
+    void aPrimaryCountsOnlyWhenItsServicesHaveStarted() throws Exception {
+        for (TestNode node : nodes) {
+            node.close();
+            node.startsServices = false;
+        }
+        for (TestNode node : nodes) {
+            node.start();
+        }
+        awaitHealth();
+        TestNode primary = primary();
+        nodes.stream().filter(node -> !node.equals(primary)).forEach(TestNode::startServices);
+
+        CatalogueServer server = await().atMost(LIMIT)
+                .ignoreExceptions()
+                .until(primary::copies, copies -> copies.unreadyMembers().isEmpty());
+        assertThat(server.survivesLossOfANode()).isFalse();
+
+        primary.startServices();
+        await().atMost(LIMIT).ignoreExceptions().until(() -> primary.copies().survivesLossOfANode());
+    }
+
+    @Test
+    void aRestoredMemberDoesNotElectOneThatLacksCommits() throws Exception {
+        TestNode primary = primary();
+        List<TestNode> standbys =
+                nodes.stream().filter(node -> !node.equals(primary)).toList();
+        TestNode restored = standbys.getFirst();
+        TestNode behind = standbys.getLast();
+        restored.close();
+        Callable<TestNode> restore = restored.takeImage();
+        MemberFolder files = new MemberFolder(restored.folder);
+        String id = files.read().orElseThrow().id();
+        long revision = files.readRevisions().of(id);
+        restored.start();
+        await().atMost(LIMIT)
+                .until(() -> new MemberFolder(behind.folder).readRevisions().of(id) > revision);
+        behind.close();
+        awaitWrites();
+        primary.close();
+        restored.close();
+
+        restore.call().start();
+        behind.start();
+
+        assertThatThrownBy(behind.node()::awaitPrimary).hasMessageContaining("reaches 1 of the 3 nodes");
+        assertThat(restored.folder.postgres()).isDirectoryContaining("glob:**/data.before-*");
+        primary.start();
     }
 
     @Test

@@ -32,6 +32,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
@@ -130,6 +131,26 @@ class MemberOperationsIT {
 
         awaitAnswer(first, "table written", "by the cluster");
         assertThat(first.folder.postgres()).isDirectoryContaining("glob:**/data.before-*");
+    }
+
+    @Test
+    void anImageOfTheFirstNodeDoesNotServeAloneEvenIfTheClusterHasNoPrimary() throws Exception {
+        TestNode first = join();
+        first.close();
+        Callable<TestNode> restore = first.takeImage();
+        first.start().sql("create table written as select 'after the image'");
+        join();
+        TestNode third = join();
+        awaitThreeMembers();
+        first.close();
+        third.close();
+
+        restore.call().startAlone();
+
+        assertThat(first.postgres().data()).doesNotExist();
+        third.start();
+        awaitAnswer(first, "table written", "after the image");
+        awaitThreeMembers();
     }
 
     @Test

@@ -26,6 +26,7 @@ import dev.anvil.runtime.membership.NodeView;
 import dev.anvil.runtime.setting.HostPort;
 import dev.anvil.runtime.setting.PostgresUrl;
 import dev.anvil.testkit.FreePorts;
+import dev.anvil.testkit.Tool;
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
 import java.io.IOException;
@@ -45,9 +46,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+import org.springframework.util.FileSystemUtils;
 
 /** A node with PostgreSQL, Raft and its port for other nodes, but without the services. */
 final class TestNode implements AutoCloseable {
@@ -130,6 +133,17 @@ final class TestNode implements AutoCloseable {
             public void retire() throws IOException, InterruptedException {
                 postgres.close();
             }
+        };
+    }
+
+    /** Returns what gives the data folder its present content again. The node must be stopped both times. */
+    Callable<TestNode> takeImage() {
+        Path image = Path.of(folder.root() + ".image");
+        new Tool(folder.root(), Map.of()).run("cp", "-a", ".", image.toString()).succeeded();
+        return () -> {
+            FileSystemUtils.deleteRecursively(folder.root());
+            Files.move(image, folder.root());
+            return this;
         };
     }
 
