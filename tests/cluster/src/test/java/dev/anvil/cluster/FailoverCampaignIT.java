@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.anvil.admin.v1.GetSweepStateRequest;
+import dev.anvil.client.StoreHealth;
+import dev.anvil.model.redundancy.RedundancyReport;
 import dev.anvil.testkit.Latency;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
@@ -30,6 +32,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /**
  * Tests three joined machines through S3, in the manner of <a href="https://jepsen.io">Jepsen</a>. While one fault
@@ -136,6 +139,83 @@ class FailoverCampaignIT {
                 await().atMost(JoinedCluster.LIMIT)
                         .ignoreExceptions()
                         .untilAsserted(() -> objects.allReadBack(s3, "without the first node"));
+            }
+        }
+    }
+
+    @Test
+    void aMissingLinkIsReportedAndNoObjectIsAcknowledgedOnOneNode() {
+        StoredObjects objects = new StoredObjects(HotKeys.BUCKET);
+        try (JoinedCluster cluster = new JoinedCluster(folder, "")) {
+            startFirstMachine(cluster);
+            cluster.addTwo();
+            cluster.awaitHealthy();
+            Machine relay = cluster.primary();
+            List<Machine> others = cluster.except(relay);
+            ClusterNode node = others.getFirst().node();
+
+            cluster.cutGossip(others.getFirst(), others.getLast());
+            Waiting.until("the status counts the missing link", JoinedCluster.LIMIT, () -> {
+                RedundancyReport report = StoreHealth.redundancy(relay.node().administration());
+                return report.nodes() == 0 && report.text().contains("Direct links to other nodes are missing");
+            });
+            assertThat(relay.node().run("status", "--can-stop").status()).isEqualTo(3);
+
+            relay.cutPower();
+            Waiting.until(
+                    "the node is alone",
+                    JoinedCluster.LIMIT,
+                    () -> node.counts().getOrDefault("down", 0L) == 2);
+            try (S3Client s3 = node.client()) {
+                for (int size : List.of(100, 1 << 20)) {
+                    assertThatThrownBy(() -> objects.put(s3, "refused", size))
+                            .isInstanceOfSatisfying(
+                                    S3Exception.class,
+                                    e -> assertThat(e.statusCode()).isEqualTo(503));
+                }
+                objects.allAreListed(s3, "while the catalogue serves");
+
+                cluster.healNetwork();
+                await().atMost(JoinedCluster.LIMIT)
+                        .ignoreExceptions()
+                        .untilAsserted(() -> objects.put(s3, "kept", 100));
+            }
+        }
+    }
+
+    @Test
+    void anOldImageOfTheFirstMachineServesThePresentAndGetsItsShardsBack() {
+        StoredObjects objects = new StoredObjects(HotKeys.BUCKET);
+        try (JoinedCluster cluster = new JoinedCluster(folder, "")) {
+            startFirstMachine(cluster);
+            Machine first = cluster.machines().getFirst();
+            first.node().close();
+            Runnable restore = first.takeImage(folder.resolve("image"));
+            first.start();
+            cluster.addTwo();
+            cluster.awaitHealthy();
+            try (S3Client s3 = first.node().client()) {
+                IntStream.range(0, 10).forEach(i -> objects.put(s3, "object-" + i, 100 + i * 50_000));
+            }
+            first.node().close();
+
+            restore.run();
+            first.start();
+
+            assertThat(first.node().data().resolve("anvil.log")).content().contains("The data folder is older");
+            try (S3Client s3 = first.node().client()) {
+                objects.allAreListed(s3, "after the rollback");
+                await().atMost(JoinedCluster.LIMIT.multipliedBy(3))
+                        .pollInterval(Duration.ofSeconds(5))
+                        .untilAsserted(() -> assertThat(first.node()
+                                        .run("admin", "verify", "--json")
+                                        .output())
+                                .contains("\"reduced\": 0"));
+                cluster.awaitHealthy();
+                cluster.remove(cluster.machines().getLast());
+                await().atMost(JoinedCluster.LIMIT)
+                        .ignoreExceptions()
+                        .untilAsserted(() -> objects.allReadBack(s3, "without another node"));
             }
         }
     }

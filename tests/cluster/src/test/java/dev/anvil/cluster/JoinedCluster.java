@@ -241,6 +241,14 @@ final class JoinedCluster implements AutoCloseable {
         drop(second, first);
     }
 
+    /** The catalogue and the drives of the two machines stay connected. */
+    void cutGossip(Machine first, Machine second) {
+        int one = Objects.requireNonNull(addresses.get(first));
+        int other = Objects.requireNonNull(addresses.get(second));
+        network.drop(one, other, "udp");
+        network.drop(other, one, "udp");
+    }
+
     /** Clients still reach the machine. */
     void cutOff(Machine machine) {
         except(machine).forEach(other -> cutLink(machine, other));

@@ -85,6 +85,16 @@ final class Machine implements AutoCloseable {
         running = true;
     }
 
+    /** Returns what gives the data folder its present content again. The node must be stopped both times. */
+    Runnable takeImage(Path image) {
+        Tool tool = new Tool(Path.of("/"), Map.of());
+        tool.run("cp", "-a", node.data().toString(), image.toString()).succeeded();
+        return () -> {
+            tool.run("rm", "-r", node.data().toString()).succeeded();
+            tool.run("cp", "-a", image.toString(), node.data().toString()).succeeded();
+        };
+    }
+
     /** Sends a signal to all processes of PostgreSQL. Those that have ended meanwhile are no error. */
     void signalPostgres(String signal) {
         String ids = postgres().stream().map(server -> " " + server.pid()).collect(Collectors.joining());

@@ -150,8 +150,24 @@ final class Namespaces implements AutoCloseable {
 
     /** Discards the packets from one node to another. Unlike with {@link #cut}, the sender gets no error. */
     void drop(int from, int to) {
-        firewall(to, "-I", "INPUT", "-s", address(from), "-j", "DROP");
-        cuts.add(List.of("netns", "exec", namespace(to), "iptables", "-D", "INPUT", "-s", address(from), "-j", "DROP"));
+        drop(from, to, "all");
+    }
+
+    void drop(int from, int to, String protocol) {
+        firewall(to, "-I", "INPUT", "-p", protocol, "-s", address(from), "-j", "DROP");
+        cuts.add(List.of(
+                "netns",
+                "exec",
+                namespace(to),
+                "iptables",
+                "-D",
+                "INPUT",
+                "-p",
+                protocol,
+                "-s",
+                address(from),
+                "-j",
+                "DROP"));
     }
 
     void heal() {
