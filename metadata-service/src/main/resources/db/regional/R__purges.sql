@@ -57,6 +57,17 @@ begin
     end if;
 end $$;
 
+-- Refuses like purge_object, and otherwise counts the versions that it would delete in the bucket itself.
+create or replace function preview_purge(p_bucket uuid, p_key text) returns bigint
+language plpgsql as $$
+begin
+    perform require_unlocked_object(p_bucket, lock_family(p_bucket), p_key);
+    perform require_not_in_base(b, p_key) from bucket b where bucket_id = p_bucket;
+    return (select count(*) from rows_of_key(p_bucket, p_key) where not delete_marker) + (
+        select count(*) from object_version
+        where bucket_id = p_bucket and key = p_key and not latest and not delete_marker);
+end $$;
+
 -- Locks a bucket, its branches, and the changes that read or write them. Returns the family.
 create or replace function lock_family(p_bucket uuid) returns uuid[]
 language plpgsql as $$

@@ -32,7 +32,6 @@ import dev.anvil.cli.object.RemoveObjectsCommand;
 import dev.anvil.cli.object.ShareCommand;
 import dev.anvil.cli.object.SyncCommand;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.HelpCommand;
 
 /** The root command. Prints the help if called without a subcommand. */
 @Command(

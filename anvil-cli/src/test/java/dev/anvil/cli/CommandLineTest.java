@@ -32,6 +32,13 @@ class CommandLineTest {
     }
 
     @Test
+    void helpFollowsAllWordsOfACommand() {
+        assertThat(run("help", "admin", "drives")).isZero();
+        assertThat(out.toString()).contains("Usage: anvil admin drives");
+        assertThat(run("help", "admin", "drivs")).isEqualTo(2);
+    }
+
+    @Test
     void everyCommandHasADescriptionAndExamplesThatFitATerminal() {
         Deque<CommandLine> open = new ArrayDeque<>(List.of(AnvilCli.commandLine()));
         while (!open.isEmpty()) {

@@ -1,5 +1,6 @@
 package dev.anvil.standalone;
 
+import dev.anvil.cli.output.ConsentMixin;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.DataFolderFormat;
 import dev.anvil.datafolder.DataFolderOwner;
@@ -81,15 +82,18 @@ final class RecoverCommand implements Callable<Integer> {
                     + " good. Run it on one node only.")
     private boolean soleMember;
 
+    @Option(names = "--yes", description = "Do not ask before --discard-copies or --sole-member.")
+    private boolean confirmed;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         DataFolder folder = new DataFolder(data);
         DataFolderOwner.require(folder);
         DataFolderFormat.require(folder);
-        if (discardCopies && (dryRun || replace || !drives.isEmpty())) {
+        if (discardCopies && (replace || !drives.isEmpty())) {
             throw new InvalidSettingException("--discard-copies", "given with other arguments", "give only --data");
         }
-        if (soleMember && (discardCopies || dryRun || replace || !drives.isEmpty())) {
+        if (soleMember && (discardCopies || replace || !drives.isEmpty())) {
             throw new InvalidSettingException("--sole-member", "given with other arguments", "give only --data");
         }
         // The calls to other nodes would report each of their steps.
@@ -112,7 +116,7 @@ final class RecoverCommand implements Callable<Integer> {
         }
     }
 
-    private static int continueAlone(DataFolder folder) throws IOException, InterruptedException {
+    private int continueAlone(DataFolder folder) throws IOException, InterruptedException {
         if (!new LocalCatalogue(folder).exists()) {
             throw new CommandFailure(
                     folder.postgres() + " has no catalogue: run this command on a member. If none is left,"
@@ -127,6 +131,9 @@ final class RecoverCommand implements Callable<Integer> {
         String password = EnvFile.read(folder.secrets())
                 .get(Secrets.POSTGRES_PASSWORD)
                 .orElseThrow(() -> new CommandFailure(folder.secrets() + " lacks " + Secrets.POSTGRES_PASSWORD));
+        if (!permits("This gives up the catalogues of all other members, with the writes that only they have.")) {
+            return 0;
+        }
         takeover.promote(password, DatabaseWiring.DRIVES, System.getenv(), System.out::println);
         System.out.printf(
                 """
@@ -140,10 +147,24 @@ final class RecoverCommand implements Callable<Integer> {
         return MAYBE_INCOMPLETE;
     }
 
-    private static int discardCopies(DataFolder folder) throws IOException {
+    /** Returns false for a dry run. */
+    private boolean permits(String loss) {
+        System.out.println(loss);
+        if (dryRun) {
+            System.out.println("dry run: nothing was changed");
+        } else if (!confirmed) {
+            ConsentMixin.ask();
+        }
+        return !dryRun;
+    }
+
+    private int discardCopies(DataFolder folder) throws IOException {
         if (!new LocalCatalogue(folder).exists()) {
             throw new CommandFailure(
                     "there is no catalogue in " + folder.postgres() + ", so the copies are all that is left of it");
+        }
+        if (!permits("This gives up the copies of the catalogue on the drives, with the writes that only they have.")) {
+            return 0;
         }
         Path marker = new LocalCatalogue(folder).discardCopies(DatabaseWiring.DRIVES, System.out::println);
         System.out.println("The next start keeps the catalogue in " + folder.postgres()

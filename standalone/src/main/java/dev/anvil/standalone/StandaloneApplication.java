@@ -84,6 +84,10 @@ public final class StandaloneApplication {
         if (!words.isEmpty() && PROGRAMS.contains(words.getFirst())) {
             words.removeFirst();
         }
+        if (words.size() > 1 && words.getFirst().equals("help")) {
+            words.removeFirst();
+            words.add("--help");
+        }
         String command = String.join(" ", words.subList(0, Math.min(3, words.size())));
         if (command.startsWith("admin bootstrap")) {
             words.removeFirst();
@@ -93,11 +97,11 @@ public final class StandaloneApplication {
         } else if (command.matches("admin databases? move")) {
             words.subList(0, 3).clear();
             words.addFirst(MoveDatabaseCommand.NAME);
-        } else if (command.matches("admin databases?( -h| --help)?|help admin databases?")) {
+        } else if (command.matches("admin databases?( -h| --help)?")) {
             // The group has only this command.
             words = List.of(MoveDatabaseCommand.NAME, "--help");
-        } else if (command.matches("backup|config|rotate|help (up|join|server|recover|backup|config|rotate)( .*)?")) {
-            words.remove("help");
+        } else if (command.matches("backup|config|rotate")) {
+
             words.add("--help");
         }
         if (words.isEmpty() || words.getFirst().startsWith("-") && !GLOBAL_OPTIONS.contains(words.getFirst())) {

@@ -149,7 +149,7 @@ class HistoryCommandsIT {
                 .hasMessageContaining("Snapshots and branches use 9216");
         assertThat(anvil("admin buckets show --name quota-held")).containsPattern("snapshots and branches 9\\S* KiB");
 
-        anvil("snapshot delete quota-held kept");
+        anvil("snapshot delete quota-held kept --yes");
         await().ignoreExceptionsInstanceOf(S3Exception.class)
                 .untilAsserted(() -> put("quota-held", "b", "x".repeat(9 << 10)));
     }
@@ -198,6 +198,48 @@ class HistoryCommandsIT {
         assertThat(content("restored-copy")).isEqualTo(before);
         assertThat(anvil("history restored")).containsPattern("restore +in/ +done");
         assertThat(anvil("admin audit")).containsPattern("bucket.restore +restored +restored/in/ as it was at");
+    }
+
+    @Test
+    void commandsThatDeleteForGoodShowTheLossAndAsk() {
+        create("precious", Map.of("a", "old", "b", "old"));
+        anvil("snapshot create precious before");
+        put("precious", "a", "newer");
+        put("precious", "a", "newest");
+        anvil("branch create precious precious-work");
+        put("precious-work", "c", "unmerged");
+        Map<String, String> losses = Map.of(
+                "object purge precious/a", "3 versions",
+                "snapshot delete precious before", "1 changed or deleted object",
+                "branch delete precious-work", "unmerged changes of 1 object",
+                "history precious --retention off", "deleted for good");
+
+        losses.forEach((command, loss) -> {
+            assertThat(anvil(command, "--dry-run", "--yes")).contains(loss, "nothing was changed");
+            assertThat(refused(command)).contains(loss, "--yes");
+        });
+
+        assertThat(content("precious--at-before")).containsEntry("a", "old");
+        assertThat(content("precious-work")).containsKey("c");
+        assertThat(anvil("history precious")).contains("(the default)");
+        anvil("history precious --retention 7d");
+        assertThat(anvil("object purge precious/a --yes")).contains("3 versions");
+    }
+
+    @Test
+    void theHistoryOfATenantIsNotGivenUpWithoutAQuestion() {
+        anvil("admin tenants create leaving");
+        JsonObject key = Json.parseObject(anvil("user create owner --tenant leaving --policy readwrite --json"));
+        try (S3Client owner = clientOf(key)) {
+            owner.createBucket(create -> create.bucket("left"));
+            owner.putObject(put -> put.bucket("left").key("a"), RequestBody.fromString("12345"));
+            owner.deleteObject(delete -> delete.bucket("left").key("a"));
+            assertThat(refused("admin tenants update leaving --max-history 0s")).contains("5 B", "--yes");
+            owner.deleteBucket(delete -> delete.bucket("left"));
+        }
+
+        assertThat(refused("admin tenants delete leaving")).contains("5 B", "--yes");
+        anvil("admin tenants delete leaving --yes");
     }
 
     @Test
@@ -482,7 +524,7 @@ class HistoryCommandsIT {
         undo(anvil("undelete --recursive undeleted/folder/"));
         assertThat(content("undeleted")).isEqualTo(Map.of("a", "1"));
 
-        assertThat(anvil("object purge undeleted/personal"))
+        assertThat(anvil("object purge undeleted/personal --yes"))
                 .contains("1 version deleted for good", "Its bytes leave the drives by ");
         assertThat(refused("undelete undeleted/personal")).contains("no object undeleted/personal");
 
@@ -505,15 +547,15 @@ class HistoryCommandsIT {
                 .serverSideEncryption("AES256"));
         put("customers-edited", "4711", "personal, edited");
 
-        assertThat(refused("object purge customers/4711"))
+        assertThat(refused("object purge customers/4711 --yes"))
                 .contains("2 versions deleted for good", "object purge customers-edited/4711")
                 .doesNotContain("customers-encrypted");
         assertThat(content("customers-encrypted")).isEmpty();
-        assertThat(refused("object purge customers/4711"))
+        assertThat(refused("object purge customers/4711 --yes"))
                 .contains("nothing was purged", "object purge customers-edited/4711");
 
-        anvil("object purge customers-edited/4711");
-        assertThat(refused("object purge customers/4711")).contains("nothing was purged");
+        anvil("object purge customers-edited/4711 --yes");
+        assertThat(refused("object purge customers/4711 --yes")).contains("nothing was purged");
     }
 
     @Test
@@ -522,19 +564,21 @@ class HistoryCommandsIT {
         assertThat(anvil("snapshot create guarded clean")).contains("guarded--at-clean");
         anvil("snapshot lock guarded clean --until 1h");
         put("guarded", "a", "encrypted");
-        assertThat(anvil("history guarded --retention off")).containsPattern("retention +off");
+        assertThat(anvil("history guarded --retention off --yes")).containsPattern("retention +off");
 
-        assertThat(refused("snapshot delete guarded clean"))
+        assertThat(refused("snapshot delete guarded clean --yes"))
                 .contains("locked until")
                 .doesNotContain("policy");
-        assertThat(refused("object purge guarded/a")).contains("locked until");
+        assertThat(refused("snapshot delete guarded clean --dry-run")).contains("locked until");
+        assertThat(refused("object purge guarded/a --dry-run")).contains("locked until");
+        assertThat(refused("object purge guarded/a --yes")).contains("locked until");
         assertThat(anvil("snapshot diff guarded clean")).containsPattern("replaced +9 B +a");
         assertThat(content("guarded--at-clean")).isEqualTo(Map.of("a", "plain"));
         anvil("restore guarded --to clean");
         assertThat(content("guarded")).isEqualTo(Map.of("a", "plain"));
 
         anvil("snapshot create guarded unlocked");
-        anvil("snapshot delete guarded unlocked");
+        anvil("snapshot delete guarded unlocked --yes");
         assertThat(anvil("snapshot list guarded")).contains("clean").doesNotContain("unlocked");
     }
 
@@ -542,9 +586,9 @@ class HistoryCommandsIT {
     void settingsAreStored() {
         create("scheduled", Map.of());
         anvil("snapshot schedule scheduled", "hourly for two days, daily for a month");
-        anvil("history scheduled --retention 36h");
+        anvil("history scheduled --retention 36h --yes");
         assertThat(anvil("history scheduled")).contains("36 hours", "hourly for 2 days, daily for 30 days");
-        assertThat(anvil("history scheduled --retention default")).contains("1 day (the default)");
+        assertThat(anvil("history scheduled --retention default --yes")).contains("1 day (the default)");
         assertThat(anvil("snapshot schedule scheduled off")).contains(": off");
     }
 
@@ -569,7 +613,7 @@ class HistoryCommandsIT {
         assertThat(refused("history published --cancel")).contains("nothing was cancelled");
         assertThat(anvil("admin audit")).containsPattern("branch.merge +published +started from published-next, overw");
         assertThat(anvil("branch list published")).contains("published-next");
-        anvil("branch delete published-next");
+        anvil("branch delete published-next --yes");
         assertThat(anvil("branch list published")).startsWith("no branches");
     }
 

@@ -16,6 +16,8 @@ class NormalizedArgumentsTest {
                 "--data /srv, up --data /srv",
                 "up --help, up --help",
                 "help up, up --help",
+                "help admin nodes invite, admin nodes invite --help",
+                "help admin database, admin database move --help",
                 "help rotate, rotate --help",
                 "minio server /data, server /data",
                 "--help, --help",

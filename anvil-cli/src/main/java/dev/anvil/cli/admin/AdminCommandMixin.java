@@ -3,6 +3,7 @@ package dev.anvil.cli.admin;
 import dev.anvil.cli.connection.ConnectionOptions;
 import dev.anvil.cli.connection.S3Profile;
 import dev.anvil.cli.output.CommandOutputMixin;
+import dev.anvil.cli.output.ConsentMixin;
 import dev.anvil.client.AdminClient;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.model.crypto.LossConfirmation;
@@ -37,6 +38,11 @@ final class AdminCommandMixin {
                 .clusterSecret()
                 .map(secret -> LossConfirmation.withSecret(secret).create(subject, Instant.now()))
                 .orElse("");
+    }
+
+    /** See {@link ConsentMixin#permits}. */
+    boolean permits(ConsentMixin consent, Function<AdminClient, String> loss) {
+        return consent.permits(output, () -> send(loss::apply));
     }
 
     S3Profile s3() {

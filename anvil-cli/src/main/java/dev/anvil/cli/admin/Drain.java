@@ -2,13 +2,14 @@
 package dev.anvil.cli.admin;
 
 import dev.anvil.admin.v1.CountNodeShardsRequest;
+import dev.anvil.admin.v1.Drive;
 import dev.anvil.admin.v1.DriveShards;
 import dev.anvil.admin.v1.GetDrainPreviewRequest;
 import dev.anvil.admin.v1.GetDrainPreviewResponse;
 import dev.anvil.admin.v1.NodeState;
 import dev.anvil.admin.v1.SetNodeStateRequest;
+import dev.anvil.cli.output.ConsentMixin;
 import dev.anvil.cli.output.StatusLine;
-import dev.anvil.cli.output.Terminal;
 import dev.anvil.client.AdminClient;
 import dev.anvil.client.DrainCosts;
 import dev.anvil.client.Listings;
@@ -22,6 +23,7 @@ import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -46,35 +48,29 @@ final class Drain {
         this.label = label;
     }
 
-    /** Prints what the drain costs, and fails if it would be refused. Returns whether it needs consent. */
-    boolean preview() {
-        GetDrainPreviewResponse preview = server.nodes()
-                .getDrainPreview(
-                        GetDrainPreviewRequest.newBuilder().setNodeId(id).build());
+    /** Prints what the drain costs, fails if it would be refused, and asks if needed. Returns false for a dry run. */
+    boolean approve(AdminCommandMixin admin, ConsentMixin consent, Optional<Drive> replacement) {
+        var request = GetDrainPreviewRequest.newBuilder().setNodeId(id).setLossConfirmation(admin.confirmLoss(id));
+        replacement.ifPresent(request::setReplacement);
+        GetDrainPreviewResponse preview = server.nodes().getDrainPreview(request.build());
         DrainCosts.sentences(preview, bytes -> new HumanReadableBytes(bytes).toString())
                 .forEach(sentence -> System.err.println(HumanReadableText.escaped(sentence)));
         if (!preview.getObstacle().isEmpty()) {
             throw new CommandFailure(label + " cannot be drained. " + preview.getObstacle());
         }
-        return preview.getNeedsConsent();
+        if (preview.getNeedsConsent() && !consent.isDryRun()) {
+            consent.require();
+        }
+        return !consent.isDryRun();
     }
 
-    void start(AdminCommandMixin admin, boolean confirmed) {
-        if (preview() && !confirmed) {
-            ask();
-        }
+    void setState(AdminCommandMixin admin, NodeState state) {
         var _ = server.nodes()
                 .setNodeState(SetNodeStateRequest.newBuilder()
                         .setNodeId(id)
-                        .setState(NodeState.NODE_STATE_DRAINING)
+                        .setState(state)
                         .setLossConfirmation(admin.confirmLoss(id))
                         .build());
-    }
-
-    private void ask() {
-        if (!Terminal.confirm("Drain " + HumanReadableText.escaped(label) + "?")) {
-            throw new CommandFailure("nothing was changed: to drain " + label + ", repeat the command with --yes");
-        }
     }
 
     /** Returns when no object has a shard there. Workers repeat what fails, so a delay is only reported. */

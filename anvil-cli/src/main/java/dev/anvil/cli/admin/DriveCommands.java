@@ -2,9 +2,13 @@
 package dev.anvil.cli.admin;
 
 import dev.anvil.admin.v1.AddDriveRequest;
+import dev.anvil.admin.v1.Drive;
+import dev.anvil.admin.v1.ListLostDrivesRequest;
 import dev.anvil.admin.v1.NodeState;
 import dev.anvil.admin.v1.ReleaseDriveRequest;
 import dev.anvil.admin.v1.SetNodeStateRequest;
+import dev.anvil.cli.output.ConsentMixin;
+import dev.anvil.cli.output.ErrorMessageFormatter;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.AdminClient;
 import dev.anvil.client.Listings;
@@ -13,10 +17,12 @@ import dev.anvil.model.DriveList;
 import dev.anvil.model.HumanReadableBytes;
 import dev.anvil.model.HumanReadableText;
 import dev.anvil.status.NodeInfo;
+import io.grpc.StatusRuntimeException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -38,13 +44,12 @@ import picocli.CommandLine.Parameters;
         })
 final class DriveCommands {
     private static final String DRIVE = "The path, name or id of the drive from `anvil admin drives list`.";
-    private static final String YES = "Do not ask, even if the redundancy changes.";
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
     private static final int MAX_POLLS = 120;
 
     record ListedDrive(String nodeId, String node, NodeInfo.Drive drive) {
         String label() {
-            return "drive " + HumanReadableText.escaped(drive.location() + " of " + node);
+            return "drive " + HumanReadableText.escaped(drive.location() + (node.isEmpty() ? "" : " of " + node));
         }
     }
 
@@ -68,6 +73,18 @@ final class DriveCommands {
             return nodes;
         }
 
+        List<ListedDrive> drives(AdminClient server) {
+            List<ListedDrive> drives = new ArrayList<>(drivesOf(nodes(server)));
+            try {
+                drives.addAll(name.isEmpty() ? lostDrives(server) : List.of());
+            } catch (StatusRuntimeException e) {
+                // The list is also needed while the catalogue is down.
+                System.err.println(
+                        "Lost drives cannot be listed: " + HumanReadableText.escaped(ErrorMessageFormatter.of(e)));
+            }
+            return drives;
+        }
+
         ListedDrive find(AdminClient server, String drive) {
             String path = Path.of(drive).normalize().toString();
             List<ListedDrive> found = drivesOf(nodes(server)).stream()
@@ -76,7 +93,12 @@ final class DriveCommands {
                             || listed.drive().folder().endsWith("/" + path))
                     .toList();
             return switch (found.size()) {
-                case 0 -> throw new CommandFailure("unknown drive '" + drive + "': see `anvil admin drives list`");
+                case 0 ->
+                    lostDrives(server).stream()
+                            .filter(lost -> lost.drive().driveId().equals(drive))
+                            .findAny()
+                            .orElseThrow(() ->
+                                    new CommandFailure("unknown drive '" + drive + "': see `anvil admin drives list`"));
                 case 1 -> found.getFirst();
                 default ->
                     throw new CommandFailure(found.size() + " drives match '" + drive
@@ -92,9 +114,21 @@ final class DriveCommands {
                 .toList();
     }
 
-    @Command(name = "list", description = "List the drives of all nodes.", mixinStandardHelpOptions = true)
+    /** These drives have no path, because their former one may belong to another drive now. */
+    private static List<ListedDrive> lostDrives(AdminClient server) {
+        String problem = "no node has it, but objects have shards on it";
+        return server.nodes().listLostDrives(ListLostDrivesRequest.getDefaultInstance()).getDriveIdsList().stream()
+                .map(id -> new ListedDrive(
+                        "", "", new NodeInfo.Drive(id, "", "", id, NodeInfo.State.LOST, problem, 0, 0, 0)))
+                .toList();
+    }
+
+    @Command(
+            name = "list",
+            description = "List the drives of all nodes, and the lost ones.",
+            mixinStandardHelpOptions = true)
     int list(@Mixin AdminCommandMixin admin, @Mixin NodeFilter filter) {
-        return admin.run(server -> drivesOf(filter.nodes(server)), drives -> {
+        return admin.run(filter::drives, drives -> {
             Table table = new Table("NODE", "PATH", "DEVICE", "STATE", "USED", "FREE", "ID", "PROBLEM");
             for (ListedDrive listed : drives) {
                 NodeInfo.Drive drive = listed.drive();
@@ -125,7 +159,8 @@ final class DriveCommands {
                             description = "Where the disk is mounted on its node, or a pattern such as /mnt/d{7...12}.")
                     List<String> paths)
             throws InterruptedException {
-        List<Path> folders = expand(String.join(",", paths));
+        List<String> folders =
+                expand(String.join(",", paths)).stream().map(Path::toString).toList();
         return admin.run(
                 server -> {
                     List<NodeInfo> nodes = filter.nodes(server);
@@ -133,9 +168,17 @@ final class DriveCommands {
                         throw new CommandFailure(nodes.size()
                                 + " nodes could be meant: add --node with a name or id from `anvil admin nodes list`");
                     }
+                    String node = nodes.getFirst().nodeId();
+                    for (int i = 0; i < folders.size(); i++) {
+                        var _ = server.nodes()
+                                .addDrive(addition(admin, node, folders.get(i))
+                                        .setDryRun(true)
+                                        .addAllEarlierPaths(folders.subList(0, i))
+                                        .build());
+                    }
                     List<ListedDrive> added = new ArrayList<>();
-                    for (Path folder : folders) {
-                        added.add(takeUp(admin, server, nodes.getFirst().nodeId(), folder.toString()));
+                    for (String folder : folders) {
+                        added.add(takeUp(admin, server, node, folder));
                     }
                     return added;
                 },
@@ -150,16 +193,14 @@ final class DriveCommands {
         }
     }
 
+    private static AddDriveRequest.Builder addition(AdminCommandMixin admin, String node, String path) {
+        return AddDriveRequest.newBuilder().setNodeId(node).setPath(path).setConfirmation(admin.confirmLoss(path));
+    }
+
     /** Returns when the cluster knows the drive, so that a following drain can count on it. */
     private static ListedDrive takeUp(AdminCommandMixin admin, AdminClient server, String node, String path)
             throws InterruptedException {
-        String id = server.nodes()
-                .addDrive(AddDriveRequest.newBuilder()
-                        .setNodeId(node)
-                        .setPath(path)
-                        .setConfirmation(admin.confirmLoss(path))
-                        .build())
-                .getDriveId();
+        String id = server.nodes().addDrive(addition(admin, node, path).build()).getDriveId();
         for (int poll = 0; poll < MAX_POLLS; poll++) {
             for (ListedDrive listed : drivesOf(Listings.activeNodes(server))) {
                 if (listed.drive().driveId().equals(id) && listed.drive().isReadable()) {
@@ -196,7 +237,7 @@ final class DriveCommands {
                             description = "Where the new disk is mounted on the same node.")
                     @Nullable
                     String newPath,
-            @Option(names = "--yes", description = YES) boolean yes)
+            @Mixin ConsentMixin consent)
             throws InterruptedException {
         return admin.run(
                 server -> {
@@ -205,6 +246,9 @@ final class DriveCommands {
                         var _ = server.nodes()
                                 .releaseDrive(ReleaseDriveRequest.newBuilder()
                                         .setDriveId(old.drive().driveId())
+                                        .setDryRun(consent.isDryRun())
+                                        .setLossConfirmation(
+                                                admin.confirmLoss(old.drive().driveId()))
                                         .build());
                     } else if (Path.of(newPath)
                             .normalize()
@@ -212,22 +256,19 @@ final class DriveCommands {
                             .equals(old.drive().folder())) {
                         throw new CommandFailure(
                                 "leave out NEW_PATH to replace the disk at " + newPath + " in its place");
-                    } else if (takeUp(admin, server, old.nodeId(), newPath)
-                            .drive()
-                            .driveId()
-                            .equals(old.drive().driveId())) {
-                        throw new CommandFailure(
-                                newPath + " is not a new disk: the drive has moved there, and stays in service");
                     } else {
-                        drainAndRemove(admin, server, old, yes);
+                        moveTo(newPath, old, admin, server, consent);
                     }
                     return old;
                 },
-                old -> newPath != null
-                        ? removed(old)
-                        : old.label()
-                                + " is released. Unmount it and mount an empty disk there, and the repair begins.\n"
-                                + "`anvil admin drives add` with its path takes this back.");
+                old -> consent.isDryRun()
+                        ? "nothing was changed"
+                        : newPath != null
+                                ? removed(old)
+                                : old.label()
+                                        + " is released. Unmount it and mount an empty disk there,"
+                                        + " and the repair begins.\n"
+                                        + "`anvil admin drives add` with its path takes this back.");
     }
 
     @Command(
@@ -238,39 +279,53 @@ final class DriveCommands {
             @Mixin AdminCommandMixin admin,
             @Mixin NodeFilter filter,
             @Parameters(paramLabel = "DRIVE", description = DRIVE) String drive,
-            @Option(names = "--yes", description = YES) boolean yes,
-            @Option(names = "--dry-run", description = "Only show what it costs.") boolean dryRun,
+            @Mixin ConsentMixin consent,
             @Mixin LossOptions loss)
             throws InterruptedException {
         return admin.run(
                 server -> {
                     ListedDrive old = filter.find(server, drive);
-                    String id = old.drive().driveId();
-                    if (dryRun) {
-                        boolean _ = new Drain(server, id, old.label()).preview();
-                    } else if (loss.acceptsLoss()) {
-                        var _ = server.nodes().setNodeState(loss.removalOf(id, admin));
+                    if (loss.acceptsLoss()) {
+                        loss.remove(old.drive().driveId(), old.label(), admin, server, consent);
                     } else {
-                        drainAndRemove(admin, server, old, yes);
+                        Drain drain = new Drain(server, old.drive().driveId(), old.label());
+                        if (drain.approve(admin, consent, Optional.empty())) {
+                            drainAndRemove(drain, admin);
+                        }
                     }
                     return old;
                 },
-                old -> dryRun ? "nothing was changed" : removed(old));
+                old -> consent.isDryRun() ? "nothing was changed" : removed(old));
     }
 
-    private static void drainAndRemove(AdminCommandMixin admin, AdminClient server, ListedDrive old, boolean yes)
+    /** All checks and the question come before the first change. */
+    private static void moveTo(
+            String path, ListedDrive old, AdminCommandMixin admin, AdminClient server, ConsentMixin consent)
             throws InterruptedException {
+        Drive replacement = server.nodes()
+                .addDrive(addition(admin, old.nodeId(), path).setDryRun(true).build())
+                .getPreview();
+        if (replacement.getDriveId().equals(old.drive().driveId())) {
+            throw new CommandFailure(
+                    path + " is not a new disk: the drive has moved there. `anvil admin drives add` takes it up");
+        }
         Drain drain = new Drain(server, old.drive().driveId(), old.label());
-        drain.start(admin, yes);
+        if (drain.approve(admin, consent, Optional.of(replacement))) {
+            var _ = takeUp(admin, server, old.nodeId(), path);
+            drainAndRemove(drain, admin);
+        }
+    }
+
+    private static void drainAndRemove(Drain drain, AdminCommandMixin admin) throws InterruptedException {
+        drain.setState(admin, NodeState.NODE_STATE_DRAINING);
         drain.awaitEmpty();
-        var _ = server.nodes()
-                .setNodeState(SetNodeStateRequest.newBuilder()
-                        .setNodeId(old.drive().driveId())
-                        .setState(NodeState.NODE_STATE_DECOMMISSIONED)
-                        .build());
+        drain.setState(admin, NodeState.NODE_STATE_DECOMMISSIONED);
     }
 
     private static String removed(ListedDrive old) {
-        return old.label() + " is removed, and can be unmounted in a few seconds. Its files were not erased.";
+        return old.label()
+                + (old.drive().isGone()
+                        ? " is removed."
+                        : " is removed, and can be unmounted in a few seconds. Its files were not erased.");
     }
 }

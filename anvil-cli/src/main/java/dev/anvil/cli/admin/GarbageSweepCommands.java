@@ -3,6 +3,14 @@ package dev.anvil.cli.admin;
 import dev.anvil.admin.v1.GetSweepStateRequest;
 import dev.anvil.admin.v1.ResumeSweepRequest;
 import dev.anvil.admin.v1.SweepState;
+import dev.anvil.cli.output.ConsentMixin;
+import dev.anvil.cli.output.StatusLine;
+import dev.anvil.client.AdminClient;
+import dev.anvil.client.CatalogueVerificationResult;
+import dev.anvil.client.CatalogueVerificationResult.DriveFindings;
+import dev.anvil.client.CatalogueVerifier;
+import dev.anvil.model.HumanReadableBytes;
+import dev.anvil.model.HumanReadableText;
 import dev.anvil.model.crypto.LossConfirmation;
 import java.time.Instant;
 import picocli.CommandLine.Command;
@@ -30,13 +38,39 @@ final class GarbageSweepCommands {
                 "The next sweep deletes all shards that the restored catalogue does not refer to: objects that were written after",
                 "the backup are lost. Restore a newer backup first, if there is one."
             })
-    int resume(@Mixin AdminCommandMixin admin) {
+    int resume(@Mixin AdminCommandMixin admin, @Mixin ConsentMixin consent) {
+        if (!admin.permits(consent, GarbageSweepCommands::loss)) {
+            return 0;
+        }
         return admin.run(
                 server -> server.tasks()
                         .resumeSweep(ResumeSweepRequest.newBuilder()
                                 .setLossConfirmation(admin.confirmLoss(LossConfirmation.SWEEP))
                                 .build()),
                 state -> "The sweep is now " + text(state));
+    }
+
+    private static String loss(AdminClient server) {
+        if (!server.tasks()
+                .getSweepState(GetSweepStateRequest.getDefaultInstance())
+                .getHalted()) {
+            return "";
+        }
+        try (StatusLine status = new StatusLine()) {
+            CatalogueVerificationResult found = new CatalogueVerifier(server, 0, status::show).run();
+            long shards =
+                    found.drives().stream().mapToLong(DriveFindings::orphaned).sum();
+            long bytes = found.drives().stream()
+                    .mapToLong(DriveFindings::orphanedBytes)
+                    .sum();
+            return "The sweep will delete " + HumanReadableText.count(shards, "shard") + " ("
+                    + new HumanReadableBytes(bytes)
+                    + ") that this catalogue does not know. A newer backup or copy of it may need them."
+                    + (found.silent().isEmpty()
+                            ? ""
+                            : "\nThere may be more, because "
+                                    + HumanReadableText.count(found.silent().size(), "drive") + " did not answer.");
+        }
     }
 
     private static String text(SweepState state) {

@@ -1,11 +1,11 @@
 package dev.anvil.cli.admin;
 
-import dev.anvil.admin.v1.ClusterView;
 import dev.anvil.admin.v1.CountNodeShardsRequest;
 import dev.anvil.admin.v1.GetViewRequest;
 import dev.anvil.admin.v1.Node;
 import dev.anvil.admin.v1.NodeState;
 import dev.anvil.admin.v1.SetNodeStateRequest;
+import dev.anvil.cli.output.ConsentMixin;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.AdminClient;
 import dev.anvil.client.Listings;
@@ -152,19 +152,17 @@ final class NodeCommands {
                             description = "Return when the node has no shards left and is no member of the catalogue,"
                                     + " or fail if the other nodes cannot take over.")
                     boolean wait,
-            @Option(names = "--yes", description = "Do not ask, even if the redundancy changes.") boolean yes,
-            @Option(names = "--dry-run", description = "Only show what the drain costs.") boolean dryRun)
+            @Mixin ConsentMixin consent)
             throws InterruptedException {
         return admin.run(
                 server -> {
                     NodeInfo drained = find(server, node);
                     Drain drain = new Drain(server, drained.nodeId(), "node " + node);
                     warnOfCatalogue(server, node);
-                    if (dryRun) {
-                        boolean _ = drain.preview();
+                    if (!drain.approve(admin, consent, Optional.empty())) {
                         return Listings.nodes(server);
                     }
-                    drain.start(admin, yes);
+                    drain.setState(admin, NodeState.NODE_STATE_DRAINING);
                     if (wait) {
                         drain.awaitEmpty();
                         if (!Drain.despiteHandover(() -> awaitSuccessor(server, drained.nodeId()))) {
@@ -176,7 +174,7 @@ final class NodeCommands {
                     }
                     return Drain.despiteHandover(() -> Listings.nodes(server));
                 },
-                _ -> dryRun
+                _ -> consent.isDryRun()
                         ? "nothing was changed"
                         : wait
                                 ? "node " + node + " has no shards left"
@@ -269,15 +267,20 @@ final class NodeCommands {
     int decommission(
             @Mixin AdminCommandMixin admin,
             @Parameters(paramLabel = "NODE", description = NODE_ID) String node,
+            @Mixin ConsentMixin consent,
             @Mixin LossOptions loss)
             throws InterruptedException {
         return admin.run(
                 server -> {
-                    ClusterView view = server.nodes().setNodeState(loss.removalOf(node, admin));
-                    reportCatalogue(server, node);
-                    return NodeInfo.all(view);
+                    loss.remove(node, "node " + node, admin, server, consent);
+                    if (!consent.isDryRun()) {
+                        reportCatalogue(server, node);
+                    }
+                    return Listings.nodes(server);
                 },
-                _ -> announcement(node, NodeState.NODE_STATE_DECOMMISSIONED));
+                _ -> consent.isDryRun()
+                        ? "nothing was changed"
+                        : announcement(node, NodeState.NODE_STATE_DECOMMISSIONED));
     }
 
     @Command(name = "activate", description = "Return a drained node to service.", mixinStandardHelpOptions = true)

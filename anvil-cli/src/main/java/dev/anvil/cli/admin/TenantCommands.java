@@ -8,7 +8,9 @@ import dev.anvil.admin.v1.RetentionLimits;
 import dev.anvil.admin.v1.Tenant;
 import dev.anvil.admin.v1.UpdateTenantRequest;
 import dev.anvil.admin.v1.Usage;
+import dev.anvil.cli.output.ConsentMixin;
 import dev.anvil.cli.output.Table;
+import dev.anvil.client.AdminClient;
 import dev.anvil.client.Listings;
 import dev.anvil.client.RetentionLimitParser;
 import dev.anvil.model.CommandFailure;
@@ -116,6 +118,7 @@ final class TenantCommands {
             @Mixin AdminCommandMixin admin,
             @Mixin NameOption name,
             @Mixin QuotaOptions quota,
+            @Mixin ConsentMixin consent,
             @Option(
                             names = "--max-history",
                             paramLabel = "DURATION",
@@ -148,6 +151,9 @@ final class TenantCommands {
             throw new CommandFailure("nothing to change: give --display-name, --email, --quota-bytes, --quota-objects,"
                     + " --max-history or --max-lock");
         }
+        if (!admin.permits(consent, server -> lossByLimit(server, tenantName, limits))) {
+            return 0;
+        }
         var request = UpdateTenantRequest.newBuilder().setName(tenantName).setQuota(quota.toUpdate());
         Optional.ofNullable(displayName).ifPresent(request::setDisplayName);
         Optional.ofNullable(email).ifPresent(request::setEmail);
@@ -166,13 +172,41 @@ final class TenantCommands {
             description =
                     "Delete a tenant that owns no buckets, with its users and the history of its deleted buckets.",
             mixinStandardHelpOptions = true)
-    int delete(@Mixin AdminCommandMixin admin, @Mixin NameOption name) {
+    int delete(@Mixin AdminCommandMixin admin, @Mixin NameOption name, @Mixin ConsentMixin consent) {
         String tenant = name.value();
+        if (!admin.permits(consent, server -> lossByDeletion(server, tenant))) {
+            return 0;
+        }
         return admin.delete(
                 tenant,
                 server -> server.tenants()
                         .deleteTenant(
                                 DeleteTenantRequest.newBuilder().setName(tenant).build()),
                 "tenant " + tenant + " deleted");
+    }
+
+    private static String lossByLimit(AdminClient server, String tenant, RetentionLimits limits) {
+        long bytes = limits.hasHistorySeconds() && limits.getHistorySeconds() >= 0 ? historyBytes(server, tenant) : 0;
+        return bytes == 0
+                ? ""
+                : "The histories of its buckets have " + new HumanReadableBytes(bytes)
+                        + ". The part that is older than the limit is deleted for good.";
+    }
+
+    private static String lossByDeletion(AdminClient server, String tenant) {
+        if (!Listings.buckets(server, tenant, "").isEmpty()) {
+            throw new CommandFailure("tenant " + tenant + " owns buckets: delete them first");
+        }
+        long bytes = historyBytes(server, tenant);
+        return bytes == 0
+                ? ""
+                : "Its deleted buckets, with " + new HumanReadableBytes(bytes) + ", can no longer be brought back.";
+    }
+
+    private static long historyBytes(AdminClient server, String tenant) {
+        return server.tenants()
+                .getTenantUsage(
+                        GetTenantUsageRequest.newBuilder().setName(tenant).build())
+                .getHistoryBytes();
     }
 }

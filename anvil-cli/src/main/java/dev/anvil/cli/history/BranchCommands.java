@@ -5,17 +5,23 @@ import dev.anvil.api.v1.BranchCredentials;
 import dev.anvil.api.v1.CreateBranchRequest;
 import dev.anvil.api.v1.CreateBranchResponse;
 import dev.anvil.api.v1.DeleteBranchRequest;
+import dev.anvil.api.v1.GetHistoryRequest;
+import dev.anvil.api.v1.History;
+import dev.anvil.api.v1.HistoryServiceGrpc.HistoryServiceBlockingStub;
 import dev.anvil.api.v1.ListBranchesRequest;
 import dev.anvil.cli.argument.BucketNameConverter;
 import dev.anvil.cli.argument.DurationConverter;
 import dev.anvil.cli.argument.PointInTimeConverter;
 import dev.anvil.cli.argument.SizeLimitConverter;
 import dev.anvil.cli.connection.S3Profile;
+import dev.anvil.cli.output.ConsentMixin;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.MessageTimes;
 import dev.anvil.client.ShellArgumentQuoter;
+import dev.anvil.client.history.PlannedChange;
 import dev.anvil.model.CommandFailure;
+import dev.anvil.model.HumanReadableText;
 import dev.anvil.model.PointInTime;
 import java.time.Duration;
 import java.util.List;
@@ -174,12 +180,37 @@ public final class BranchCommands {
                             paramLabel = "BRANCH",
                             converter = BucketNameConverter.class,
                             description = "The name of the branch.")
-                    String name) {
+                    String name,
+            @Mixin ConsentMixin consent) {
+        if (!history.permits(consent, server -> loss(server, name, history))) {
+            return 0;
+        }
         try (GatewayConnection server = history.open()) {
             var _ = server.history()
                     .deleteBranch(
                             DeleteBranchRequest.newBuilder().setBucket(name).build());
         }
         return history.show(Map.of("deleted", name), () -> "branch " + name + " deleted");
+    }
+
+    private static String loss(HistoryServiceBlockingStub server, String name, HistoryCommandMixin history) {
+        long objects = PlannedChange.merge(server, find(server, name), true)
+                .dryRun()
+                .summarize(0, _ -> true)
+                .objects();
+        return objects == 0
+                ? ""
+                : "This discards the unmerged changes of " + HumanReadableText.count(objects, "object")
+                        + " for good.\nTo list them: " + history.command("merge", name, "--dry-run");
+    }
+
+    static Branch find(HistoryServiceBlockingStub server, String name) {
+        History state =
+                server.getHistory(GetHistoryRequest.newBuilder().setBucket(name).build());
+        if (!state.hasBranch()) {
+            throw new CommandFailure(
+                    "bucket " + name + " is not a branch: `anvil branch list " + name + "` lists its branches");
+        }
+        return state.getBranch();
     }
 }

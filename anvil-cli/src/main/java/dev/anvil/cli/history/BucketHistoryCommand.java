@@ -10,6 +10,7 @@ import dev.anvil.api.v1.MassDeletion;
 import dev.anvil.api.v1.PutHistorySettingsRequest;
 import dev.anvil.api.v1.UnreliablePeriod;
 import dev.anvil.cli.argument.BucketNameConverter;
+import dev.anvil.cli.output.ConsentMixin;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.MessageTimes;
 import dev.anvil.client.history.HistoryMessages;
@@ -39,6 +40,9 @@ import picocli.CommandLine.TypeConversionException;
 public final class BucketHistoryCommand implements Callable<Integer> {
     @Mixin
     private final HistoryCommandMixin history = new HistoryCommandMixin();
+
+    @Mixin
+    private final ConsentMixin consent = new ConsentMixin();
 
     @Parameters(paramLabel = "BUCKET", converter = BucketNameConverter.class, description = "The name of the bucket.")
     private String bucket = "";
@@ -77,6 +81,12 @@ public final class BucketHistoryCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (cancel && (retention != null || dismiss)) {
+            throw new CommandFailure("nothing was changed: give --cancel without other changes");
+        }
+        if ((retention != null || consent.isDryRun()) && !history.permits(consent, server -> loss(read(server)))) {
+            return 0;
+        }
         String cancelled = cancel ? history.send(this::cancelRunningChange) : "";
         History state = history.send(this::applySettings);
         return history.show(
@@ -85,6 +95,25 @@ public final class BucketHistoryCommand implements Callable<Integer> {
                         + settings(state)
                         + changes(state.getChangesList())
                         + (state.hasMassDeletion() ? massDeletion(state.getMassDeletion()) : ""));
+    }
+
+    private String loss(History state) {
+        long bytes = state.getHistoryBytes() - state.getSnapshotBytes();
+        if (retention == null || bytes <= 0) {
+            return "";
+        }
+        Duration covered =
+                Duration.between(MessageTimes.instant(state.getEarliest()), MessageTimes.instant(state.getNow()));
+        // The default is not known here, so it may be shorter.
+        boolean shortens = retention
+                .duration()
+                .map(wanted -> wanted.compareTo(covered) < 0)
+                .orElse(!state.getDefaultRetention());
+        return shortens
+                ? "The history has " + new HumanReadableBytes(bytes) + " and goes back to "
+                        + HistoryOutputFormatter.time(state.getEarliest())
+                        + ". The part that is older than the new retention is deleted for good."
+                : "";
     }
 
     /** Makes the changes that the options ask for, and returns the history. */

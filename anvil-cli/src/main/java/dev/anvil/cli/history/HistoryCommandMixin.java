@@ -6,6 +6,7 @@ import dev.anvil.api.v1.UndoRequest;
 import dev.anvil.cli.connection.ConnectionOptions;
 import dev.anvil.cli.connection.S3Profile;
 import dev.anvil.cli.output.CommandOutputMixin;
+import dev.anvil.cli.output.ConsentMixin;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.ShellArgumentQuoter;
 import dev.anvil.client.history.ObjectSelection;
@@ -35,6 +36,11 @@ final class HistoryCommandMixin {
         try (GatewayConnection server = open()) {
             return request.apply(server.history());
         }
+    }
+
+    /** See {@link ConsentMixin#permits}. */
+    boolean permits(ConsentMixin consent, Function<HistoryServiceBlockingStub, String> loss) {
+        return consent.permits(output, () -> send(loss));
     }
 
     S3Profile s3() {

@@ -2,8 +2,6 @@ package dev.anvil.cli.history;
 
 import dev.anvil.api.v1.Branch;
 import dev.anvil.api.v1.BucketChange;
-import dev.anvil.api.v1.GetHistoryRequest;
-import dev.anvil.api.v1.History;
 import dev.anvil.api.v1.HistoryServiceGrpc.HistoryServiceBlockingStub;
 import dev.anvil.cli.argument.BucketNameConverter;
 import dev.anvil.client.history.DifferencePages;
@@ -47,13 +45,7 @@ public final class MergeCommand implements Callable<Integer> {
     }
 
     private int merge(HistoryServiceBlockingStub server) {
-        History state =
-                server.getHistory(GetHistoryRequest.newBuilder().setBucket(name).build());
-        Branch branch = state.getBranch();
-        if (!state.hasBranch()) {
-            throw new CommandFailure(
-                    "bucket " + name + " is not a branch: `anvil branch list " + name + "` lists its branches");
-        }
+        Branch branch = BranchCommands.find(server, name);
         String target = branch.getBaseBucket();
         String subject = name + " into " + target;
         PlannedChange planned = change.withOptions(PlannedChange.merge(server, branch, overwrite));

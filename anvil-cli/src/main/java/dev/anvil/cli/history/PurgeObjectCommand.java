@@ -1,8 +1,10 @@
 package dev.anvil.cli.history;
 
+import dev.anvil.api.v1.HistoryServiceGrpc.HistoryServiceBlockingStub;
 import dev.anvil.api.v1.PurgeObjectRequest;
 import dev.anvil.api.v1.PurgeObjectResponse;
 import dev.anvil.cli.argument.ObjectReference;
+import dev.anvil.cli.output.ConsentMixin;
 import dev.anvil.client.MessageTimes;
 import dev.anvil.model.CommandFailure;
 import dev.anvil.model.HumanReadableText;
@@ -30,6 +32,9 @@ public final class PurgeObjectCommand implements Callable<Integer> {
     @Mixin
     private final HistoryCommandMixin history = new HistoryCommandMixin();
 
+    @Mixin
+    private final ConsentMixin consent = new ConsentMixin();
+
     @Parameters(
             paramLabel = "BUCKET/KEY",
             converter = ObjectReference.WithKey.class,
@@ -45,10 +50,10 @@ public final class PurgeObjectCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        PurgeObjectResponse result = history.send(server -> server.purgeObject(PurgeObjectRequest.newBuilder()
-                .setBucket(object.bucket())
-                .setKey(object.key())
-                .build()));
+        if (!history.permits(consent, this::loss)) {
+            return 0;
+        }
+        PurgeObjectResponse result = history.send(server -> purge(server, false));
         List<String> remaining = result.getRemainingBranchesList();
         if (result.getVersions() == 0 && remaining.isEmpty()) {
             throw new CommandFailure(
@@ -70,6 +75,19 @@ public final class PurgeObjectCommand implements Callable<Integer> {
                             .collect(Collectors.joining()));
         }
         return status;
+    }
+
+    private PurgeObjectResponse purge(HistoryServiceBlockingStub server, boolean dryRun) {
+        return server.purgeObject(PurgeObjectRequest.newBuilder()
+                .setBucket(object.bucket())
+                .setKey(object.key())
+                .setDryRun(dryRun)
+                .build());
+    }
+
+    private String loss(HistoryServiceBlockingStub server) {
+        return "This deletes " + HumanReadableText.count(purge(server, true).getVersions(), "version") + " of " + object
+                + " for good, also from snapshots, branches and backups.";
     }
 
     private String describeWipe(@Nullable Instant wipedBy) {

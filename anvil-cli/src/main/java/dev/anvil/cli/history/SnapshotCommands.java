@@ -4,6 +4,7 @@ import dev.anvil.api.v1.CreateSnapshotRequest;
 import dev.anvil.api.v1.DeleteSnapshotRequest;
 import dev.anvil.api.v1.DiffRequest;
 import dev.anvil.api.v1.GetHistoryRequest;
+import dev.anvil.api.v1.HistoryServiceGrpc.HistoryServiceBlockingStub;
 import dev.anvil.api.v1.ListSnapshotsRequest;
 import dev.anvil.api.v1.LockSnapshotRequest;
 import dev.anvil.api.v1.PutHistorySettingsRequest;
@@ -11,12 +12,14 @@ import dev.anvil.api.v1.Snapshot;
 import dev.anvil.cli.argument.BucketNameConverter;
 import dev.anvil.cli.argument.Expiry;
 import dev.anvil.cli.argument.PointInTimeConverter;
+import dev.anvil.cli.output.ConsentMixin;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.MessageTimes;
 import dev.anvil.client.history.DifferencePages;
 import dev.anvil.client.history.SnapshotSchedule;
 import dev.anvil.model.CommandFailure;
+import dev.anvil.model.HumanReadableText;
 import dev.anvil.model.PointInTime;
 import java.time.Instant;
 import java.util.List;
@@ -133,7 +136,11 @@ public final class SnapshotCommands {
                             converter = BucketNameConverter.class,
                             description = "The name of the bucket.")
                     String bucket,
-            @Parameters(index = "1", paramLabel = "NAME", description = "The name of the snapshot.") String name) {
+            @Parameters(index = "1", paramLabel = "NAME", description = "The name of the snapshot.") String name,
+            @Mixin ConsentMixin consent) {
+        if (!history.permits(consent, server -> loss(server, bucket, name, history))) {
+            return 0;
+        }
         try (GatewayConnection server = history.open()) {
             var _ = server.history()
                     .deleteSnapshot(DeleteSnapshotRequest.newBuilder()
@@ -142,6 +149,30 @@ public final class SnapshotCommands {
                             .build());
         }
         return history.show(Map.of("deleted", name), () -> "snapshot " + name + " of " + bucket + " deleted");
+    }
+
+    private static String loss(
+            HistoryServiceBlockingStub server, String bucket, String name, HistoryCommandMixin history) {
+        for (Snapshot snapshot : server.listSnapshots(
+                        ListSnapshotsRequest.newBuilder().setBucket(bucket).build())
+                .getSnapshotsList()) {
+            if (snapshot.getName().equals(name)
+                    && MessageTimes.instant(snapshot.getLockedUntil()).isAfter(Instant.now())) {
+                throw new CommandFailure("snapshot " + name + " is locked until "
+                        + HistoryOutputFormatter.time(snapshot.getLockedUntil()));
+            }
+        }
+        DiffRequest sinceThen =
+                DiffRequest.newBuilder().setBucket(bucket).setAt(name).build();
+        DifferencePages.Summary changes = DifferencePages.of(server, sinceThen).summarize(0, _ -> true);
+        long objects = changes.replaced() + changes.deleted();
+        return objects == 0
+                ? ""
+                : "The snapshot has the earlier state of "
+                        + HumanReadableText.count(objects, "changed or deleted object")
+                        + ". That state is lost, unless the history or another snapshot has it too."
+                        + "\nTo list the changes: "
+                        + history.command("snapshot", "diff", bucket, name);
     }
 
     @Command(

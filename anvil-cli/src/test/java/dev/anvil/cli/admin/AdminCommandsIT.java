@@ -87,7 +87,7 @@ class AdminCommandsIT {
     void anUpdateSendsOnlyTheGivenOptions() {
         assertThat(
                         run(
-                                "admin tenants update acme --quota-bytes 2KiB --quota-objects none --max-history 2h --max-lock unlimited"))
+                                "admin tenants update acme --yes --quota-bytes 2KiB --quota-objects none --max-history 2h --max-lock unlimited"))
                 .isZero();
         assertThat(run("user update web --tenant acme --disable")).isZero();
 
@@ -110,14 +110,14 @@ class AdminCommandsIT {
 
     @Test
     void jsonReplacesTheText() {
-        assertThat(run("admin tenants delete empty --json")).isZero();
+        assertThat(run("admin tenants delete empty --yes --json")).isZero();
 
         assertThat(out.toString()).isEqualToIgnoringWhitespace("{\"deleted\": \"empty\"}");
     }
 
     @Test
     void aRefusalIsOneLineAndExitCodeOne() {
-        assertThat(run("admin tenants delete acme")).isEqualTo(1);
+        assertThat(run("admin tenants delete acme --yes")).isEqualTo(1);
 
         assertThat(err.toString().lines()).containsExactly("anvil: the tenant owns buckets");
         assertThat(out.toString()).isEmpty();

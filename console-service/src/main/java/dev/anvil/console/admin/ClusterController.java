@@ -129,16 +129,21 @@ final class ClusterController {
     /** Returns the content of the dialog that confirms the retirement of a node. */
     @GetMapping("/admin/cluster/nodes/{id}/retire")
     String retireDialog(@PathVariable String id, ConsoleSession session, Model model) {
-        addNode(id, session, model);
+        NodeInfo node = addNode(id, session, model);
+        var nodes = gateway.administration(session).nodes();
+        var request = SetNodeStateRequest.newBuilder().setNodeId(id).setAcceptLoss(!WORKING.contains(node.state()));
+        model.addAttribute("acceptLoss", request.getAcceptLoss());
+        model.addAttribute("removal", nodes.getRemovalPreview(request.build()));
         return "admin/node :: retire";
     }
 
-    private void addNode(String id, ConsoleSession session, Model model) {
+    private NodeInfo addNode(String id, ConsoleSession session, Model model) {
         List<NodeInfo> nodes = Listings.nodes(gateway.administration(session));
         NodeInfo chosen = find(nodes, id);
         model.addAttribute("node", chosen);
 
         model.addAttribute("redundancy", StoreHealth.redundancy(gateway.administration(session)));
+        return chosen;
     }
 
     private static NodeInfo find(List<NodeInfo> nodes, String id) {

@@ -14,6 +14,7 @@ import dev.anvil.metadata.v1.BlobCatalogueGrpc;
 import dev.anvil.metadata.v1.BlobCatalogueGrpc.BlobCatalogueBlockingStub;
 import dev.anvil.metadata.v1.BucketCatalogueGrpc;
 import dev.anvil.metadata.v1.BucketCatalogueGrpc.BucketCatalogueBlockingStub;
+import dev.anvil.metadata.v1.CensusCatalogueGrpc;
 import dev.anvil.metadata.v1.IdentityCatalogueGrpc;
 import dev.anvil.metadata.v1.KeyRingGrpc;
 import dev.anvil.metadata.v1.KeyRingGrpc.KeyRingBlockingStub;
@@ -129,6 +130,10 @@ final class AdminBackendClients {
 
     BlobCatalogueBlockingStub blobs() {
         return BlobCatalogueGrpc.newBlockingStub(metadata);
+    }
+
+    CensusCatalogueGrpc.CensusCatalogueBlockingStub census() {
+        return CensusCatalogueGrpc.newBlockingStub(metadata);
     }
 
     RebalancingCatalogueGrpc.RebalancingCatalogueBlockingStub rebalancing() {

@@ -207,7 +207,9 @@ class AdminServices {
                         NodeAdminGrpc.getGetClusterViewMethod(),
                         request -> backends.membership().getView(request))
                 .view(NodeAdminGrpc.getCountNodeShardsMethod(), request -> drains.countShards(request.getNodeId()))
-                .view(NodeAdminGrpc.getGetDrainPreviewMethod(), request -> drains.preview(request.getNodeId()))
+                .view(NodeAdminGrpc.getGetDrainPreviewMethod(), drains::preview)
+                .view(NodeAdminGrpc.getGetRemovalPreviewMethod(), drains::previewRemoval)
+                .view(NodeAdminGrpc.getListLostDrivesMethod(), _ -> drains.lostDrives())
                 .change(NodeAdminGrpc.getSetNodeStateMethod(), drains::setState)
                 .change(NodeAdminGrpc.getInviteNodeMethod(), _ -> invitations.invite())
                 .change(NodeAdminGrpc.getAddDriveMethod(), drives::add)

@@ -1,27 +1,36 @@
 package dev.anvil.gateway.admin;
 
+import static dev.anvil.runtime.failure.RequestArguments.read;
+
 import dev.anvil.admin.v1.ClusterView;
 import dev.anvil.admin.v1.CountNodeShardsResponse;
-import dev.anvil.admin.v1.Drive;
 import dev.anvil.admin.v1.DriveShards;
+import dev.anvil.admin.v1.GetDrainPreviewRequest;
 import dev.anvil.admin.v1.GetDrainPreviewResponse;
 import dev.anvil.admin.v1.GetViewRequest;
+import dev.anvil.admin.v1.ListLostDrivesResponse;
 import dev.anvil.admin.v1.Node;
 import dev.anvil.admin.v1.NodeState;
+import dev.anvil.admin.v1.RemovalPreview;
 import dev.anvil.admin.v1.SetNodeStateRequest;
 import dev.anvil.blob.BlobIoSettings;
+import dev.anvil.catalogue.peer.CensusProtoConverter;
+import dev.anvil.catalogue.redundancy.DriveTopology;
 import dev.anvil.gateway.protocol.grpc.ApiCaller;
 import dev.anvil.metadata.v1.CountShardsRequest;
+import dev.anvil.metadata.v1.GetCensusRequest;
 import dev.anvil.metadata.v1.MeasureBlobsRequest;
 import dev.anvil.metadata.v1.MeasureBlobsResponse;
 import dev.anvil.metadata.v1.NoteChangeRequest;
 import dev.anvil.metadata.v1.NoteChangeResponse;
 import dev.anvil.model.DriveId;
+import dev.anvil.model.HumanReadableText;
 import dev.anvil.model.redundancy.CatalogueMembers;
 import dev.anvil.model.redundancy.CatalogueServer;
 import dev.anvil.model.redundancy.RedundancyReport;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.runtime.failure.ServiceFailure.Kind;
+import dev.anvil.runtime.membership.DriveView;
 import dev.anvil.runtime.membership.peer.MembershipProtoConverter;
 import java.util.List;
 import java.util.Optional;
@@ -47,11 +56,12 @@ final class DrainAdministration {
     }
 
     CountNodeShardsResponse countShards(String node) {
-        return scans.run(ApiCaller.current().adminRole(), () -> shardsOf(node));
+        return scans.run(
+                ApiCaller.current().adminRole(),
+                () -> shardsOn(find(node, view()).drives()));
     }
 
-    private CountNodeShardsResponse shardsOf(String node) {
-        List<String> drives = drivesOf(node);
+    private CountNodeShardsResponse shardsOn(List<String> drives) {
         List<Long> counts = backends.shardCounts()
                 .countShards(
                         CountShardsRequest.newBuilder().addAllDriveIds(drives).build())
@@ -64,40 +74,68 @@ final class DrainAdministration {
         return response.build();
     }
 
-    /** Returns the drives of a node, or the one drive that has this id. */
-    private List<String> drivesOf(String subject) {
-        return ownerOf(subject, view()).isPresent()
-                ? List.of(subject)
-                : services(subject).stream()
-                        .flatMap(service -> service.getDrivesList().stream())
-                        .map(Drive::getDriveId)
-                        .distinct()
-                        .toList();
+    ListLostDrivesResponse lostDrives() {
+        ClusterView view = view();
+        GetCensusRequest request = GetCensusRequest.newBuilder()
+                .setDrives(CensusProtoConverter.message(topology(view)))
+                .build();
+        return ListLostDrivesResponse.newBuilder()
+                .addAllDriveIds(backends.census().getCensus(request).getNeededDrivesList().stream()
+                        .filter(id -> DrainSubject.find(id, view).isEmpty()
+                                && !view.getGivenUpDrivesList().contains(id))
+                        .toList())
+                .build();
     }
 
-    private static Optional<Node> ownerOf(String driveId, ClusterView view) {
-        return view.getNodesList().stream()
-                .filter(node -> node.getDrivesList().stream()
-                        .anyMatch(drive -> drive.getDriveId().equals(driveId)))
-                .findFirst();
+    private static DriveTopology topology(ClusterView view) {
+        return DriveTopology.of(MembershipProtoConverter.view(view));
+    }
+
+    private DrainSubject find(String named, ClusterView view) {
+        return DrainSubject.find(named, view).orElseGet(() -> {
+            if (!lostDrives().getDriveIdsList().contains(named)) {
+                throw new ServiceFailure(
+                        Kind.NOT_FOUND,
+                        "NO_SUCH_NODE",
+                        "unknown node '" + named + "': list the nodes with `anvil admin nodes list`");
+            }
+            return DrainSubject.ofDrive(named, "");
+        });
     }
 
     private ClusterView view() {
         return backends.membership().getView(GetViewRequest.getDefaultInstance());
     }
 
-    GetDrainPreviewResponse preview(String subject) {
-        return scans.run(
-                ApiCaller.current().adminRole(),
-                () -> preview(subject, redundancy.get().catalogue().stream().anyMatch(CatalogueServer::hasFailover)));
+    GetDrainPreviewResponse preview(GetDrainPreviewRequest request) {
+        return scans.run(ApiCaller.current().adminRole(), () -> {
+            ClusterView view = view();
+            DrainSubject subject = find(request.getNodeId(), view);
+            if (request.hasReplacement()) {
+                DriveView _ = read(request.getReplacement(), drive -> MembershipProtoConverter.drive(drive));
+                view = subject.withReplacement(view, request.getReplacement());
+            }
+            boolean hasFailover = redundancy.get().catalogue().stream().anyMatch(CatalogueServer::hasFailover);
+            GetDrainPreviewResponse.Builder preview = forecast(subject, view, hasFailover).toBuilder();
+            if (preview.getObstacle().isEmpty()) {
+                obstacleOfLocks(subject, request.getLossConfirmation(), request.getNodeId(), subject.drainCommand())
+                        .ifPresent(preview::setObstacle);
+            }
+            return preview.build();
+        });
     }
 
-    private GetDrainPreviewResponse preview(String subject, boolean hasFailover) {
-        ClusterView view = view();
-        if (isLastDrive(subject, view)) {
+    private GetDrainPreviewResponse forecast(DrainSubject subject, ClusterView view, boolean hasFailover) {
+        if (subject.isDrive() && subject.owner(view).isEmpty()) {
+            return GetDrainPreviewResponse.newBuilder()
+                    .setObstacle("No node has this drive. If it is gone for good, run `" + subject.removalCommand(true)
+                            + "`.")
+                    .build();
+        }
+        if (subject.isLastDrive(view)) {
             return GetDrainPreviewResponse.newBuilder().setObstacle(LAST_DRIVE).build();
         }
-        Set<DriveId> drives = drivesOf(subject).stream().map(DriveId::parse).collect(Collectors.toSet());
+        Set<DriveId> drives = CensusProtoConverter.drives(subject.drives());
         return new DrainForecast(MembershipProtoConverter.view(view), drives, this::measure).response(hasFailover);
     }
 
@@ -109,153 +147,142 @@ final class DrainAdministration {
                         .build());
     }
 
-    /** A node whose drives are all drained counts as drained itself, and gives up its part in the catalogue. */
-    private static boolean isLastDrive(String driveId, ClusterView view) {
-        return ownerOf(driveId, view)
-                .filter(node -> node.getDrivesList().stream()
-                        .map(Drive::getDriveId)
-                        .allMatch(id -> id.equals(driveId)
-                                || view.getDrainingDrivesList().contains(id)))
-                .isPresent();
-    }
-
-    /** Finds all services of a node by its own id, that of one of its services, or its name. */
-    private List<Node> services(String node) {
-        List<Node> all = view().getNodesList();
-        List<Node> withId = all.stream()
-                .filter(service -> service.getNodeId().equals(node)
-                        || service.getProcessNodeId().equals(node))
-                .toList();
-        List<Node> services = withId.isEmpty()
-                ? all.stream().filter(service -> service.getName().equals(node)).toList()
-                : withId;
-        if (services.stream().map(DrainAdministration::nodeId).distinct().count() > 1) {
-            throw new ServiceFailure(
-                    Kind.INVALID,
-                    "AMBIGUOUS_NAME",
-                    "several nodes have the name '" + node + "': give the id from `anvil admin nodes list`");
-        }
-        if (services.isEmpty()) {
-            throw new ServiceFailure(
-                    Kind.NOT_FOUND,
-                    "NO_SUCH_NODE",
-                    "unknown node '" + node + "': list the nodes with `anvil admin nodes list`");
-        }
-        return services;
-    }
-
-    private static String nodeId(Node service) {
-        return service.getProcessNodeId().isEmpty() ? service.getNodeId() : service.getProcessNodeId();
+    /**
+     * Even a drain that keeps the redundancy needs the secret. Gateways learn of each other's drains by gossip, so each
+     * of several drains can look harmless while they are not together.
+     */
+    private Optional<String> obstacleOfLocks(DrainSubject subject, String confirmation, String named, String command) {
+        return subject.drives().isEmpty() ? Optional.empty() : lockedData.obstacle(confirmation, named, command);
     }
 
     ClusterView setState(SetNodeStateRequest request) {
-        boolean shrinks = request.getState() == NodeState.NODE_STATE_DRAINING
-                || (request.getState() == NodeState.NODE_STATE_DECOMMISSIONED && !request.getAcceptLoss());
-        if (!shrinks) {
+        if (request.getState() == NodeState.NODE_STATE_UP) {
             return changeState(request);
         }
-        // Changes that are harmless alone must not pass their checks at the same time.
+        // The checks of a change must see the previous one.
         synchronized (this) {
-            protectLockedData(request);
             return changeState(request);
         }
     }
 
-    /** The removal of an empty drive is checked too, because it narrows the scheme that running drains write. */
-    private void protectLockedData(SetNodeStateRequest request) {
-        String subject = request.getNodeId();
-        if (!lockedData.lacksConfirmation(request.getLossConfirmation(), subject)) {
-            return;
-        }
-        if (preview(subject, false).getNeedsConsent()) {
-            String command = ownerOf(subject, view()).isPresent() ? "drives remove " : "nodes drain ";
-            lockedData.requireConfirmation(request.getLossConfirmation(), subject, "anvil admin " + command + subject);
-        }
-    }
-
-    private ClusterView changeState(SetNodeStateRequest named) {
-        if (named.getState() == NodeState.NODE_STATE_DRAINING) {
-            String obstacle = preview(named.getNodeId(), false).getObstacle();
+    private ClusterView changeState(SetNodeStateRequest request) {
+        ClusterView view = view();
+        DrainSubject subject = find(request.getNodeId(), view);
+        String detail = request.getState().name().replace("NODE_STATE_", "");
+        if (request.getState() == NodeState.NODE_STATE_DRAINING) {
+            String obstacle = obstacleOfLocks(
+                            subject, request.getLossConfirmation(), request.getNodeId(), subject.drainCommand())
+                    .orElseGet(() -> forecast(subject, view, false).getObstacle());
             if (!obstacle.isEmpty()) {
                 throw new ServiceFailure(
-                        Kind.PRECONDITION, "CANNOT_DRAIN", named.getNodeId() + " cannot be drained. " + obstacle);
+                        Kind.PRECONDITION, "CANNOT_DRAIN", request.getNodeId() + " cannot be drained. " + obstacle);
             }
-        }
-        return ownerOf(named.getNodeId(), view())
-                .map(owner -> setDriveState(named, owner))
-                .orElseGet(() -> setNodeState(named));
-    }
-
-    private ClusterView setDriveState(SetNodeStateRequest request, Node owner) {
-        String id = request.getNodeId();
-        if (request.getState() == NodeState.NODE_STATE_DECOMMISSIONED) {
-            if (isLastDrive(id, view())) {
-                throw new ServiceFailure(Kind.PRECONDITION, "LAST_DRIVE", "drive " + id + " stays. " + LAST_DRIVE);
-            }
-            if (request.getAcceptLoss()) {
-                requireAcceptableLoss(request, "anvil admin drives remove " + id + " --accept-loss");
-            } else if (shardsOf(id).getDrives(0).getShards() > 0) {
+        } else if (request.getState() == NodeState.NODE_STATE_DECOMMISSIONED) {
+            RemovalPreview removal = removal(request, subject, view);
+            if (!removal.getObstacle().isEmpty()) {
                 throw new ServiceFailure(
                         Kind.PRECONDITION,
-                        "NOT_EMPTY",
-                        "objects have shards on drive " + id + ": drain it first, or accept the loss");
+                        "CANNOT_REMOVE",
+                        request.getNodeId() + " cannot be removed. " + removal.getObstacle());
             }
+            detail += (request.getAcceptLoss() ? ", loss accepted" : "")
+                    + (removal.getUnreadableObjects() > 0 ? ", even if objects are unreadable" : "");
         }
-        String folder = owner.getDrivesList().stream()
-                .filter(drive -> drive.getDriveId().equals(id))
-                .map(Drive::getFolder)
-                .collect(Collectors.joining());
-        recordChange("drive.state", request, owner.getName().isEmpty() ? folder : folder + " of " + owner.getName());
-        return backends.membership().setNodeState(request);
+        recordChange(subject.isDrive() ? "drive.state" : "node.state", subject, detail);
+        return backends.membership()
+                .setNodeState(request.toBuilder().setNodeId(subject.id()).build());
     }
 
-    private ClusterView setNodeState(SetNodeStateRequest named) {
-        List<Node> services = services(named.getNodeId());
-        SetNodeStateRequest request = services.getFirst().getName().equals(named.getNodeId())
-                ? named.toBuilder().setNodeId(nodeId(services.getFirst())).build()
-                : named;
-        boolean removal = request.getState() == NodeState.NODE_STATE_DECOMMISSIONED;
-        if (removal && request.getAcceptLoss()) {
-            requireAcceptableLoss(named, "anvil admin nodes decommission " + request.getNodeId() + " --accept-loss");
-        } else if (removal) {
-            long shards = shardsOf(request.getNodeId()).getDrivesList().stream()
-                    .mapToLong(DriveShards::getShards)
-                    .sum();
-            if (shards > 0) {
-                throw new ServiceFailure(
-                        Kind.PRECONDITION,
-                        "NOT_EMPTY",
-                        "objects have " + shards + " shards on the drives of node " + request.getNodeId()
-                                + ": drain the node first and wait until it has no shards, or accept the loss; the shards are then reconstructed"
-                                + " from the other drives");
-            }
-        }
-        if (removal) {
-            requireDispensable(services, request);
-        }
-        recordChange("node.state", request, services.getFirst().getName());
-        return backends.membership().setNodeState(request);
+    RemovalPreview previewRemoval(SetNodeStateRequest request) {
+        return scans.run(ApiCaller.current().adminRole(), () -> {
+            ClusterView view = view();
+            return removal(request, find(request.getNodeId(), view), view);
+        });
     }
 
-    /**
-     * A further failure may have happened since Anvil advised giving up these drives. An incomplete count is no
-     * obstacle, because adding the replacement starts one, and the repair should not have to wait for it.
-     */
-    private void requireAcceptableLoss(SetNodeStateRequest request, String command) {
-        lockedData.requireConfirmation(request.getLossConfirmation(), request.getNodeId(), command);
-        if (!request.getEvenIfUnreadable() && redundancy.get().state() == RedundancyReport.State.UNREADABLE) {
-            throw new ServiceFailure(
-                    Kind.PRECONDITION,
-                    "OBJECTS_UNREADABLE",
-                    "some objects are unreadable, and may need the drives that you are giving up. Bring back as many"
-                            + " nodes and drives as you can. Giving up drives does not make these objects readable."
-                            + " Only if these drives are gone for good, and you accept the loss of the objects, run `"
-                            + command + " --even-if-unreadable`");
-        }
-    }
-
-    private void requireDispensable(List<Node> services, SetNodeStateRequest request) {
+    /** Decides for both the preview and the removal. */
+    private RemovalPreview removal(SetNodeStateRequest request, DrainSubject subject, ClusterView view) {
+        boolean acceptLoss = request.getAcceptLoss();
         RedundancyReport report = redundancy.get();
+        return obstacleOfLocks(
+                        subject, request.getLossConfirmation(), request.getNodeId(), subject.removalCommand(acceptLoss))
+                .or(() -> subject.isLastDrive(view) ? Optional.of(LAST_DRIVE) : Optional.empty())
+                .or(() -> acceptLoss ? obstacleOfWorkingDrives(subject, view) : obstacleOfShards(subject))
+                .or(() -> subject.isDrive() ? Optional.empty() : obstacleOfCatalogue(subject, view, report, acceptLoss))
+                .map(obstacle ->
+                        RemovalPreview.newBuilder().setObstacle(obstacle).build())
+                .orElseGet(() -> acceptLoss
+                        ? loss(subject, report, request.getAcceptedUnreadableObjects())
+                        : RemovalPreview.getDefaultInstance());
+    }
+
+    /** An empty disk in the place of a lost drive has its path, so it is easily named by mistake. */
+    private static Optional<String> obstacleOfWorkingDrives(DrainSubject subject, ClusterView view) {
+        if (topology(view).readable().stream()
+                .noneMatch(drive -> subject.drives().contains(drive.id().toString()))) {
+            return Optional.empty();
+        }
+        return Optional.of("It works, so its data can be moved without a loss: run `" + subject.drainCommand()
+                + "`. If you mean a lost drive, take its id from `anvil admin drives list`.");
+    }
+
+    private Optional<String> obstacleOfShards(DrainSubject subject) {
+        long shards = totalShards(subject);
+        return shards == 0
+                ? Optional.empty()
+                : Optional.of("Objects have " + HumanReadableText.count(shards, "shard")
+                        + " there: drain it first, and wait until it has none." + " If it is gone for good, run `"
+                        + subject.removalCommand(true) + "`.");
+    }
+
+    private long totalShards(DrainSubject subject) {
+        return shardsOn(subject.drives()).getDrivesList().stream()
+                .mapToLong(DriveShards::getShards)
+                .sum();
+    }
+
+    /** The drives do not work, so a complete count already describes the objects without them. */
+    private RemovalPreview loss(DrainSubject subject, RedundancyReport before, long acceptedUnreadable) {
+        boolean wasCounted = isCounted(before);
+        long shards = wasCounted ? totalShards(subject) : 0;
+        // Counting the shards can take minutes, in which another drive may fail.
+        RedundancyReport report = wasCounted ? redundancy.get() : before;
+        RemovalPreview.Builder preview = RemovalPreview.newBuilder();
+        if (!isCounted(report)) {
+            return preview.setCounting(report.isCounting())
+                    .setObstacle("It is not known yet what would be lost. " + report.weakestPart())
+                    .build();
+        }
+        if (shards == 0) {
+            return preview.build();
+        }
+        long unreadable = report.objects().unreadable();
+        preview.setUnreadableObjects(unreadable)
+                .addLosses("This gives up " + HumanReadableText.count(shards, "shard") + " on " + subject.label()
+                        + " for good.")
+                .addLosses(
+                        unreadable == 0
+                                ? "Every object can be read without them."
+                                        + " They are rebuilt when other drives can take them."
+                                : HumanReadableText.count(unreadable, "object")
+                                        + " cannot be read now, and may be lost with them."
+                                        + " `anvil admin verify` lists the objects.")
+                .addLosses("Redundancy without them: " + report.text());
+        if (unreadable > acceptedUnreadable) {
+            preview.setObstacle("It may be needed for " + HumanReadableText.count(unreadable, "unreadable object")
+                    + ". Bring back as many nodes and drives as you can: giving them up makes no object readable."
+                    + " To accept the loss of these objects, run `" + subject.removalCommand(true)
+                    + " --even-if-unreadable`.");
+        }
+        return preview.build();
+    }
+
+    private static boolean isCounted(RedundancyReport report) {
+        return report.isKnown() && !report.isCounting();
+    }
+
+    private static Optional<String> obstacleOfCatalogue(
+            DrainSubject node, ClusterView view, RedundancyReport report, boolean acceptLoss) {
         if (report.catalogue().isEmpty() && report.scheme() != null) {
             throw new ServiceFailure(
                     Kind.UNAVAILABLE,
@@ -263,36 +290,30 @@ final class DrainAdministration {
                     "the catalogue does not say whether it needs this node: try again");
         }
         CatalogueMembers members = CatalogueMembers.of(report.catalogue());
-        Set<String> staying = view().getNodesList().stream()
-                .filter(other -> !nodeId(other).equals(nodeId(services.getFirst())))
+        String id = DrainSubject.nodeId(node.services().getFirst());
+        Set<String> staying = view.getNodesList().stream()
+                .filter(other -> !DrainSubject.nodeId(other).equals(id))
                 .filter(other -> other.getState() == NodeState.NODE_STATE_UP
                         || other.getState() == NodeState.NODE_STATE_DRAINING)
                 .filter(other -> other.getDrivesCount() > 0)
                 .map(Node::getGrpcAddress)
                 .collect(Collectors.toSet());
-        for (Node service : services) {
-            members.obstacleToRemoval(service.getGrpcAddress(), staying, request.getAcceptLoss())
-                    .ifPresent(obstacle -> {
-                        throw new ServiceFailure(
-                                Kind.PRECONDITION,
-                                "CATALOGUE_MEMBER",
-                                "node " + request.getNodeId() + " stays, because " + obstacle);
-                    });
-        }
+        return node.services().stream()
+                .flatMap(service -> members.obstacleToRemoval(service.getGrpcAddress(), staying, acceptLoss).stream())
+                .findFirst()
+                .map(obstacle -> "It stays, because " + obstacle + ".");
     }
 
     /**
      * Called before the change, because the audit log is in another service: an entry without a change is better than a
      * change without an entry.
      */
-    private void recordChange(String action, SetNodeStateRequest request, String name) {
+    private void recordChange(String action, DrainSubject subject, String detail) {
         NoteChangeResponse _ = backends.audit()
                 .noteChange(NoteChangeRequest.newBuilder()
                         .setAction(action)
-                        .setSubject(name.isEmpty() ? request.getNodeId() : name + " (" + request.getNodeId() + ")")
-                        .setDetail(request.getState().name().replace("NODE_STATE_", "")
-                                + (request.getAcceptLoss() ? ", loss accepted" : "")
-                                + (request.getEvenIfUnreadable() ? ", even if objects are unreadable" : ""))
+                        .setSubject(subject.label())
+                        .setDetail(detail)
                         .build());
     }
 }

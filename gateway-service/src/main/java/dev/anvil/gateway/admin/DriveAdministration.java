@@ -11,6 +11,7 @@ import dev.anvil.admin.v1.ReleaseDriveRequest;
 import dev.anvil.admin.v1.ReleaseDriveResponse;
 import dev.anvil.metadata.v1.NoteChangeRequest;
 import dev.anvil.metadata.v1.NoteChangeResponse;
+import dev.anvil.model.DriveList;
 import dev.anvil.model.redundancy.RedundancyReport;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.runtime.setting.HostPort;
@@ -49,7 +50,9 @@ final class DriveAdministration {
 
     AddDriveResponse add(AddDriveRequest request) {
         String path = request.getPath();
-        if (!PATH.matcher(path).matches()) {
+        if (!PATH.matcher(path).matches()
+                || request.getEarlierPathsCount() > DriveList.MAX_DRIVES
+                || !request.getEarlierPathsList().stream().allMatch(PATH.asMatchPredicate())) {
             throw ServiceFailure.invalid(
                     "give the absolute path of the disk on the machine of its node, such as /mnt/d7");
         }
@@ -64,8 +67,14 @@ final class DriveAdministration {
                         "no node with drives has this id: see `anvil admin nodes list`"));
         OpenDriveRequest open = OpenDriveRequest.newBuilder()
                 .setPath(path)
+                .addAllEarlierPaths(request.getEarlierPathsList())
                 .setAnyFolder(lockedData.accepts(request.getConfirmation(), path))
                 .build();
+        if (request.getDryRun()) {
+            return AddDriveResponse.newBuilder()
+                    .setPreview(clientOf(node).previewDrive(open))
+                    .build();
+        }
         return AddDriveResponse.newBuilder()
                 .setDriveId(change(node, "drive.add", path, client -> client.openDrive(open))
                         .getDriveId())
@@ -78,11 +87,19 @@ final class DriveAdministration {
             for (Drive drive : node.getDrivesList()) {
                 if (drive.getDriveId().equals(request.getDriveId())) {
                     requireDispensable(drive, nodes);
+                    if (drive.getReadable()) {
+                        lockedData.requireConfirmation(
+                                request.getLossConfirmation(),
+                                drive.getDriveId(),
+                                "anvil admin drives replace " + drive.getDriveId());
+                    }
                     CloseDriveRequest close = CloseDriveRequest.newBuilder()
                             .setDriveId(drive.getDriveId())
                             .build();
-                    DriveStatus _ =
-                            change(node, "drive.release", drive.getFolder(), client -> client.closeDrive(close));
+                    if (!request.getDryRun()) {
+                        DriveStatus _ =
+                                change(node, "drive.release", drive.getFolder(), client -> client.closeDrive(close));
+                    }
                     return ReleaseDriveResponse.getDefaultInstance();
                 }
             }
@@ -122,18 +139,27 @@ final class DriveAdministration {
     /** The audit log comes first: an entry without a change is better than a change without an entry. */
     private DriveStatus change(
             Node node, String action, String path, Function<ShardServiceBlockingStub, DriveStatus> call) {
-        String name = node.getName().isEmpty() ? node.getGrpcAddress() : node.getName();
+        ShardServiceBlockingStub client = clientOf(node);
+        NoteChangeResponse _ = backends.audit()
+                .noteChange(NoteChangeRequest.newBuilder()
+                        .setAction(action)
+                        .setSubject(path + " of " + nameOf(node))
+                        .build());
+        return call.apply(client);
+    }
+
+    private static String nameOf(Node node) {
+        return node.getName().isEmpty() ? node.getGrpcAddress() : node.getName();
+    }
+
+    private ShardServiceBlockingStub clientOf(Node node) {
+        String name = nameOf(node);
         if (!answers(node)) {
             throw new ServiceFailure(
                     ServiceFailure.Kind.PRECONDITION, "NODE_AWAY", "node " + name + " does not answer: start it first");
         }
-        NoteChangeResponse _ = backends.audit()
-                .noteChange(NoteChangeRequest.newBuilder()
-                        .setAction(action)
-                        .setSubject(path + " of " + name)
-                        .build());
-        return call.apply(storageNodes
+        return storageNodes
                 .clientAt(HostPort.parse("the address of " + name, node.getGrpcAddress()))
-                .withDeadlineAfter(DEADLINE.toSeconds(), TimeUnit.SECONDS));
+                .withDeadlineAfter(DEADLINE.toSeconds(), TimeUnit.SECONDS);
     }
 }

@@ -5,6 +5,7 @@ import dev.anvil.model.crypto.LossConfirmation;
 import dev.anvil.runtime.credential.ClusterSecret;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.time.InstantSource;
+import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /** Locks must hold against a stolen key of an administrator, so giving up locked data also needs the cluster secret. */
@@ -25,24 +26,25 @@ final class LockedDataGuard {
         return confirmations.accepts(confirmation, subject, clock.instant());
     }
 
-    /** Returns whether there is locked data, and the caller has not proven the cluster secret. */
-    boolean lacksConfirmation(String confirmation, String subject) {
-        return !accepts(confirmation, subject)
-                && backends.blobs()
+    /**
+     * Returns the reason for a refusal if there is locked data, and the caller has not proven the cluster secret.
+     */
+    Optional<String> obstacle(String confirmation, String subject, String command) {
+        if (accepts(confirmation, subject)
+                || !backends.blobs()
                         .findLocks(FindLocksRequest.getDefaultInstance())
-                        .getFound();
+                        .getFound()) {
+            return Optional.empty();
+        }
+        return Optional.of("There are locked snapshots or buckets with object lock, so an access key is not sufficient:"
+                + " run `" + command + "` on a node with --data DIR, or with ANVIL_CLUSTER_SECRET in the environment."
+                + (confirmation.isEmpty() ? "" : " The secret was wrong, or the clocks differ."));
     }
 
     /** @param command the command that sends the confirmation */
     void requireConfirmation(String confirmation, String subject, String command) {
-        if (lacksConfirmation(confirmation, subject)) {
-            throw new ServiceFailure(
-                    ServiceFailure.Kind.PRECONDITION,
-                    "LOSS_NOT_CONFIRMED",
-                    "there are locked snapshots or buckets with object lock, so an access key is not sufficient: run `"
-                            + command
-                            + "` on a node with --data DIR, or with ANVIL_CLUSTER_SECRET in the environment"
-                            + (confirmation.isEmpty() ? "" : ". The secret was wrong, or the clocks differ"));
-        }
+        obstacle(confirmation, subject, command).ifPresent(obstacle -> {
+            throw new ServiceFailure(ServiceFailure.Kind.PRECONDITION, "LOSS_NOT_CONFIRMED", obstacle);
+        });
     }
 }

@@ -16,13 +16,17 @@ import dev.anvil.gateway.protocol.grpc.MemoryApi;
 import dev.anvil.membership.v1.MembershipServiceGrpc;
 import dev.anvil.metadata.v1.AuditLogGrpc;
 import dev.anvil.metadata.v1.BlobCatalogueGrpc;
+import dev.anvil.metadata.v1.CensusCatalogueGrpc;
+import dev.anvil.metadata.v1.CountShardsResponse;
 import dev.anvil.metadata.v1.FindLocksResponse;
+import dev.anvil.metadata.v1.GetCensusResponse;
 import dev.anvil.metadata.v1.MeasureBlobsResponse;
 import dev.anvil.metadata.v1.NoteChangeResponse;
 import dev.anvil.model.AdminRole;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
 import dev.anvil.model.crypto.LossConfirmation;
+import dev.anvil.model.finding.Finding;
 import dev.anvil.model.redundancy.LastBackup;
 import dev.anvil.model.redundancy.RedundancyReport;
 import dev.anvil.model.redundancy.RedundancyReport.State;
@@ -39,6 +43,7 @@ import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.stub.ServerCalls;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +56,7 @@ class DrainAdministrationTest {
     private static final String SECRET = "the secret of the cluster";
     private static final String NODE = NodeId.create().toString();
     private static final String DRIVE = DriveId.create().toString();
+    private static final String LOST_DRIVE = DriveId.create().toString();
 
     @Test
     void anAccessKeyAloneCannotLowerTheRedundancyOfLockedData() {
@@ -61,27 +67,50 @@ class DrainAdministrationTest {
     }
 
     @Test
-    void aDrainIsAcceptedWithTheSecretWithoutLocksOrIfItOnlyMovesShards() throws IOException {
+    void aDrainIsAcceptedWithTheSecretOrWithoutLocks() throws IOException {
         setState(new Backends(2, true), NodeState.NODE_STATE_DRAINING, SECRET);
         setState(new Backends(2, false), NodeState.NODE_STATE_DRAINING, "guessed");
-        setState(new Backends(7, true), NodeState.NODE_STATE_DRAINING, "guessed");
+    }
+
+    /** Each of several gateways sees seven drives, of which one is dispensable. */
+    @Test
+    void simultaneousDrainsCannotEvadeTheCheckForLockedData() {
+        assertThatThrownBy(() -> setState(new Backends(7, true), NodeState.NODE_STATE_DRAINING, "guessed"))
+                .hasMessageContaining("ANVIL_CLUSTER_SECRET");
     }
 
     @Test
-    void whileObjectsAreUnreadableALossIsOnlyAcceptedWithASecondOption() throws IOException {
-        Backends backends = new Backends(2, false);
+    void aDriveThatWorksIsNeverGivenUp() {
         for (String subject : List.of(DRIVE, NODE)) {
-            SetNodeStateRequest removal = SetNodeStateRequest.newBuilder()
-                    .setNodeId(subject)
-                    .setState(NodeState.NODE_STATE_DECOMMISSIONED)
-                    .setAcceptLoss(true)
-                    .build();
-
-            setState(backends, removal, State.DEGRADED);
-            assertThatThrownBy(() -> setState(backends, removal, State.UNREADABLE))
-                    .hasMessageContaining("--even-if-unreadable");
-            setState(backends, removal.toBuilder().setEvenIfUnreadable(true).build(), State.UNREADABLE);
+            assertThatThrownBy(() -> setState(new Backends(2, false), loss(subject, 3), State.UNREADABLE))
+                    .hasMessageContaining("It works");
         }
+    }
+
+    @Test
+    void aLossIsAcceptedOnlyAfterACompleteCountAndForTheObjectsThatWereShown() throws IOException {
+        Backends backends = new Backends(2, false, NodeState.NODE_STATE_DOWN);
+        for (String subject : List.of(DRIVE, NODE, LOST_DRIVE)) {
+            for (State incomplete : List.of(State.COUNTING, State.UNKNOWN)) {
+                assertThatThrownBy(() -> setState(backends, loss(subject, 3), incomplete))
+                        .hasMessageContaining("not known yet");
+            }
+            setState(backends, loss(subject, 0), State.DEGRADED);
+            assertThatThrownBy(() -> setState(backends, loss(subject, 2), State.UNREADABLE))
+                    .hasMessageContainingAll("3 unreadable objects", "--even-if-unreadable");
+            setState(backends, loss(subject, 3), State.UNREADABLE);
+        }
+        assertThatThrownBy(() -> setState(backends, loss(DriveId.create().toString(), 0), State.DEGRADED))
+                .hasMessageContaining("unknown");
+    }
+
+    private static SetNodeStateRequest loss(String subject, long unreadable) {
+        return SetNodeStateRequest.newBuilder()
+                .setNodeId(subject)
+                .setState(NodeState.NODE_STATE_DECOMMISSIONED)
+                .setAcceptLoss(true)
+                .setAcceptedUnreadableObjects(unreadable)
+                .build();
     }
 
     private static void setState(Backends services, NodeState state, String secret) throws IOException {
@@ -102,11 +131,13 @@ class DrainAdministrationTest {
                 0,
                 "",
                 "",
-                new RedundancyReport.StoredObjects(0, 0, 0, 0, 0, 0),
+                new RedundancyReport.StoredObjects(0, 0, 0, 0, 0, objects == State.UNREADABLE ? 3 : 0),
                 new RedundancyReport.Repair(0, 0, 0),
                 List.of(),
                 LastBackup.NONE,
-                List.of());
+                objects == State.COUNTING
+                        ? List.of(new Finding(Finding.Kind.COUNTING, Finding.Severity.INFO, "", ""))
+                        : List.of());
         String name = InProcessServerBuilder.generateName();
         Server server = InProcessServerBuilder.forName(name)
                 .fallbackHandlerRegistry(services)
@@ -137,11 +168,15 @@ class DrainAdministrationTest {
         private final Map<String, ServerMethodDefinition<?, ?>> methods = new HashMap<>();
 
         Backends(int disks, boolean locked) {
+            this(disks, locked, NodeState.NODE_STATE_UP);
+        }
+
+        Backends(int disks, boolean locked, NodeState state) {
             Node.Builder node = Node.newBuilder()
                     .setNodeId(NODE)
                     .setRole(Role.ROLE_STORAGE)
                     .setGrpcAddress("a:1")
-                    .setState(NodeState.NODE_STATE_UP);
+                    .setState(state);
             for (int disk = 1; disk <= disks; disk++) {
                 node.addDrivesBuilder()
                         .setDriveId(disk == 1 ? DRIVE : DriveId.create().toString())
@@ -158,6 +193,14 @@ class DrainAdministrationTest {
                     BlobCatalogueGrpc.getFindLocksMethod(),
                     FindLocksResponse.newBuilder().setFound(locked).build());
             answer(BlobCatalogueGrpc.getMeasureBlobsMethod(), MeasureBlobsResponse.getDefaultInstance());
+            answer(
+                    BlobCatalogueGrpc.getCountShardsMethod(),
+                    CountShardsResponse.newBuilder()
+                            .addAllCounts(Collections.nCopies(disks, 5L))
+                            .build());
+            answer(
+                    CensusCatalogueGrpc.getGetCensusMethod(),
+                    GetCensusResponse.newBuilder().addNeededDrives(LOST_DRIVE).build());
             answer(AuditLogGrpc.getNoteChangeMethod(), NoteChangeResponse.getDefaultInstance());
         }
 

@@ -24,7 +24,7 @@ final class CallDeadlines implements ClientInterceptor {
     private static long seconds(MethodDescriptor<?, ?> method) {
         return switch (String.valueOf(method.getBareMethodName())) {
             // These count the shards of a node, which scans the whole catalogue.
-            case "CountNodeShards", "GetDrainPreview", "SetNodeState" -> 600;
+            case "CountNodeShards", "GetDrainPreview", "GetRemovalPreview", "SetNodeState" -> 600;
             case "CallIamBatch", "CompleteUpload", "ConfigureBucket", "CopyObject", "RotateKeys" -> 300;
             case "DeleteReplication", "PutReplication", "PutReplicationTarget", "ReadEvents" -> 90;
             default ->

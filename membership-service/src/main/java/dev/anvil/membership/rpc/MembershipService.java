@@ -79,7 +79,11 @@ final class MembershipService extends MembershipServiceGrpc.MembershipServiceImp
         boolean known = registry.view().entries().stream()
                 .map(NodeEntry::announcement)
                 .anyMatch(announcement -> announcement.belongsTo(node));
-        if (!known && drivesOf(node).isEmpty()) {
+        Set<DriveId> drives = drivesOf(node);
+        if (!known && request.getAcceptLoss()) {
+            // Only the catalogue may remember this drive.
+            drives = Set.of(new DriveId(node.value()));
+        } else if (!known && drives.isEmpty()) {
             throw new ServiceFailure(
                     Kind.NOT_FOUND,
                     "NO_SUCH_NODE",
@@ -90,7 +94,7 @@ final class MembershipService extends MembershipServiceGrpc.MembershipServiceImp
                 node,
                 requestedState,
                 clock.instant(),
-                requestedState == NodeIntent.RequestedState.DECOMMISSION ? drivesOf(node) : Set.of()));
+                requestedState == NodeIntent.RequestedState.DECOMMISSION ? drives : Set.of()));
         responses.onNext(toMessage.apply(registry.view()));
         responses.onCompleted();
     }

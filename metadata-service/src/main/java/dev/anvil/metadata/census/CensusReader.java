@@ -8,11 +8,14 @@ import dev.anvil.metadata.database.RegionalDatabase;
 import dev.anvil.metadata.v1.CensusGroup;
 import dev.anvil.metadata.v1.CensusGroup.Condition;
 import dev.anvil.metadata.v1.GetCensusResponse;
+import dev.anvil.model.DriveId;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -82,7 +85,18 @@ public final class CensusReader {
         Tolerance survives = bounds.stream().reduce(Tolerance::min).orElse(Tolerance.NONE);
         AuditRounds.Unverified unverified = AuditRounds.unverified(jdbc);
         double share = Math.min(unverified.verifiedShare(), countedShare(jdbc, topologies, hasReadAll));
-        return withProgress(jdbc, unverified.subtractFrom(survives), histogram, share);
+        return withProgress(jdbc, unverified.subtractFrom(survives), histogram, share).toBuilder()
+                .addAllNeededDrives(neededDrives(jdbc, List.of(unsettled, changed)))
+                .build();
+    }
+
+    private static List<String> neededDrives(JdbcClient jdbc, List<BlobTally> tallies) {
+        Set<DriveId> needed = new HashSet<>(
+                jdbc.sql("select distinct unnest(needed_drives) from census_range where degraded and " + SETTLED)
+                        .query((row, _) -> new DriveId(row.getObject(1, UUID.class)))
+                        .list());
+        tallies.forEach(tally -> needed.addAll(tally.neededDrives()));
+        return CensusProtoConverter.texts(needed);
     }
 
     private static List<StoredGroup> storedGroups(JdbcClient jdbc) {

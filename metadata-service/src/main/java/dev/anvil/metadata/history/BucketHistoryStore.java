@@ -207,6 +207,10 @@ public final class BucketHistoryStore {
                 .optional());
     }
 
+    public long previewPurge(BucketId bucket, ObjectKey key) {
+        return database.value(Long.class, "select preview_purge(?, ?)", bucket.value(), key.value());
+    }
+
     /** Deletes all current and earlier versions of a key for good, and returns their number. */
     public long purge(BucketId bucket, ObjectKey key, @Nullable Author author) {
         record Purged(int objects, boolean more) {}

@@ -338,6 +338,11 @@ final class BucketHistoryService extends HistoryServiceImplBase {
             Bucket bucket = bucket(request.getBucket(), request.getTenantId());
             ObjectKey key = read(request.getKey(), ObjectKey::new);
             Author author = HistoryArguments.author(request.getAuthor());
+            if (request.getDryRun()) {
+                return PurgeObjectResponse.newBuilder()
+                        .setVersions(histories.previewPurge(bucket.id(), key))
+                        .build();
+            }
             long versions = audit.attempt(
                     "object.purge",
                     bucket.name().value(),

@@ -162,6 +162,17 @@ class CensusIT {
     }
 
     @Test
+    void missingDrivesAreNamedIfBlobsNeedThem() {
+        put(30, SPREAD);
+        String needed = shardOn(1).drive().toString();
+        readable.keySet().removeAll(Set.of(1, 2));
+
+        assertThat(read().census().getNeededDrivesList()).containsExactly(needed);
+        countAll();
+        assertThat(read().census().getNeededDrivesList()).containsExactly(needed);
+    }
+
+    @Test
     void nothingIsPromisedWhileTooManyBlobsAreUncounted() {
         put(30, SPREAD);
         BlobRedundancy answer =

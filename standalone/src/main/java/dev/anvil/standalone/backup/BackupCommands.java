@@ -1,6 +1,7 @@
 package dev.anvil.standalone.backup;
 
 import dev.anvil.cli.output.CommandOutputMixin;
+import dev.anvil.cli.output.ConsentMixin;
 import dev.anvil.cli.output.Table;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.DataFolderFormat;
@@ -11,6 +12,7 @@ import dev.anvil.datafolder.InvokedCommandName;
 import dev.anvil.model.CommandFailure;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.model.HumanReadableBytes;
+import dev.anvil.model.HumanReadableText;
 import dev.anvil.postgres.backup.BackupInfo;
 import dev.anvil.postgres.backup.Backups;
 import dev.anvil.runtime.setting.InvalidSettingException;
@@ -232,6 +234,13 @@ public final class BackupCommands {
             Backups backups = new Backups(environment);
             backups.requireFile(address, name);
             BackupInfo.warning(name, readCatalogue(environment)).ifPresent(this::warn);
+            if (dryRun || !confirmed) {
+                output.lines("""
+                        A restore undoes every change since the backup, in all buckets, and replaces the copies of the \
+                        catalogue on the drives.
+                          - If the system disk has died, `anvil recover` gets the latest catalogue from the drives.
+                          - For a mistake in one bucket, try `anvil restore` first.""");
+            }
             if (dryRun) {
                 boolean tested = backups.test(address, name);
                 output.show(
@@ -246,12 +255,7 @@ public final class BackupCommands {
         private void restore(Backups backups, DataFolder folder, String address)
                 throws IOException, SQLException, InterruptedException {
             if (!confirmed) {
-                throw new CommandFailure("""
-                        a restore undoes every change since the backup, in all buckets, and replaces the copies of the \
-                        catalogue on the drives.
-                          - If the system disk has died, `anvil recover` gets the latest catalogue from the drives.
-                          - For a mistake in one bucket, try `anvil restore` first.
-                          - To restore the backup, repeat the command with --yes""");
+                ConsentMixin.ask();
             }
             List<Path> named = drives == null ? List.of() : DriveSelection.parse("--drives", drives);
             DriveSelection.requireNoOtherFormat(folder, named);
@@ -284,11 +288,32 @@ public final class BackupCommands {
         @Option(names = "--keep-file", description = "Only release its shards, for example if its place is gone.")
         private boolean keepFile;
 
+        @Mixin
+        private final ConsentMixin consent = new ConsentMixin();
+
         @Override
         int run(BackupVariables environment) throws IOException, SQLException, InterruptedException {
+            Optional<BackupInfo.Recorded> recorded = readCatalogue(environment);
+            if (!consent.permits(output, () -> loss(recorded))) {
+                return 0;
+            }
             new Backups(environment).delete(name, keepFile);
             output.show(Map.of("name", name), () -> "The backup " + name + " is no longer kept.");
             return 0;
+        }
+
+        private String loss(Optional<BackupInfo.Recorded> recorded) {
+            List<String> names = recorded.map(BackupInfo.Recorded::names).orElse(List.of());
+            if (!names.contains(name)) {
+                throw new CommandFailure(
+                        "the backup " + name + " is not known to this catalogue: see `anvil backup list`");
+            }
+            long others = names.stream()
+                    .filter(other -> !other.equals(name)
+                            && BackupInfo.warning(other, recorded).isEmpty())
+                    .count();
+            return "This gives up the backup " + name + " and the deleted objects that only it has kept. It leaves "
+                    + HumanReadableText.count(others, "complete backup") + ".";
         }
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.anvil.storage.drive;
 
+import dev.anvil.model.Disk;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.DriveList;
 import dev.anvil.model.EphemeralMode;
@@ -8,14 +9,17 @@ import dev.anvil.model.FailureMessage;
 import dev.anvil.model.ShardId;
 import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.runtime.membership.ClusterView;
+import dev.anvil.runtime.membership.DriveView;
 import dev.anvil.runtime.membership.NodeState;
 import dev.anvil.storage.engine.StorageFailure.DriveRefused;
 import dev.anvil.storage.engine.Superblock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -99,19 +103,82 @@ public final class DriveChanges {
             if (drives.in(folder).isPresent()) {
                 return takeUpAgain(folder);
             }
-            Path dataFolder = settings.dataFolder()
-                    .orElseThrow(
-                            () -> new DriveRefused("this storage service has only the folders of its settings: add "
-                                    + folder + " to ANVIL_STORAGE_DRIVES, and restart it"));
-            if (!anyFolder && !mounts.hasDiskAt(folder)) {
-                throw new DriveRefused(
-                        "no local disk is mounted at " + folder + ": mount one there. For other folders, run"
-                                + " `anvil admin drives add` on a node with --data DIR, or with ANVIL_CLUSTER_SECRET");
-            }
             synchronized (additions) {
-                return addFolder(folder, dataFolder);
+                return addFolder(folder, checkNew(folder, List.of(), anyFolder));
             }
         });
+    }
+
+    /** Makes the checks of {@link #add} as if the earlier folders had been added, and estimates the new drive. */
+    public DriveView preview(Path folder, List<Path> earlier, boolean anyFolder) {
+        return execute(folder, () -> {
+            Optional<LocalDrive> present = drives.in(folder);
+            Optional<DriveId> id =
+                    present.isPresent() ? checkAgain(present.get()) : checkNew(folder, earlier, anyFolder);
+            List<Path> folders = Stream.concat(
+                            Stream.of(folder), drives.open().stream().map(LocalDrive::folder))
+                    .distinct()
+                    .toList();
+            List<Disk> disks = folders.stream()
+                    .flatMap(any -> SharedFileSystemDetector.disk(any).stream())
+                    .toList();
+            int sharing = SharedFileSystemDetector.countDrives(folder, folders);
+            FileStore store = Files.getFileStore(folder);
+            long capacity = store.getTotalSpace() / sharing;
+            long usable = Math.max(
+                            0,
+                            store.getUsableSpace() - settings.engine(capacity).reserveBytes())
+                    / sharing;
+            long diskId = SharedFileSystemDetector.disk(folder)
+                    .map(disk -> SharedFileSystemDetector.diskId(disk, disks, drives.node()))
+                    .orElse(DriveView.UNKNOWN_DISK);
+            return new DriveView(
+                    id.orElseGet(DriveId::create),
+                    capacity,
+                    0,
+                    usable > 0,
+                    true,
+                    diskId,
+                    new DriveView.Space(usable, 0),
+                    DriveView.Details.NONE);
+        });
+    }
+
+    /** Returns the drive that is in the folder already. */
+    private Optional<DriveId> checkNew(Path folder, List<Path> earlier, boolean anyFolder) throws IOException {
+        Path dataFolder = settings.dataFolder()
+                .orElseThrow(() -> new DriveRefused("this storage service has only the folders of its settings: add "
+                        + folder + " to ANVIL_STORAGE_DRIVES, and restart it"));
+        if (!anyFolder && !mounts.hasDiskAt(folder)) {
+            throw new DriveRefused("no local disk is mounted at " + folder + ": mount one there. For other folders, run"
+                    + " `anvil admin drives add` on a node with --data DIR, or with ANVIL_CLUSTER_SECRET");
+        }
+        if (EphemeralMode.isEnabled()) {
+            throw new DriveRefused("an ephemeral store has only its temporary drive: start Anvil without --ephemeral");
+        }
+        List<Path> planned = new ArrayList<>();
+        for (Path other : earlier) {
+            if (drives.in(other).isEmpty() && (anyFolder || mounts.hasDiskAt(other))) {
+                planned.add(other);
+            }
+        }
+        if (drives.all().size() + planned.size() >= DriveList.MAX_DRIVES) {
+            throw new DriveRefused("a node has at most " + DriveList.MAX_DRIVES + " drives: add another node");
+        }
+        return check(folder, planned, dataFolder);
+    }
+
+    private Optional<DriveId> checkAgain(LocalDrive present) {
+        if (!present.isBroken()) {
+            return present.knownId();
+        }
+        Path folder = present.folder();
+        Optional<DriveId> found = check(folder, List.of(), settings.dataFolder().orElse(Path.of("/")));
+        if (present instanceof LocalDrive.Open && !opener.isUsable(folder) && !opener.hasNewDisk(folder)) {
+            throw new DriveRefused("the failed drive in " + folder
+                    + " is still read: release it with `anvil admin drives replace` first");
+        }
+        return found;
     }
 
     private LocalDrive.Open takeUpAgain(Path folder) throws IOException {
@@ -121,24 +188,14 @@ public final class DriveChanges {
             if (!present.isBroken()) {
                 return requireOpen(present);
             }
-            var _ = check(folder, settings.dataFolder().orElse(Path.of("/")));
-            if (present instanceof LocalDrive.Open && !opener.isUsable(folder) && !opener.hasNewDisk(folder)) {
-                throw new DriveRefused("the failed drive in " + folder
-                        + " is still read: release it with `anvil admin drives replace` first");
-            }
+            var _ = checkAgain(present);
             endRelease(folder);
             return requireOpen(reopen(present));
         }
     }
 
-    private LocalDrive.Open addFolder(Path folder, Path dataFolder) throws IOException {
-        if (EphemeralMode.isEnabled()) {
-            throw new DriveRefused("an ephemeral store has only its temporary drive: start Anvil without --ephemeral");
-        }
-        if (drives.all().size() >= DriveList.MAX_DRIVES) {
-            throw new DriveRefused("a node has at most " + DriveList.MAX_DRIVES + " drives: add another node");
-        }
-        Optional<Path> former = check(folder, dataFolder).flatMap(this::folderOf);
+    private LocalDrive.Open addFolder(Path folder, Optional<DriveId> found) throws IOException {
+        Optional<Path> former = found.flatMap(this::folderOf);
         // The list comes first: after a crash, the next start then opens the folder.
         updateList(folders -> folders.add(folder));
         former.ifPresent(moved -> close(moved, "the drive has moved to " + folder));
@@ -155,13 +212,15 @@ public final class DriveChanges {
         return requireOpen(added);
     }
 
-    private Optional<DriveId> check(Path folder, Path dataFolder) {
+    private Optional<DriveId> check(Path folder, List<Path> planned, Path dataFolder) {
         DriveCandidate candidate = new DriveCandidate(folder);
         List<Path> working = drives.open().stream()
                 .filter(open -> open.drive().status().failure().isEmpty())
                 .map(LocalDrive::folder)
                 .toList();
-        Optional<DriveId> found = candidate.check(working, dataFolder).map(Superblock::drive);
+        Optional<DriveId> found = candidate
+                .check(Stream.concat(working.stream(), planned.stream()).toList(), dataFolder)
+                .map(Superblock::drive);
         candidate.requireNode(drives.node().toString());
         if (found.filter(view.get()::isRemoved).isPresent()) {
             throw new DriveRefused(

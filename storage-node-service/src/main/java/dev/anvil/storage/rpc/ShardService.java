@@ -4,6 +4,7 @@ import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
 import dev.anvil.runtime.failure.GrpcStatusConverter;
 import dev.anvil.runtime.failure.ServiceFailure;
+import dev.anvil.runtime.membership.peer.MembershipProtoConverter;
 import dev.anvil.storage.drive.DriveChanges;
 import dev.anvil.storage.drive.LocalDrive;
 import dev.anvil.storage.drive.LocalDrives;
@@ -222,10 +223,25 @@ final class ShardService implements BindableService, ShardServiceGrpc.AsyncServi
     @Override
     public void openDrive(OpenDriveRequest request, StreamObserver<DriveStatus> out) {
         handle(out, () -> {
-            out.onNext(statusOf(
-                    changes.add(Path.of(request.getPath()).toAbsolutePath().normalize(), request.getAnyFolder())));
+            out.onNext(statusOf(changes.add(folder(request.getPath()), request.getAnyFolder())));
             out.onCompleted();
         });
+    }
+
+    @Override
+    public void previewDrive(OpenDriveRequest request, StreamObserver<dev.anvil.admin.v1.Drive> out) {
+        handle(out, () -> {
+            List<Path> earlier = request.getEarlierPathsList().stream()
+                    .map(ShardService::folder)
+                    .toList();
+            out.onNext(MembershipProtoConverter.drive(
+                    changes.preview(folder(request.getPath()), earlier, request.getAnyFolder())));
+            out.onCompleted();
+        });
+    }
+
+    private static Path folder(String path) {
+        return Path.of(path).toAbsolutePath().normalize();
     }
 
     @Override

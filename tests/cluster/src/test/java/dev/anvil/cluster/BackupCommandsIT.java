@@ -109,7 +109,9 @@ class BackupCommandsIT {
         }
         Tool stopped = new Tool(folder, Map.of());
         stopped.run(anvil(fresh, "backup", "create")).succeeded();
-        stopped.run(anvil(fresh, "backup", "delete", name)).succeeded();
+        assertThat(stopped.run(anvil(fresh, "backup", "delete", name)).output())
+                .contains("This gives up the backup", "--yes");
+        stopped.run(anvil(fresh, "backup", "delete", name, "--yes")).succeeded();
         assertThat(onlyBackup()).isNotEqualTo(name);
     }
 
@@ -149,7 +151,8 @@ class BackupCommandsIT {
                 S3Client s3 = up.client()) {
             assertReadable(s3, "before");
             up.anvil("admin", "verify").succeeded();
-            up.anvil("admin", "sweep", "resume").succeeded();
+            assertThat(up.anvil("admin", "sweep", "resume").output()).contains("The sweep will delete", "--yes");
+            up.anvil("admin", "sweep", "resume", "--yes").succeeded();
             put(s3, "after");
             assertReadable(s3, "after");
         }

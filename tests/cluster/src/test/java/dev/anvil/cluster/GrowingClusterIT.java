@@ -240,7 +240,7 @@ class GrowingClusterIT {
         String id = idOf(second);
         Tool.Outcome tooEarly = first.anvil("admin", "nodes", "decommission", id);
         assertThat(tooEarly.status()).isNotZero();
-        assertThat(tooEarly.output()).contains("drain the node first");
+        assertThat(tooEarly.output()).contains("drain it first");
 
         first.anvil("admin", "nodes", "drain", "second", "--yes").succeeded();
         Waiting.until(

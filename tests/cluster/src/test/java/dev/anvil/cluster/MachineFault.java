@@ -111,7 +111,7 @@ enum MachineFault {
                     cluster.remove(victim);
                     cluster.add()
                             .node()
-                            .run("admin", "nodes", "decommission", victim.name(), "--accept-loss")
+                            .run("admin", "nodes", "decommission", victim.name(), "--accept-loss", "--yes")
                             .succeeded();
                 };
             }

@@ -89,7 +89,9 @@ class RestoredCatalogueIT {
                             .contains("reclaim-blob"));
             assertThat(states.liveBytes()).as("nothing is deleted").isGreaterThan(live);
 
-            assertThat(suite.anvil("admin", "sweep", "resume").succeeded().output())
+            assertThat(suite.anvil("admin", "sweep", "resume", "--yes")
+                            .succeeded()
+                            .output())
                     .contains("not halted");
             assertThat(status(suite)).contains("\"halted\": false");
             assertThat(suite.anvil("admin", "audit").succeeded().output()).contains("sweep.resume");

@@ -78,7 +78,7 @@ class ShrinkingClusterIT {
                     .untilAsserted(() -> assertThat(other.run("status").output())
                             .contains("2 up, 1 lost", "Node " + dead.name() + " does not answer"));
             cluster.add();
-            other.run("admin", "nodes", "decommission", dead.name(), "--accept-loss")
+            other.run("admin", "nodes", "decommission", dead.name(), "--accept-loss", "--yes")
                     .succeeded();
             cluster.awaitHealthy();
             writeAndRead(cluster);

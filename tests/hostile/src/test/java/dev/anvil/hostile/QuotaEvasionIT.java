@@ -62,6 +62,7 @@ class QuotaEvasionIT {
                         "100KiB",
                         "--max-lock",
                         "2d",
+                        "--yes",
                         "--max-history",
                         "2d")
                 .succeeded();

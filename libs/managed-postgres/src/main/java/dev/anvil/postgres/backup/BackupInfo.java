@@ -23,6 +23,10 @@ public record BackupInfo(String name, String place, Optional<Long> bytes, State 
 
     /** The rows of a catalogue. */
     public record Recorded(UUID catalogue, List<BackupRows.Row> rows) {
+        public List<String> names() {
+            return rows.stream().map(row -> row.name().value()).toList();
+        }
+
         public List<String> places() {
             return rows.stream().map(BackupRows.Row::place).toList();
         }

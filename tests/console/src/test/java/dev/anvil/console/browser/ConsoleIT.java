@@ -1599,6 +1599,9 @@ class ConsoleIT {
         assertThat(dialog).containsText("No other node has a drive that takes shards");
         assertThat(dialog.getByText("Drain", new Locator.GetByTextOptions().setExact(true)))
                 .isDisabled();
+        page.navigate(dialog.locator("form").getAttribute("action") + "/retire");
+        assertThat(page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName("Retire")))
+                .isDisabled();
     }
 
     @Test
