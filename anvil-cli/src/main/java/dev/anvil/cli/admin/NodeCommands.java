@@ -4,13 +4,16 @@ import dev.anvil.admin.v1.CountNodeShardsRequest;
 import dev.anvil.admin.v1.GetViewRequest;
 import dev.anvil.admin.v1.Node;
 import dev.anvil.admin.v1.NodeState;
+import dev.anvil.admin.v1.SetMaintenanceRequest;
 import dev.anvil.admin.v1.SetNodeStateRequest;
+import dev.anvil.cli.argument.DurationConverter;
 import dev.anvil.cli.output.ConsentMixin;
 import dev.anvil.cli.output.Table;
 import dev.anvil.client.AdminClient;
 import dev.anvil.client.Listings;
 import dev.anvil.client.StoreHealth;
 import dev.anvil.model.CommandFailure;
+import dev.anvil.model.HumanDurationFormat;
 import dev.anvil.model.HumanReadableBytes;
 import dev.anvil.model.HumanReadableText;
 import dev.anvil.model.redundancy.CatalogueMembers;
@@ -18,6 +21,7 @@ import dev.anvil.model.redundancy.RedundancyReport;
 import dev.anvil.status.DriveSpace;
 import dev.anvil.status.EnumWords;
 import dev.anvil.status.NodeInfo;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -281,6 +285,33 @@ final class NodeCommands {
                 _ -> consent.isDryRun()
                         ? "nothing was changed"
                         : announcement(node, NodeState.NODE_STATE_DECOMMISSIONED));
+    }
+
+    @Command(
+            name = "maintenance",
+            description = "Announce that a node may be away for a while, so that its shards are not rebuilt meanwhile.",
+            mixinStandardHelpOptions = true)
+    int maintenance(
+            @Mixin AdminCommandMixin admin,
+            @Parameters(paramLabel = "NODE", description = NODE_ID) String node,
+            @Option(
+                            names = "--for",
+                            paramLabel = "DURATION",
+                            defaultValue = "2h",
+                            converter = DurationConverter.class,
+                            description = "How long from now, at most 3d (default: ${DEFAULT-VALUE}).")
+                    Duration duration,
+            @Option(names = "--end", description = "End the maintenance now.") boolean end) {
+        SetMaintenanceRequest request = SetMaintenanceRequest.newBuilder()
+                .setNodeId(node)
+                .setSeconds(end ? 0 : duration.toSeconds())
+                .build();
+        return admin.run(
+                server -> NodeInfo.all(server.nodes().setMaintenance(request)),
+                _ -> request.getSeconds() == 0
+                        ? "the maintenance of node " + node + " has ended"
+                        : "node " + node + " is in maintenance for " + HumanDurationFormat.format(duration)
+                                + ". Run `anvil status --can-stop` there before you stop it.");
     }
 
     @Command(name = "activate", description = "Return a drained node to service.", mixinStandardHelpOptions = true)

@@ -31,6 +31,7 @@ final class SubcommandOrder implements IModelTransformer {
             "retry",
             "cancel",
             "shards",
+            "maintenance",
             "drain",
             "decommission",
             "activate",

@@ -163,7 +163,9 @@ record InstanceStatus(
             summary.row("rebalancing", RebalancingProgressFormatter.of(rebalancing));
             RebalancingProgressFormatter.oldShards(rebalancing).ifPresent(note -> summary.row("note", note));
         }
-        findings.stream().filter(Finding::isProblem).forEach(finding -> summary.row("WARNING", finding.text()));
+        findings.stream()
+                .filter(Finding::belongsInStatus)
+                .forEach(finding -> summary.row(finding.isProblem() ? "WARNING" : "notice", finding.text()));
         warnings.forEach(warning -> summary.row("WARNING", warning));
         List<Table> tables = new ArrayList<>(List.of(summary, serviceTable, nodeTable, driveTable));
         if (withTasks) {

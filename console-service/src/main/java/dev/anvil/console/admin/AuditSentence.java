@@ -89,6 +89,8 @@ public record AuditSentence(String actor, List<Fragment> parts, AuditEntry entry
             Map.entry("drive.release", "released the drive {subject}"),
             Map.entry("node.invite", "created an invitation for a new node"),
             Map.entry("node.join", "added the node {subject}"),
+            Map.entry("node.maintenance", "announced {detail} of maintenance for the node {subject}"),
+            Map.entry("node.maintenance ended", "ended the maintenance of the node {subject}"),
             Map.entry("node.state UP", "returned the node {subject} to service"),
             Map.entry("drive.state UP", "returned the drive {subject} to service"),
             Map.entry("drive.state DRAINING", "started to drain the drive {subject}"),

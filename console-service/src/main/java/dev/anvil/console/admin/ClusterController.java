@@ -67,7 +67,8 @@ final class ClusterController {
         model.addAttribute(
                 "problems",
                 StoreHealth.findings(gateway.administration(session)).stream()
-                        .filter(finding -> finding.isProblem() && finding.page().startsWith(Finding.CLUSTER_PAGE))
+                        .filter(finding ->
+                                finding.belongsInStatus() && finding.page().startsWith(Finding.CLUSTER_PAGE))
                         .toList());
         model.addAttribute("zones", Zone.of(nodes));
         model.addAttribute(

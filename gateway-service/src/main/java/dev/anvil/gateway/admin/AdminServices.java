@@ -211,6 +211,7 @@ class AdminServices {
                 .view(NodeAdminGrpc.getGetRemovalPreviewMethod(), drains::previewRemoval)
                 .view(NodeAdminGrpc.getListLostDrivesMethod(), _ -> drains.lostDrives())
                 .change(NodeAdminGrpc.getSetNodeStateMethod(), drains::setState)
+                .change(NodeAdminGrpc.getSetMaintenanceMethod(), drains::setMaintenance)
                 .change(NodeAdminGrpc.getInviteNodeMethod(), _ -> invitations.invite())
                 .change(NodeAdminGrpc.getAddDriveMethod(), drives::add)
                 .change(NodeAdminGrpc.getReleaseDriveMethod(), drives::release)

@@ -1,6 +1,7 @@
 package dev.anvil.gateway.admin;
 
 import static dev.anvil.runtime.failure.RequestArguments.read;
+import static dev.anvil.runtime.membership.ClusterView.MAX_MAINTENANCE;
 
 import dev.anvil.admin.v1.ClusterView;
 import dev.anvil.admin.v1.CountNodeShardsResponse;
@@ -12,6 +13,7 @@ import dev.anvil.admin.v1.ListLostDrivesResponse;
 import dev.anvil.admin.v1.Node;
 import dev.anvil.admin.v1.NodeState;
 import dev.anvil.admin.v1.RemovalPreview;
+import dev.anvil.admin.v1.SetMaintenanceRequest;
 import dev.anvil.admin.v1.SetNodeStateRequest;
 import dev.anvil.blob.BlobIoSettings;
 import dev.anvil.catalogue.peer.CensusProtoConverter;
@@ -24,6 +26,7 @@ import dev.anvil.metadata.v1.MeasureBlobsResponse;
 import dev.anvil.metadata.v1.NoteChangeRequest;
 import dev.anvil.metadata.v1.NoteChangeResponse;
 import dev.anvil.model.DriveId;
+import dev.anvil.model.HumanDurationFormat;
 import dev.anvil.model.HumanReadableText;
 import dev.anvil.model.redundancy.CatalogueMembers;
 import dev.anvil.model.redundancy.CatalogueServer;
@@ -32,6 +35,7 @@ import dev.anvil.runtime.failure.ServiceFailure;
 import dev.anvil.runtime.failure.ServiceFailure.Kind;
 import dev.anvil.runtime.membership.DriveView;
 import dev.anvil.runtime.membership.peer.MembershipProtoConverter;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -191,6 +195,24 @@ final class DrainAdministration {
         recordChange(subject.isDrive() ? "drive.state" : "node.state", subject, detail);
         return backends.membership()
                 .setNodeState(request.toBuilder().setNodeId(subject.id()).build());
+    }
+
+    ClusterView setMaintenance(SetMaintenanceRequest request) {
+        Duration duration = Duration.ofSeconds(request.getSeconds());
+        if (duration.isNegative() || duration.compareTo(MAX_MAINTENANCE) > 0) {
+            throw ServiceFailure.invalid("maintenance lasts at most " + MAX_MAINTENANCE.toDays()
+                    + " days: announce it again later, or drain the node");
+        }
+        DrainSubject node = find(request.getNodeId(), view());
+        if (node.isDrive() || node.drives().isEmpty()) {
+            throw ServiceFailure.invalid(
+                    "'" + request.getNodeId() + "' is not a node with drives: see `anvil admin nodes list`");
+        }
+        recordChange("node.maintenance", node, duration.isZero() ? "ended" : HumanDurationFormat.format(duration));
+        return backends.membership()
+                .setMaintenance(request.toBuilder()
+                        .setNodeId(DrainSubject.nodeId(node.services().getFirst()))
+                        .build());
     }
 
     RemovalPreview previewRemoval(SetNodeStateRequest request) {

@@ -91,6 +91,10 @@ final class CensusDriver implements BackgroundTask.Work {
         runsToSkip = IDLE_RUNS - 1;
         AdvanceCensusRequest request = AdvanceCensusRequest.newBuilder()
                 .setDrives(CensusProtoConverter.message(drives))
+                .addAllAwaitedDrives(view.inMaintenance().stream()
+                        .filter(drive -> !lost.contains(drive))
+                        .map(DriveId::toString)
+                        .toList())
                 .setSkipCount(!isCounting(self, view))
                 .build();
         CensusStep step = callOnce(census, STEP_WAIT, stub -> stub.advanceCensus(request));

@@ -72,11 +72,12 @@ public final class LostDriveDetector {
         recordedLosses = Set.copyOf(lost);
     }
 
+    /** The time of an absence also runs during maintenance, so the repair can begin as soon as that ends. */
     public boolean isLost(DriveId drive) {
+        boolean isOverdue = isAbsentForTooLong(drive) || (recordedLosses.contains(drive) && isAbsent(drive));
         return decommissioned.isDecommissioned(drive)
-                || isAbsentForTooLong(drive)
                 || wasReplaced(drive)
-                || (recordedLosses.contains(drive) && isAbsent(drive));
+                || (isOverdue && !views.get().inMaintenance().contains(drive));
     }
 
     /**

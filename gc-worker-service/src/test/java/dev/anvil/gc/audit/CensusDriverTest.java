@@ -27,6 +27,7 @@ class CensusDriverTest {
 
     private final List<DriveId> available = new ArrayList<>();
     private final Set<DriveId> failed = new HashSet<>();
+    private final Set<DriveId> inMaintenance = new HashSet<>();
     private final Set<DriveId> declaredLost = new HashSet<>();
     private final Map<DriveId, Instant> lostSince = new HashMap<>();
     private final Map<DriveId, DriveId> replaced = new HashMap<>();
@@ -48,6 +49,19 @@ class CensusDriverTest {
         assertThat(lostAfter(Duration.ZERO)).isEmpty();
         assertThat(lostAfter(ABSENCE)).isEmpty();
         assertThat(lostAfter(Duration.ofSeconds(1))).containsExactly(forgotten);
+    }
+
+    @Test
+    void driveInMaintenanceIsMissingButNotLostUntilThatEnds() {
+        List<DriveId> six = drives(6);
+        failed.addAll(six.subList(0, 2));
+        inMaintenance.add(six.get(0));
+        driver.run();
+
+        assertThat(lostAfter(ABSENCE.multipliedBy(2))).containsExactly(six.get(1));
+        assertThat(census.reports.getLast().readable()).hasSize(4);
+        inMaintenance.clear();
+        assertThat(lostAfter(Duration.ZERO)).contains(six.get(0));
     }
 
     @Test
@@ -165,6 +179,6 @@ class CensusDriverTest {
                 .toList();
         NodeView node = new NodeView(
                 NodeId.create(), NodeRole.STORAGE, new HostPort("127.0.0.1", 1), "", nodeState, now, drives, false);
-        return ClusterView.of(1, false, List.of(node), Set.of(), lostSince);
+        return ClusterView.of(1, false, List.of(node), Set.of(), lostSince).withMaintenance(inMaintenance);
     }
 }

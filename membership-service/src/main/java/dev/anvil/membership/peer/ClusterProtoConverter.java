@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -52,6 +53,10 @@ public final class ClusterProtoConverter {
                         view.givenUp().stream().map(DriveId::toString).sorted().toList())
                 .addAllDrainingDrives(
                         view.draining().stream().map(DriveId::toString).sorted().toList())
+                .putAllMaintenanceUntilMillis(view.maintenanceUntil().entrySet().stream()
+                        .collect(Collectors.toMap(
+                                drive -> drive.getKey().toString(),
+                                drive -> drive.getValue().toEpochMilli())))
                 .setSettling(view.settling())
                 .addAllNodes(
                         view.entries().stream().map(ClusterProtoConverter::node).toList())
@@ -72,7 +77,13 @@ public final class ClusterProtoConverter {
             }
         }
         return toMessage
-                .apply(new MembershipView(view.version(), changed, view.settling(), view.givenUp(), view.draining()))
+                .apply(new MembershipView(
+                        view.version(),
+                        changed,
+                        view.settling(),
+                        view.givenUp(),
+                        view.draining(),
+                        view.maintenanceUntil()))
                 .toBuilder()
                 .setChangesOnly(true)
                 .addAllRemovedNodeIds(
@@ -101,8 +112,9 @@ public final class ClusterProtoConverter {
     }
 
     static dev.anvil.membership.v1.Intent intent(NodeIntent intent) {
-        return dev.anvil.membership.v1.Intent.newBuilder()
-                .setNodeId(intent.node().toString())
+        var message = dev.anvil.membership.v1.Intent.newBuilder();
+        intent.maintenanceUntil().map(Instant::toEpochMilli).ifPresent(message::setMaintenanceUntilMillis);
+        return message.setNodeId(intent.node().toString())
                 .setState(
                         switch (intent.requestedState()) {
                             case SERVE -> dev.anvil.admin.v1.NodeState.NODE_STATE_UP;
@@ -119,7 +131,10 @@ public final class ClusterProtoConverter {
                 NodeId.parse(intent.getNodeId()),
                 requestedState(intent.getState()),
                 Instant.ofEpochMilli(intent.getAtMillis()),
-                intent.getDriveIdsList().stream().map(DriveId::parse).collect(Collectors.toSet()));
+                intent.getDriveIdsList().stream().map(DriveId::parse).collect(Collectors.toSet()),
+                intent.hasMaintenanceUntilMillis()
+                        ? Optional.of(Instant.ofEpochMilli(intent.getMaintenanceUntilMillis()))
+                        : Optional.empty());
     }
 
     /** Converts an operator's request. */

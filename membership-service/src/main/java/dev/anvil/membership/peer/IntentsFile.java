@@ -16,10 +16,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Stores the operators' requests for nodes beside the key, so that they survive a stop of all peers. One line per
- * node.
+ * request.
  */
 final class IntentsFile {
     private static final Logger LOG = LoggerFactory.getLogger(IntentsFile.class);
+    private static final String MAINTENANCE = "MAINTENANCE";
 
     private final Path file;
 
@@ -40,25 +41,30 @@ final class IntentsFile {
 
     private static NodeIntent parse(String line) {
         String[] fields = line.split(" ", -1);
+        NodeId node = NodeId.parse(fields[0]);
+        Instant at = Instant.ofEpochMilli(Long.parseLong(fields[2]));
+        if (fields[1].equals(MAINTENANCE)) {
+            return NodeIntent.maintenance(node, at, Instant.parse(fields[3]));
+        }
         return new NodeIntent(
-                NodeId.parse(fields[0]),
+                node,
                 NodeIntent.RequestedState.valueOf(fields[1]),
-                Instant.ofEpochMilli(Long.parseLong(fields[2])),
+                at,
                 Stream.of(fields).skip(3).map(DriveId::parse).collect(Collectors.toSet()));
+    }
+
+    private static String line(NodeIntent intent) {
+        return intent.node() + " " + (intent.maintenanceUntil().isPresent() ? MAINTENANCE : intent.requestedState())
+                + " " + intent.at().toEpochMilli()
+                + Stream.concat(intent.maintenanceUntil().stream(), intent.drives().stream())
+                        .map(detail -> " " + detail)
+                        .collect(Collectors.joining())
+                + "\n";
     }
 
     void write(List<NodeIntent> intents) {
         try {
-            DurableFile.write(
-                    file,
-                    intents.stream()
-                            .map(intent -> intent.node() + " " + intent.requestedState() + " "
-                                    + intent.at().toEpochMilli()
-                                    + intent.drives().stream()
-                                            .map(drive -> " " + drive)
-                                            .collect(Collectors.joining())
-                                    + "\n")
-                            .collect(Collectors.joining()));
+            DurableFile.write(file, intents.stream().map(IntentsFile::line).collect(Collectors.joining()));
         } catch (IOException e) {
             LOG.warn(
                     "Cannot write the requested node states to {}; after a stop of all peers they must be set again",

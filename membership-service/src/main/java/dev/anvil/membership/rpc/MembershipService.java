@@ -4,6 +4,7 @@ import static dev.anvil.runtime.failure.RequestArguments.read;
 
 import dev.anvil.admin.v1.ClusterView;
 import dev.anvil.admin.v1.GetViewRequest;
+import dev.anvil.admin.v1.SetMaintenanceRequest;
 import dev.anvil.admin.v1.SetNodeStateRequest;
 import dev.anvil.membership.peer.ClusterProtoConverter;
 import dev.anvil.membership.v1.Announcement;
@@ -20,6 +21,7 @@ import dev.anvil.runtime.failure.ServiceFailure.Kind;
 import dev.anvil.runtime.membership.DriveView;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -95,6 +97,22 @@ final class MembershipService extends MembershipServiceGrpc.MembershipServiceImp
                 requestedState,
                 clock.instant(),
                 requestedState == NodeIntent.RequestedState.DECOMMISSION ? drives : Set.of()));
+        responses.onNext(toMessage.apply(registry.view()));
+        responses.onCompleted();
+    }
+
+    @Override
+    public void setMaintenance(SetMaintenanceRequest request, StreamObserver<ClusterView> responses) {
+        Instant now = Instant.ofEpochMilli(clock.millis());
+        NodeIntent intent = NodeIntent.maintenance(
+                read(request.getNodeId(), NodeId::parse), now, now.plusSeconds(request.getSeconds()));
+        registry.addIntent(intent);
+        if (!registry.intents().contains(intent)) {
+            throw new ServiceFailure(
+                    Kind.PRECONDITION,
+                    "NOT_STORED",
+                    "a later announcement exists, or there are too many: compare the clocks of the nodes");
+        }
         responses.onNext(toMessage.apply(registry.view()));
         responses.onCompleted();
     }

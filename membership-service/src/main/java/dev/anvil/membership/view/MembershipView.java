@@ -3,7 +3,9 @@ package dev.anvil.membership.view;
 import dev.anvil.model.DriveId;
 import dev.anvil.runtime.membership.NodeRole;
 import dev.anvil.runtime.membership.NodeState;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -16,10 +18,16 @@ import java.util.Set;
  * meanwhile
  */
 public record MembershipView(
-        long version, List<NodeEntry> entries, boolean settling, Set<DriveId> givenUp, Set<DriveId> draining) {
+        long version,
+        List<NodeEntry> entries,
+        boolean settling,
+        Set<DriveId> givenUp,
+        Set<DriveId> draining,
+        Map<DriveId, Instant> maintenanceUntil) {
     public MembershipView {
         givenUp = Set.copyOf(givenUp);
         draining = Set.copyOf(draining);
+        maintenanceUntil = Map.copyOf(maintenanceUntil);
         entries = List.copyOf(entries);
     }
 

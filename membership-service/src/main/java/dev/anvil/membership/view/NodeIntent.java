@@ -2,8 +2,10 @@ package dev.anvil.membership.view;
 
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
+import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.membership.NodeState;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -12,8 +14,14 @@ import java.util.Set;
  *
  * @param node has the value of the drive's id if the request is for a drive
  * @param drives the drives that are declared lost together with the node, even after the node is forgotten
+ * @param maintenanceUntil present in an announcement of maintenance, which replaces only other such announcements
  */
-public record NodeIntent(NodeId node, RequestedState requestedState, Instant at, Set<DriveId> drives) {
+public record NodeIntent(
+        NodeId node,
+        RequestedState requestedState,
+        Instant at,
+        Set<DriveId> drives,
+        Optional<Instant> maintenanceUntil) {
     public NodeIntent {
         drives = Set.copyOf(drives);
         if (requestedState != RequestedState.DECOMMISSION && !drives.isEmpty()) {
@@ -24,6 +32,14 @@ public record NodeIntent(NodeId node, RequestedState requestedState, Instant at,
         }
     }
 
+    public NodeIntent(NodeId node, RequestedState requestedState, Instant at, Set<DriveId> drives) {
+        this(node, requestedState, at, drives, Optional.empty());
+    }
+
+    public static NodeIntent maintenance(NodeId node, Instant at, Instant until) {
+        return new NodeIntent(node, RequestedState.SERVE, at, Set.of(), Optional.of(until));
+    }
+
     /** The requested state. */
     public enum RequestedState {
         /** Serve normally, which is the default. */
@@ -32,6 +48,16 @@ public record NodeIntent(NodeId node, RequestedState requestedState, Instant at,
         DRAIN,
         /** Remove the node permanently, including its drives. */
         DECOMMISSION
+    }
+
+    /** Of the requests with the same key, the latest counts. */
+    String key() {
+        return node + (maintenanceUntil.isPresent() ? " maintenance" : "");
+    }
+
+    /** An announcement is kept until all that it may have replaced have ended. */
+    boolean isObsolete(Instant now) {
+        return maintenanceUntil.isPresent() && now.isAfter(at.plus(ClusterView.MAX_MAINTENANCE));
     }
 
     boolean appliesTo(Announcement announcement) {

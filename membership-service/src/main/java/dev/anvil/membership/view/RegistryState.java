@@ -8,6 +8,7 @@ import dev.anvil.runtime.membership.NodeState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +54,7 @@ final class RegistryState {
     private final Map<String, Entry> entries = new TreeMap<>();
     private final Map<String, NodeIntent> intents = new TreeMap<>();
     private final LostNodes lost = new LostNodes();
+    private List<NodeIntent> maintenance = List.of();
     private List<NodeEntry> expected = List.of();
     private List<NodeEntry> remoteNodes = List.of();
     private Set<String> unreachableAddresses = Set.of();
@@ -275,6 +277,7 @@ final class RegistryState {
     void tick(Instant now) {
         lost.removeObsolete(present(), now);
         limitTimesTo(now);
+        updateMaintenance(now);
         boolean changed = removeSilentNodes(now);
         changed |= stopExpecting(now);
         for (Entry entry : entries.values()) {
@@ -300,6 +303,7 @@ final class RegistryState {
      */
     boolean isStableUntil(Instant time) {
         return !settling
+                && maintenance.isEmpty()
                 && (!usageChanged || time.isBefore(publishedAt.plus(usageInterval())))
                 && !entries.isEmpty()
                 && entries.values().stream().allMatch(entry -> isLive(entry, time));
@@ -332,14 +336,40 @@ final class RegistryState {
 
     /** Accepts an operator's request if it is newer than the last one for the node. */
     void addIntent(NodeIntent intent, Instant now) {
-        String key = intent.node().toString();
+        String key = intent.key();
         NodeIntent known = intents.get(key);
         boolean isNewer =
                 known == null ? intents.size() < MAX_INTENTS : intent.at().isAfter(known.at());
-        if (isNewer) {
+        if (isNewer && !intent.isObsolete(now)) {
             intents.put(key, intent);
+            updateMaintenance(now);
             incrementVersion(now);
         }
+    }
+
+    private void updateMaintenance(Instant now) {
+        intents.values().removeIf(intent -> intent.isObsolete(now));
+        List<NodeIntent> running = intents.values().stream()
+                .filter(intent ->
+                        intent.maintenanceUntil().filter(now::isBefore).isPresent())
+                .toList();
+        if (!running.equals(maintenance)) {
+            maintenance = running;
+            incrementVersion(now);
+        }
+    }
+
+    private Map<DriveId, Instant> drivesInMaintenance(List<NodeEntry> nodes) {
+        Map<DriveId, Instant> until = new HashMap<>();
+        for (NodeIntent intent : maintenance) {
+            nodes.stream()
+                    .map(NodeEntry::announcement)
+                    .filter(intent::appliesTo)
+                    .flatMap(node -> node.drives().stream())
+                    .forEach(drive ->
+                            until.put(drive.id(), intent.maintenanceUntil().orElseThrow()));
+        }
+        return until;
     }
 
     List<NodeIntent> intents() {
@@ -404,7 +434,7 @@ final class RegistryState {
         Set<DriveId> givenUp = intents.values().stream()
                 .flatMap(intent -> intent.drives().stream())
                 .collect(Collectors.toSet());
-        return new MembershipView(version, nodes, settling, givenUp, draining);
+        return new MembershipView(version, nodes, settling, givenUp, draining, drivesInMaintenance(nodes));
     }
 
     /** A lost node is omitted if all of its drives are served by other nodes, hold no shards, or were removed. */

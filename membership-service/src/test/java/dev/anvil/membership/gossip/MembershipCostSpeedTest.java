@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -75,10 +76,10 @@ class MembershipCostSpeedTest {
         for (int node = 0; node < size; node++) {
             services.addAll(servicesOfANode());
         }
-        MembershipView before = new MembershipView(START.toEpochMilli(), services, false, Set.of(), Set.of());
+        MembershipView before = new MembershipView(START.toEpochMilli(), services, false, Set.of(), Set.of(), Map.of());
         services.subList(0, NodeRole.values().length)
                 .replaceAll(service -> new NodeEntry(service.announcement(), NodeState.SUSPECT, START));
-        MembershipView after = new MembershipView(before.version() + 1, services, false, Set.of(), Set.of());
+        MembershipView after = new MembershipView(before.version() + 1, services, false, Set.of(), Set.of(), Map.of());
         Function<MembershipView, ClusterView> toMessage =
                 view -> ClusterProtoConverter.view(view, new RegionName("us-east-1"), address(), List.of());
         System.out.printf(

@@ -50,6 +50,7 @@ class HeartbeatCodecTest {
                     Instant.parse("2026-01-01T00:00:00Z"))),
             List.of(new FailureReport(new PeerName("12D3KooWother"), 5, true)),
             List.of(
+                    NodeIntent.maintenance(NodeId.create(), Instant.EPOCH, Instant.ofEpochSecond(60)),
                     new NodeIntent(
                             NodeId.create(),
                             NodeIntent.RequestedState.DRAIN,

@@ -23,6 +23,7 @@ class IntentsFileTest {
     @Test
     void requestsSurviveARestart() {
         List<NodeIntent> intents = List.of(
+                NodeIntent.maintenance(NodeId.create(), WHEN, WHEN.plusSeconds(60)),
                 new NodeIntent(NodeId.create(), NodeIntent.RequestedState.DRAIN, WHEN, Set.of()),
                 new NodeIntent(NodeId.create(), NodeIntent.RequestedState.SERVE, WHEN.plusMillis(1), Set.of()),
                 new NodeIntent(

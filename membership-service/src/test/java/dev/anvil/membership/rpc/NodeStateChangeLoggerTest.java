@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -97,6 +98,6 @@ class NodeStateChangeLoggerTest {
     }
 
     private static MembershipView view(List<NodeEntry> entries) {
-        return new MembershipView(1, entries, false, Set.of(), Set.of());
+        return new MembershipView(1, entries, false, Set.of(), Set.of(), Map.of());
     }
 }

@@ -317,6 +317,37 @@ class RegistryStateTest {
     }
 
     @Test
+    void maintenanceOutlastsTheLossOfItsNodeEndsByItselfAndLeavesADrainAlone() {
+        registry.announce(first, storage("a:1", drive), at(1));
+        registry.addIntent(new NodeIntent(node, NodeIntent.RequestedState.DRAIN, at(2), Set.of()), at(2));
+        registry.addIntent(NodeIntent.maintenance(node, at(3), at(7_200)), at(3));
+
+        registry.tick(at(7_199));
+        assertThat(only().state()).isEqualTo(NodeState.LOST);
+        assertThat(registry.view().maintenanceUntil()).containsEntry(drive.id(), at(7_200));
+        assertThat(registry.view().draining()).containsExactly(drive.id());
+
+        long version = registry.version();
+        registry.tick(at(7_200));
+        assertThat(registry.view().maintenanceUntil()).isEmpty();
+        assertThat(registry.version()).isGreaterThan(version);
+    }
+
+    @Test
+    void aPeerThatReturnsCannotBringBackMaintenanceThatWasEnded() {
+        registry.announce(first, storage("a:1", drive), at(1));
+        NodeIntent announced = NodeIntent.maintenance(node, at(2), at(7_200));
+        registry.addIntent(NodeIntent.maintenance(node, at(3), at(3)), at(3));
+        registry.tick(at(4));
+        registry.addIntent(announced, at(4));
+        assertThat(registry.view().maintenanceUntil()).isEmpty();
+
+        registry.tick(at(300_000));
+        registry.addIntent(announced, at(300_000));
+        assertThat(registry.intents()).isEmpty();
+    }
+
+    @Test
     void latestRequestOfAnOperatorApplies() {
         registry.announce(first, storage("a:1", drive), at(1));
         registry.addIntent(new NodeIntent(node, NodeIntent.RequestedState.DRAIN, at(2), Set.of()), at(2));

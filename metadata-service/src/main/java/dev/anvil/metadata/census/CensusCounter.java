@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,16 @@ public final class CensusCounter {
                 .addAllLostDrives(
                         CensusProtoConverter.texts(store(reported).present().lost()))
                 .build();
+    }
+
+    /** These drives count as absent again, which ends the repairs of their shards. */
+    public void forgetLosses(Set<DriveId> awaited) {
+        if (!awaited.isEmpty()) {
+            UUID[] ids = awaited.stream().map(DriveId::value).toArray(UUID[]::new);
+            database.update("""
+                    update census set lost_drives = array(select unnest(lost_drives) except select unnest(?::uuid[]))
+                    where lost_drives && ?::uuid[]""", ids, ids);
+        }
     }
 
     private CensusTopologies store(DriveTopology reported) {

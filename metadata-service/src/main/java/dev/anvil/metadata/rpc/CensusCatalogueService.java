@@ -55,6 +55,7 @@ final class CensusCatalogueService extends CensusCatalogueImplBase {
     public void advanceCensus(AdvanceCensusRequest request, StreamObserver<CensusStep> observer) {
         respond(observer, () -> {
             DriveTopology drives = read(request.getDrives(), CensusProtoConverter::topology);
+            counter.forgetLosses(read(request.getAwaitedDrivesList(), CensusProtoConverter::drives));
             return request.getSkipCount() ? counter.shareLosses(drives) : counter.advance(drives);
         });
     }

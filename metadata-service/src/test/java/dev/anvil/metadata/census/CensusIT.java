@@ -162,6 +162,23 @@ class CensusIT {
     }
 
     @Test
+    void aLostDriveThatIsAwaitedAgainNeedsNoRepairs() {
+        put(30, SPREAD);
+        DriveId drive = shardOn(1).drive();
+        readable.remove(1);
+        lost.add(drive);
+        countAll();
+        lost.clear();
+        assertThat(read().in(Condition.REPAIRING).blobs()).isEqualTo(30);
+
+        counter.forgetLosses(Set.of(drive));
+        countAll();
+
+        assertThat(read().in(Condition.DRIVE_ABSENT).blobs()).isEqualTo(30);
+        assertThat(read().survives()).isEqualTo(new Tolerance(1, 0, 0));
+    }
+
+    @Test
     void missingDrivesAreNamedIfBlobsNeedThem() {
         put(30, SPREAD);
         String needed = shardOn(1).drive().toString();

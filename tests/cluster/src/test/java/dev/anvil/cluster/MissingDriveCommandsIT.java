@@ -71,14 +71,29 @@ class MissingDriveCommandsIT {
     }
 
     @Test
-    void aRefusedReplacementLeavesTheNewDiskAlone() throws IOException {
+    void maintenanceSurvivesARestartAndHoldsRepairsBack() throws IOException {
+        String node;
         try (Instance up = up("7")) {
             put(up, 10);
+            node = admin(up, 0, "nodes list").lines().toList().getLast().replaceFirst(" .*", "");
+            assertThat(admin(up, 1, "nodes maintenance " + node + " --for 4d")).contains("at most 3 days");
+            admin(up, 0, "nodes maintenance " + node + " --for 1h");
         }
         shell("rm data/drives/drive-1/superblock-*");
 
         try (Instance up = up("7")) {
+            await().atMost(LIMIT)
+                    .during(Duration.ofSeconds(10))
+                    .pollInterval(Duration.ofSeconds(2))
+                    .untilAsserted(() -> assertThat(up.anvil("status").output())
+                            .contains("is in maintenance until", "waiting for a missing drive"));
             refusedCommandsChangeNothing(up);
+
+            admin(up, 0, "nodes maintenance " + node + " --end");
+            await().atMost(LIMIT)
+                    .pollInterval(Duration.ofSeconds(2))
+                    .untilAsserted(() ->
+                            assertThat(up.anvil("admin", "verify").output()).contains("10 fine"));
             assertThat(admin(up, 0, "drives replace drive-1 " + folder.resolve("spare")))
                     .contains("is removed");
         }

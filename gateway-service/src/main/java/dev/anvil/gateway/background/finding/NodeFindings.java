@@ -9,6 +9,8 @@ import dev.anvil.model.finding.Finding.Severity;
 import dev.anvil.model.redundancy.RedundancyReport;
 import dev.anvil.status.DrainDelays;
 import dev.anvil.status.NodeInfo;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +35,8 @@ final class NodeFindings {
                 .filter(node -> UNREACHABLE_STATES.contains(node.state()))
                 .toList();
         for (NodeInfo node : nodes) {
+            Optional<Finding> maintenance = maintenanceOf(node, subjectOf(node, nodes), cluster);
+            maintenance.ifPresent(findings::add);
             if (UNREACHABLE_STATES.contains(node.state())) {
                 findings.add(new Finding(
                         Kind.NODE_DOWN,
@@ -40,7 +44,7 @@ final class NodeFindings {
                         subjectOf(node, unreachable),
                         Severity.BAD,
                         "Node " + node.label() + " does not answer",
-                        adviceFor(node, allReadable, risk)));
+                        adviceFor(node, allReadable && maintenance.isEmpty(), risk)));
             } else {
                 addDrives(node, subjectOf(node, nodes), risk, findings);
             }
@@ -52,6 +56,21 @@ final class NodeFindings {
                         "Nodes cannot reach each other",
                         StringUtils.capitalize(warning) + ".")));
         return findings;
+    }
+
+    private static Optional<Finding> maintenanceOf(NodeInfo node, String subject, ClusterView cluster) {
+        return node.drives().stream()
+                .map(NodeInfo.Drive::driveId)
+                .filter(cluster::containsMaintenanceUntilMillis)
+                .findAny()
+                .map(drive -> Instant.ofEpochMilli(cluster.getMaintenanceUntilMillisOrThrow(drive)))
+                .map(until -> new Finding(
+                        Kind.MAINTENANCE,
+                        subject,
+                        Severity.INFO,
+                        "Node " + node.label() + " is in maintenance until " + until.truncatedTo(ChronoUnit.SECONDS),
+                        "Until then, its shards are not rebuilt while its drives are away. To end this, run"
+                                + " `anvil admin nodes maintenance " + node.nodeId() + " --end`."));
     }
 
     /** Giving up a node is advised only if every object is known to be readable without it. */

@@ -348,8 +348,8 @@ final class RedundancyAssessment {
                             severity,
                             subject + " waiting for a missing drive",
                             "If its node is down, start it. If the disk has died, mount an empty one in its place. Otherwise"
-                                    + " they are repaired after 30 minutes by default, but only if there are more"
-                                    + " drives than an object has shards."));
+                                    + " they are repaired after 30 minutes by default, or after an announced"
+                                    + " maintenance, but only if there are more drives than an object has shards."));
                 case NO_TARGET ->
                     Optional.of(new Finding(
                             Kind.OBJECTS_DEGRADED,

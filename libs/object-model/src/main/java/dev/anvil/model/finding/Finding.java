@@ -19,6 +19,7 @@ public record Finding(Kind kind, String subject, Severity severity, String title
     public enum Kind {
         CATALOGUE_UNREACHABLE,
         NODE_DOWN,
+        MAINTENANCE,
         DRIVE_FAILED,
         DRIVES_UNREACHABLE,
         LINKS_MISSING,
@@ -93,6 +94,11 @@ public record Finding(Kind kind, String subject, Severity severity, String title
     /** Returns whether it is more than a notice. */
     public boolean isProblem() {
         return severity != Severity.INFO;
+    }
+
+    /** Maintenance is only a notice, but operators must know that it holds repairs back. */
+    public boolean belongsInStatus() {
+        return isProblem() || kind == Kind.MAINTENANCE;
     }
 
     public String text() {

@@ -2,6 +2,7 @@ package dev.anvil.runtime.membership;
 
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
  * @param lostSince drives of nodes that were silent for so long that {@code nodes} no longer contains them
  * @param lostNodes the nodes that had those drives
  * @param draining drives that an operator drains, singly or with their nodes, also while they are down
+ * @param inMaintenance drives that may be away without being lost, because an operator has announced that
  * @param settling whether the peer has just started and may not know all nodes
  */
 public record ClusterView(
@@ -29,7 +31,11 @@ public record ClusterView(
         Set<DriveId> givenUp,
         Map<DriveId, Instant> lostSince,
         Map<DriveId, NodeId> lostNodes,
-        Set<DriveId> draining) {
+        Set<DriveId> draining,
+        Set<DriveId> inMaintenance) {
+    /** Long enough for a weekend. A forgotten announcement must not prevent repairs for good. */
+    public static final Duration MAX_MAINTENANCE = Duration.ofDays(3);
+
     /** The view before the first one arrives, without any node. */
     public static final ClusterView EMPTY = of(0, false, List.of());
 
@@ -40,6 +46,7 @@ public record ClusterView(
         lostSince = Map.copyOf(lostSince);
         lostNodes = Map.copyOf(lostNodes);
         draining = Set.copyOf(draining);
+        inMaintenance = Set.copyOf(inMaintenance);
     }
 
     public static ClusterView of(long version, boolean settling, List<NodeView> nodes) {
@@ -59,15 +66,21 @@ public record ClusterView(
                 byDrive.merge(drive.id(), node, ClusterView::healthier);
             }
         }
-        return new ClusterView(version, settling, nodes, byDrive, givenUp, lostSince, Map.of(), Set.of());
+        return new ClusterView(version, settling, nodes, byDrive, givenUp, lostSince, Map.of(), Set.of(), Set.of());
     }
 
     public ClusterView withDraining(Set<DriveId> drives) {
-        return new ClusterView(version, settling, nodes, nodesByDrive, givenUp, lostSince, lostNodes, drives);
+        return new ClusterView(
+                version, settling, nodes, nodesByDrive, givenUp, lostSince, lostNodes, drives, inMaintenance);
     }
 
     public ClusterView withLostNodes(Map<DriveId, NodeId> byDrive) {
-        return new ClusterView(version, settling, nodes, nodesByDrive, givenUp, lostSince, byDrive, draining);
+        return new ClusterView(
+                version, settling, nodes, nodesByDrive, givenUp, lostSince, byDrive, draining, inMaintenance);
+    }
+
+    public ClusterView withMaintenance(Set<DriveId> drives) {
+        return new ClusterView(version, settling, nodes, nodesByDrive, givenUp, lostSince, lostNodes, draining, drives);
     }
 
     /** Returns whether an operator has removed the drive, and no node is listed with it. */

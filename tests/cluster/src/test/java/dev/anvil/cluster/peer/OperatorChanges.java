@@ -38,6 +38,7 @@ import dev.anvil.admin.v1.Role;
 import dev.anvil.admin.v1.RotateKeysRequest;
 import dev.anvil.admin.v1.RotateSecretRequest;
 import dev.anvil.admin.v1.SetBucketPublicAccessRequest;
+import dev.anvil.admin.v1.SetMaintenanceRequest;
 import dev.anvil.admin.v1.SetNodeStateRequest;
 import dev.anvil.admin.v1.Setting;
 import dev.anvil.admin.v1.TenantReplicationTarget;
@@ -47,7 +48,9 @@ import dev.anvil.admin.v1.UpdateTenantRequest;
 import dev.anvil.admin.v1.UpdateUserRequest;
 import dev.anvil.client.AdminClient;
 import dev.anvil.client.GatewayConnection;
+import dev.anvil.client.Listings;
 import dev.anvil.model.crypto.LossConfirmation;
+import dev.anvil.status.NodeInfo;
 import java.lang.reflect.Method;
 import java.net.URI;
 import java.time.Instant;
@@ -177,6 +180,7 @@ public final class OperatorChanges implements AutoCloseable {
                 "PauseRebalancing", () -> admin.tasks().pauseRebalancing(PauseRebalancingRequest.getDefaultInstance()));
         changes.put("RotateKeys", () -> admin.settings().rotateKeys(RotateKeysRequest.getDefaultInstance()));
         changes.put("SetNodeState", this::tellANode);
+        changes.put("SetMaintenance", this::endMaintenance);
         removals(changes);
         Map<String, List<String>> noted = new LinkedHashMap<>();
         changes.forEach((name, change) -> {
@@ -366,6 +370,17 @@ public final class OperatorChanges implements AutoCloseable {
     }
 
     /** Uses a worker, because it has no drives that would be drained. */
+    private void endMaintenance() {
+        NodeInfo node = Listings.nodes(admin).stream()
+                .filter(any -> !any.drives().isEmpty())
+                .findFirst()
+                .orElseThrow();
+        var _ = admin.nodes()
+                .setMaintenance(SetMaintenanceRequest.newBuilder()
+                        .setNodeId(node.nodeId())
+                        .build());
+    }
+
     private void tellANode() {
         Node worker = admin.nodes().getClusterView(GetViewRequest.getDefaultInstance()).getNodesList().stream()
                 .filter(node -> node.getRole() == Role.ROLE_GC_WORKER)

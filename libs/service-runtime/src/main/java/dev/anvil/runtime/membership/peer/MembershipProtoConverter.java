@@ -48,6 +48,9 @@ public final class MembershipProtoConverter {
                         view.getGivenUpDrivesList().stream().map(DriveId::parse).collect(Collectors.toSet()),
                         lostSince(view.getNodesList()))
                 .withLostNodes(lostNodes(view.getNodesList()))
+                .withMaintenance(view.getMaintenanceUntilMillisMap().keySet().stream()
+                        .map(DriveId::parse)
+                        .collect(Collectors.toSet()))
                 .withDraining(view.getDrainingDrivesList().stream()
                         .map(DriveId::parse)
                         .collect(Collectors.toSet()));
