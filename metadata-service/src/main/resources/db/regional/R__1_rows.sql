@@ -1,15 +1,21 @@
 -- How the row of a version is built and stored. Functions pass whole rows, so a new column is added only here.
 
 -- Whether an author matches a filter: a user, a role or ROLE/SESSION, each with or without "ACCOUNT:", an access key,
--- or the whole id. An unknown author matches no filter.
-create or replace function is_by(p_author text, p_by text) returns boolean language sql immutable parallel safe as $$
-    select coalesce(
-        strpos(p_by, ':') > 0 and starts_with(p_author || ':', p_by || ':')
-        or starts_with(p_author, p_by || '/') or p_by in (
-            split_part(p_author, ':', 2), split_part(split_part(p_author, ':', 2), '/', 1),
-            split_part(p_author, ':', 3)),
+-- or the whole id. A name without an account means a part of Anvil (Author.java), or else a user or role of p_account.
+-- An unknown author matches no filter.
+create or replace function is_by(p_author text, p_by text, p_account text) returns boolean
+language sql immutable parallel safe as $$
+    select coalesce(case
+        when p_by in ('anonymous', 'lifecycle', 'access-log') then p_author = ':' || p_by || ':'
+        when strpos(p_by, ':') > 0 then starts_with(p_author || ':', p_by || ':') or starts_with(p_author, p_by || '/')
+        else p_by = split_part(p_author, ':', 3) or (p_account is null or p_account = split_part(p_author, ':', 1))
+            and p_by in (split_part(p_author, ':', 2), split_part(split_part(p_author, ':', 2), '/', 1)) end,
         false)
 $$;
+
+-- Whether an object was stored long enough before a time to be more than a temporary file.
+create or replace function is_old(p_modified timestamptz, p_at timestamptz) returns boolean
+language sql stable parallel safe as $$ select p_modified < p_at - interval '1 hour' $$;
 
 -- The row for a put. It gets its place among the versions of its key from place_version.
 create or replace function new_version(p_put put) returns object_version language plpgsql stable as $$

@@ -26,14 +26,13 @@ as $$ select coalesce(metadata_size(p_row.key, p_row.attributes, p_row.tags) + p
 -- Records a change of a bucket's usage. The parameters are columns of usage_delta; note_history writes the others.
 create or replace function note_usage(
     p_bucket uuid, p_objects bigint default 0, p_versions bigint default 0, p_bytes bigint default 0,
-    p_pending_bytes bigint default 0, p_metadata_bytes bigint default 0, p_changed timestamptz default null,
-    p_removed integer default 0
+    p_pending_bytes bigint default 0, p_metadata_bytes bigint default 0, p_changed timestamptz default null
 ) returns void language plpgsql as $$
 begin
     if (p_objects, p_versions, p_bytes, p_pending_bytes, p_metadata_bytes) <> (0, 0, 0, 0, 0)
             or p_changed is not null then
-        insert into usage_delta (bucket_id, objects, versions, bytes, pending_bytes, metadata_bytes, changed, removed)
-        values (p_bucket, p_objects, p_versions, p_bytes, p_pending_bytes, p_metadata_bytes, p_changed, p_removed);
+        insert into usage_delta (bucket_id, objects, versions, bytes, pending_bytes, metadata_bytes, changed)
+        values (p_bucket, p_objects, p_versions, p_bytes, p_pending_bytes, p_metadata_bytes, p_changed);
     end if;
 end $$;
 
@@ -41,14 +40,14 @@ end $$;
 create or replace function note_edits(
     p_bucket uuid, p_author text, p_changed timestamptz, p_written integer default 0, p_deleted integer default 0,
     p_removed integer default 0, p_objects bigint default 0, p_versions bigint default 0, p_bytes bigint default 0,
-    p_metadata_bytes bigint default 0
+    p_metadata_bytes bigint default 0, p_removed_old integer default 0
 ) returns void language plpgsql as $$
 begin
     insert into usage_delta (
-        bucket_id, objects, versions, bytes, pending_bytes, metadata_bytes, changed, removed,
+        bucket_id, objects, versions, bytes, pending_bytes, metadata_bytes, changed, removed, removed_old,
         author, first_changed, written, deleted)
     values (
-        p_bucket, p_objects, p_versions, p_bytes, 0, p_metadata_bytes, p_changed, p_removed,
+        p_bucket, p_objects, p_versions, p_bytes, 0, p_metadata_bytes, p_changed, p_removed, p_removed_old,
         p_author, case when p_written + p_deleted > 0 then p_changed end, p_written, p_deleted);
 end $$;
 

@@ -8,7 +8,41 @@
 --                for its key before it changes it.
 --   DISCARDING   Follows a conflict or a refusal in the first two phases. The bucket stays as it is.
 
--- Returns the id of the new change, or null if another one is running.
+-- Whether the caller of a change administers the history of the bucket. An archive is an ordinary upload.
+create or replace function is_by_administrator(p_kind text, p_restrictions text[]) returns boolean
+language sql immutable parallel safe
+as $$ select p_kind <> 'EXTRACT' and 'NO_SILENT_REMOVALS' <> all (p_restrictions) $$;
+
+-- Whether a change has to wait, because another one is running or an administrator is next.
+create or replace function must_wait(r change_request) returns boolean language sql stable as $$
+    select exists (
+        select from bucket where bucket_id = r.bucket_id
+            and (change_id is not null or reserved_until > now() and not is_by_administrator(r.kind, r.restrictions)))
+$$;
+
+-- Keeps writers from delaying the repair by an administrator: their running change is cancelled if that is still
+-- possible, and they cannot begin another one. end_change limits the time of the reservation.
+create or replace function reserve_bucket(r change_request) returns void language plpgsql as $$
+declare
+    running bucket_change;
+begin
+    select c.* into running from bucket b join bucket_change c using (change_id)
+    where b.bucket_id = r.bucket_id and b.reserved_until is null and c.state in ('PREPARING', 'APPLYING')
+        and not is_by_administrator(c.kind, c.restrictions)
+    for update of c;
+    if not found then
+        return;
+    end if;
+    -- An invalid request cancels nothing.
+    perform new_change(r);
+    perform lock_bucket_exclusively(r.bucket_id);
+    update bucket set reserved_until = 'infinity' where bucket_id = r.bucket_id;
+    if running.state = 'PREPARING' and running.kind <> 'EXTRACT' then
+        perform save_change(discard_change(running, 'CANCELLED'));
+    end if;
+end $$;
+
+-- Returns the id of the new change, or null if it has to wait.
 create or replace function begin_change(
     r change_request, p_retention_mode smallint, p_retain_until timestamptz,
     p_most_bytes bigint, p_most_objects bigint
@@ -19,11 +53,12 @@ declare
     source_cut timestamptz;
     c bucket_change;
 begin
-    if exists (select from bucket where bucket_id = r.bucket_id and change_id is not null) then
+    if must_wait(r) then
+        perform reserve_bucket(r) where r.kind <> 'MERGE' and is_by_administrator(r.kind, r.restrictions);
         return null;
     end if;
     bucket_cut := cut_bucket(r.bucket_id);
-    if exists (select from bucket where bucket_id = r.bucket_id and change_id is not null) then
+    if must_wait(r) then
         return null;
     end if;
     source_cut := case when r.source_id = r.bucket_id then bucket_cut else cut_bucket(r.source_id) end;
@@ -41,7 +76,7 @@ begin
         c.change_id, c.bucket_id, c.kind, 'PREPARING', 'STAGING', c.prefix, c.from_key, c.below_key, bucket_cut,
         c.source_id, least(c.source_at, source_cut), c.overwrite, c.restrictions, c.author, c.undo_by, c.undo_until,
         p_retention_mode, p_retain_until, p_most_bytes, p_most_objects);
-    update bucket set change_id = c.change_id where bucket_id = r.bucket_id;
+    update bucket set change_id = c.change_id, reserved_until = null where bucket_id = r.bucket_id;
     return c.change_id;
 end $$;
 
@@ -237,7 +272,9 @@ begin
     c.added := c.added + p_sign * (is_object(p_staged) and not is_object(p_present))::integer;
     c.replaced := c.replaced + p_sign * (is_object(p_staged) and is_object(p_present))::integer;
     c.deleted := c.deleted + p_sign * p_staged.delete_marker::integer;
-    if c.kind in ('RESTORE', 'UNDO') and 'NO_SILENT_REMOVALS' = any (c.restrictions) and is_object(p_present) then
+    -- A merge publishes the deletions of others, which even an administrator may not have seen.
+    if is_object(p_present) and c.kind in ('RESTORE', 'UNDO', 'MERGE')
+            and (not is_by_administrator(c.kind, c.restrictions) or c.kind = 'MERGE' and p_staged.delete_marker) then
         -- The repair of a mass deletion removes what was written since it began, which is no further loss.
         c.removed := greatest(0, c.removed + p_sign * (not exists (
             select from bucket b where bucket_id = c.bucket_id
@@ -362,14 +399,15 @@ end $$;
 -- Makes the staged rows the first layer of the bucket (layers_of), and records what follows from that.
 create or replace function show_staged_rows(c bucket_change) returns void
 language plpgsql as $$
+declare
+    -- For note_mass_deletion, an archive is as many puts as it has files.
+    removed integer := case when c.kind = 'EXTRACT' then c.replaced else c.removed end;
 begin
     update bucket set published = c.published where bucket_id = c.bucket_id;
     update bucket set merged_at = c.source_at where bucket_id = c.source_id and c.kind = 'MERGE';
     perform note_edits(
         c.bucket_id, c.author, c.published, p_written => (c.added + c.replaced)::integer,
-        p_deleted => c.deleted::integer,
-        -- For note_mass_deletion, an archive is as many puts as it has files.
-        p_removed => case when c.kind = 'EXTRACT' then c.replaced::integer else c.removed::integer end);
+        p_deleted => c.deleted::integer, p_removed => removed, p_removed_old => removed);
     if c.kind = 'EXTRACT' then
         update bucket set expires = now() where bucket_id = c.source_id;
     elsif c.kind in ('RESTORE', 'UNDO') then
@@ -660,7 +698,10 @@ end $$;
 create or replace function end_change(c bucket_change, p_state text) returns bucket_change
 language plpgsql as $$
 begin
-    update bucket set change_id = null, published = null where bucket_id = c.bucket_id;
+    update bucket set
+        change_id = null, published = null,
+        reserved_until = case when reserved_until is not null then now() + interval '5 minutes' end
+    where bucket_id = c.bucket_id;
     c.phase := 'ENDED';
     c.state := p_state;
     return c;

@@ -218,5 +218,7 @@ begin
         p_bytes => -p_gone.size,
         p_metadata_bytes => -metadata_size(p_gone),
         p_changed => changed,
-        p_removed => (p_by_client and is_object(p_gone))::integer);
+        p_removed => (p_by_client and is_object(p_gone))::integer,
+        p_removed_old => (
+            p_by_client and is_object(p_gone) and p_gone.latest and is_old(p_gone.modified, changed))::integer);
 end $$;

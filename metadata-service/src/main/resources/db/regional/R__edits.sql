@@ -57,18 +57,10 @@ begin
     where b.bucket_id = p_bucket and (e.at > b.history_from or e.modified is not null) order by 1 desc;
 end $$;
 
--- Whether an undo takes back the edits of an author. A name without an account means a part of Anvil (Author.java), or
--- else a user or role of the caller's account, which owns the bucket.
+-- Whether an undo takes back the edits of an author.
 create or replace function selects_author(c bucket_change, p_author text) returns boolean
-language sql immutable parallel safe as $$
-    select case
-        when c.undo_by is null then true
-        when c.undo_by in ('anonymous', 'lifecycle', 'access-log')
-            then p_author is not distinct from ':' || c.undo_by || ':'
-        else is_by(p_author, c.undo_by) and (
-            strpos(c.undo_by, ':') > 0 or c.undo_by = split_part(p_author, ':', 3)
-            or c.author is null or split_part(c.author, ':', 1) = split_part(p_author, ':', 1)) end
-$$;
+language sql immutable parallel safe
+as $$ select c.undo_by is null or is_by(p_author, c.undo_by, split_part(c.author, ':', 1)) $$;
 
 -- Whether a key has lost its object at one of these times. Undos do not count, so that the edits of several authors can
 -- be undone one after the other.

@@ -25,12 +25,12 @@ begin
         limit p_limit);
 end $$;
 
--- The keys that may have lost their object in a period, or null if finding them exceeds p_limit.
-create or replace function removed_keys(b bucket, p_from timestamptz, p_until timestamptz, p_limit integer)
-returns text[] language plpgsql stable as $$
+-- The keys that may have lost their object in a period, and whether p_limit was sufficient to find all of them.
+create or replace function removed_keys(
+    b bucket, p_from timestamptz, p_until timestamptz, p_limit integer, out keys text[], out complete boolean
+) language plpgsql stable as $$
 declare
     held timestamptz := '-infinity';
-    keys text[] := '{}';
 begin
     -- With versioning, removed objects stay in the bucket.
     if b.versioning <> versioning_off() then
@@ -48,41 +48,61 @@ begin
         select held_at into held from object_history
         where bucket_id = b.bucket_id and held_at > held order by held_at limit 1;
     end loop;
-    return case when p_limit > 0 then array(select distinct unnest(keys)) end;
+    keys := array(select distinct unnest(keys));
+    complete := p_limit > 0;
+end $$;
+
+-- Whether an author has deleted its own recent upload. An object that a change has brought has an origin.
+create or replace function is_cleanup(p_before object_version, p_after object_version, p_at timestamptz)
+returns boolean language sql stable as $$
+    select (not is_object(p_after) and p_before.origin is null and not is_old(p_before.modified, p_at)
+        and p_before.author = coalesce(p_after.author, p_before.removed_by)) is true
+$$;
+
+-- The counted removals of a period, or 0 if changes have restored nine tenths of that number.
+create or replace function unrestored_removals(
+    p_bucket uuid, p_from timestamptz, p_until timestamptz, p_only_old boolean
+) returns bigint language plpgsql stable as $$
+declare
+    removals bigint;
+    restored bigint;
+    deleted_later bigint;
+begin
+    select coalesce(sum(case when p_only_old then old_objects else objects end), 0) into removals from removal_count
+    where bucket_id = p_bucket and minute between date_trunc('minute', p_from) and p_until and first_change >= p_from;
+    select coalesce(sum(deleted), 0) into deleted_later from edit_count where bucket_id = p_bucket and minute > p_until;
+    -- The user of one folder can delete and restore at will, so changes of a prefix count only with their net gain.
+    select coalesce(sum(greatest(added + replaced - removed, 0)) filter (where prefix = ''), 0)
+        + greatest(sum(added - deleted) filter (where prefix <> '') - deleted_later, 0)
+    into restored from bucket_change
+    where bucket_id = p_bucket and kind in ('RESTORE', 'UNDELETE', 'UNDO') and published > p_from;
+    return case when restored >= 0.9 * removals then 0 else removals end;
 end $$;
 
 -- How many objects existed before a period, were deleted or overwritten in it, and are not back. Beyond the size of the
--- sample it is an estimate. If there are too many rows, all removals count until most are restored.
+-- sample it is an estimate. If there are too many rows, the counts decide: all removals if most of the examined rows
+-- were losses, and otherwise those of old objects, so that temporary files neither look like a loss nor hide one.
 create or replace function lost_objects(b bucket, p_from timestamptz, p_until timestamptz, p_most_rows integer = 50000)
 returns bigint language plpgsql stable set jit = off as $$
 declare
     sample_size constant integer := 2000;
-    keys text[] := removed_keys(b, p_from, p_until, p_most_rows);
-    sample text[] := array(select k from unnest(keys) as k order by md5(k || b.bucket_id::text) limit sample_size);
+    examined record := removed_keys(b, p_from, p_until, p_most_rows);
+    sample text[] := array(
+        select k from unnest(examined.keys) as k order by md5(k || b.bucket_id::text) limit sample_size);
+    weight float8 := cardinality(examined.keys)::float8 / greatest(cardinality(sample), 1);
     before object_version[] := versions_in(layers_of(b.bucket_id, p_from - interval '1 microsecond'), sample);
     after object_version[] := versions_in(layers_of(b.bucket_id, p_until), sample);
     present object_version[] := versions_in(layers_of(b.bucket_id, 'infinity'), sample);
-    lost bigint := 0;
-    restored bigint;
-    deleted_later bigint;
+    lost float8 := 0;
+    still_lost float8 := 0;
 begin
-    if keys is null then
-        select coalesce(sum(objects), 0) into lost from removal_count
-        where bucket_id = b.bucket_id and minute between date_trunc('minute', p_from) and p_until
-            and first_change >= p_from;
-        select coalesce(sum(deleted), 0) into deleted_later from edit_count
-        where bucket_id = b.bucket_id and minute > p_until;
-        -- The user of one folder can delete and restore at will, so changes of a prefix count only with their net gain.
-        select coalesce(sum(greatest(added + replaced - removed, 0)) filter (where prefix = ''), 0)
-            + greatest(sum(added - deleted) filter (where prefix <> '') - deleted_later, 0)
-        into restored from bucket_change
-        where bucket_id = b.bucket_id and kind in ('RESTORE', 'UNDELETE', 'UNDO') and published > p_from;
-        return case when restored >= 0.9 * lost then 0 else lost end;
-    end if;
     for i in 1 .. cardinality(sample) loop
-        lost := lost + (loses_content(before[i], after[i]) and loses_content(before[i], present[i]))::integer;
+        continue when not loses_content(before[i], after[i]) or is_cleanup(before[i], after[i], p_from);
+        lost := lost + weight;
+        still_lost := still_lost + weight * loses_content(before[i], present[i])::integer;
     end loop;
-    return lost * cardinality(keys) / greatest(cardinality(sample), 1);
+    return greatest(still_lost::bigint, case when not examined.complete
+        then unrestored_removals(b.bucket_id, p_from, p_until, p_only_old => 2 * lost < p_most_rows) end);
 end $$;
 
 -- Whether the bucket has a mass deletion that its history and the counts of its edits still cover.

@@ -140,6 +140,7 @@ declare
     times timestamptz[];
     first_changed timestamptz;
     one_author boolean;
+    old_objects integer := 0;
     events object_event[];
 begin
     for i in 1 .. cardinality(p_removed) loop
@@ -166,6 +167,7 @@ begin
             gone.bucket_id, gone.since, until, case when held then last_held else '-infinity' end, gone.key, gone
         )::object_history;
         removed_bytes := removed_bytes + gone.size;
+        old_objects := old_objects + is_old(gone.modified, until)::integer;
         held_bytes := held_bytes + case when held then gone.size else 0 end;
         released_metadata := released_metadata + case when held then 0 else metadata_size(gone) end;
     end loop;
@@ -182,11 +184,11 @@ begin
     one_author := array_remove(authors, authors[1]) = '{}';
     insert into usage_delta (
         bucket_id, objects, versions, bytes, pending_bytes, history_bytes, snapshot_bytes,
-        metadata_bytes, history_metadata_bytes, changed, removed, author, first_changed, written, deleted)
+        metadata_bytes, history_metadata_bytes, changed, removed, removed_old, author, first_changed, written, deleted)
     values (
         p_bucket.bucket_id, objects, objects, added_bytes - removed_bytes, 0, removed_bytes, held_bytes,
         added_metadata - released_metadata, released_metadata, changed, one_author::integer * cardinality(history),
-        authors[1], case when one_author then first_changed end,
+        old_objects, authors[1], case when one_author then first_changed end,
         coalesce(cardinality(p_added), 0), (p_added is null)::integer * cardinality(history));
     if not one_author then
         perform note_ordinary_edits(p_bucket.bucket_id, authors, times, p_removed, p_added is null);

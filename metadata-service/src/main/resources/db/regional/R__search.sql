@@ -62,7 +62,8 @@ end $$;
 create or replace function search_filter(
     p_filter jsonb, out name_pattern text, out path_pattern text, out type_pattern text, out other_case text,
     out lower_case text, out larger_than bigint, out smaller_than bigint, out newer_than timestamptz,
-    out older_than timestamptz, out tags jsonb, out metadata_names text[], out metadata_values jsonb, out author text
+    out older_than timestamptz, out tags jsonb, out metadata_names text[], out metadata_values jsonb, out author text,
+    out account text
 ) language plpgsql stable as $$
 begin
     name_pattern := p_filter ->> 'name';
@@ -78,6 +79,7 @@ begin
     metadata_names := nullif(array(select jsonb_array_elements_text(p_filter -> 'metadataNames')), '{}');
     metadata_values := p_filter -> 'metadataValues';
     author := p_filter ->> 'author';
+    account := p_filter ->> 'account';
 end $$;
 
 -- The next three functions run for each row. They are plain SQL without subqueries, so that the planner inlines them.
@@ -142,7 +144,7 @@ begin
     for v in
         select o.key, o.size, o.modified, o.delete_marker, case when p_with_tags then o.tags end as tags,
             (is_between(o.size, f.larger_than, f.smaller_than) and is_between(o.modified, f.newer_than, f.older_than)
-                and (f.author is null or is_by(o.author, f.author)) and (f.tags is null or o.tags @> f.tags)
+                and (f.author is null or is_by(o.author, f.author, f.account)) and (f.tags is null or o.tags @> f.tags)
                 and key_matches(o.key, f.name_pattern, f.path_pattern, f.other_case, f.lower_case)
                 and attributes_match(o.attributes, o.encryption, f.type_pattern, f.metadata_names, f.metadata_values)
             ) is true as is_match

@@ -35,10 +35,12 @@ begin
             changed = greatest(u.changed, excluded.changed)
     ), removals as (
         insert into removal_count as r
-        select bucket_id, date_trunc('minute', changed), min(coalesce(first_changed, changed)), sum(removed)
-        from counted where removed > 0 group by 1, 2 order by 1, 2
+        select bucket_id, date_trunc('minute', changed), min(coalesce(first_changed, changed)), sum(removed),
+            sum(removed_old)
+        from counted where removed + removed_old > 0 group by 1, 2 order by 1, 2
         on conflict (bucket_id, minute) do update set
-            first_change = least(r.first_change, excluded.first_change), objects = r.objects + excluded.objects
+            first_change = least(r.first_change, excluded.first_change), objects = r.objects + excluded.objects,
+            old_objects = r.old_objects + excluded.old_objects
     ), by_author as (
         select bucket_id, date_trunc('minute', first_changed) as minute, coalesce(author, '') as author,
             min(first_changed) as first_change, max(changed) as last_change,

@@ -158,7 +158,10 @@ begin
         p_bytes => p_fresh.size - coalesce(replaced.size, 0),
         p_metadata_bytes => metadata_size(p_fresh) - metadata_size(replaced),
         p_changed => p_fresh.since,
-        p_removed => (p_fresh.latest and is_object(p_current) and not staged)::integer);
+        p_removed => (p_fresh.latest and is_object(p_current) and not staged)::integer,
+        p_removed_old => (
+            p_fresh.latest and is_object(p_current) and not staged and is_old(p_current.modified, p_fresh.since)
+            and p_fresh.author is distinct from ':lifecycle:')::integer);
     if p_versioning = versioning_enabled() and not replica then
         perform add_unreplicated_version(p_fresh, false);
     end if;

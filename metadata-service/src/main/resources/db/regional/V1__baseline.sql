@@ -60,6 +60,8 @@ create table bucket (
     -- The running change, and the time from which its staged rows are visible.
     change_id uuid,
     published timestamptz,
+    -- Until then, only an administrator of the history can begin a change (reserve_bucket).
+    reserved_until timestamptz,
     -- The rows of the bucket alone do not tell its state, or writers have to note their keys.
     layered boolean not null generated always as (base_id is not null or change_id is not null) stored,
     -- When clients began to delete or overwrite unusually many objects.
@@ -366,6 +368,8 @@ create table usage_delta (
     changed timestamptz,
     -- The number of objects that a client has deleted or overwritten.
     removed integer not null default 0,
+    -- Those of them that were current and old (is_old). All removals by changes count here too.
+    removed_old integer not null default 0,
     metadata_bytes bigint not null default 0,
     history_metadata_bytes bigint not null default 0,
     author text collate "C",
@@ -394,6 +398,8 @@ create table removal_count (
     minute timestamptz not null,
     first_change timestamptz not null,
     objects bigint not null,
+    -- The sum of usage_delta.removed_old.
+    old_objects bigint not null default 0,
     primary key (bucket_id, minute)
 );
 create index removal_count_by_age on removal_count (minute);
@@ -513,7 +519,7 @@ create table bucket_change (
     added bigint not null default 0,
     replaced bigint not null default 0,
     deleted bigint not null default 0,
-    -- The replaced and deleted objects of a restore or an undo that count towards a mass deletion.
+    -- The replaced and deleted objects of a restore, an undo or a merge that count towards a mass deletion.
     removed bigint not null default 0,
     bytes bigint not null default 0,
     conflicts text[] not null default '{}',

@@ -420,8 +420,11 @@ class HistoryCommandsIT {
 
     @Test
     void massDeletionIsReportedWithTheCommandThatUndoesIt() throws Exception {
-        Map<String, String> objects = IntStream.range(0, 120).boxed().collect(Collectors.toMap(i -> "k" + i, _ -> "a"));
+        Map<String, String> objects =
+                IntStream.range(0, 120).boxed().collect(Collectors.toMap(i -> "emptied-" + i, _ -> "a"));
         create("emptied", objects);
+        // Deleting one's own uploads of the last hour would be a clean-up.
+        executeSql("update object_version set modified = modified - interval '2 hours' where key like 'emptied-%'");
         objects.keySet().forEach(key -> delete("emptied", key));
         // The upkeep would do this within half a minute.
         executeSql("begin; lock usage_delta; select fold_usage(1000000); commit;"
@@ -429,7 +432,7 @@ class HistoryCommandsIT {
 
         String output = anvil("history emptied");
         assertThat(output).contains("warning: 120 objects were deleted or overwritten");
-        put("emptied", "k1", "encrypted by an attacker");
+        put("emptied", "emptied-1", "encrypted by an attacker");
         put("emptied", "new", "of a colleague");
         undo(output);
 

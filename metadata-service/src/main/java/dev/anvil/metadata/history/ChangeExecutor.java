@@ -79,7 +79,8 @@ public final class ChangeExecutor {
     }
 
     /**
-     * Starts a change and returns its id. A bucket has one change at a time, so this helps another one to end.
+     * Starts a change and returns its id. A bucket has one change at a time, so this helps another one to end. The
+     * repair by an administrator displaces the changes of writers ({@code reserve_bucket}).
      *
      * @param retention that of the versions that the change creates
      * @param limit the change is refused if it would raise the usage of the bucket beyond it
@@ -106,7 +107,8 @@ public final class ChangeExecutor {
                     "select change_id from bucket_change where bucket_id = ? and state in ('PREPARING', 'APPLYING')",
                     request.target().value()));
         } while (!wait.isReached());
-        throw RefusalReason.CONFLICT.failure("another restore or merge of the bucket is running: try again later");
+        throw RefusalReason.CONFLICT.failure(
+                "another restore or merge of the bucket is running or waiting: try again later");
     }
 
     /**

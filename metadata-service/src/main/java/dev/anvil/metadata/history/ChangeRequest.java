@@ -43,7 +43,7 @@ public record ChangeRequest(
         /** The caller may not set access control lists. */
         NO_GRANTS,
 
-        /** The caller may not dismiss a mass deletion, so what a restore or an undo removes counts towards one. */
+        /** The caller may not dismiss a mass deletion, so its removals count towards one, and it yields to repairs. */
         NO_SILENT_REMOVALS,
 
         /** Not a setting, but the wish of the caller that a restore keeps new objects. */

@@ -68,7 +68,7 @@ public final class ObjectScanner {
                         .param(SqlValues.pointInTime(bucket.at()))
                         .param(search.getPrefix())
                         .param(request.getFromKey())
-                        .param(SearchFilter.toJson(search.getFilter()))
+                        .param(SearchFilter.toJson(search.getFilter(), request.getAccountId()))
                         .param(search.hasSumDepth() ? search.getSumDepth() : null)
                         .param(request.getEachObject())
                         .param(request.getWithTags())

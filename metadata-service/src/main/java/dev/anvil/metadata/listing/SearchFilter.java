@@ -76,7 +76,7 @@ final class SearchFilter {
     }
 
     /** Returns the argument {@code p_filter} of {@code search_objects}. */
-    static String toJson(FindFilter filter) {
+    static String toJson(FindFilter filter, String accountId) {
         ObjectNode json = JSON.createObjectNode()
                 .put("name", likePattern(filter.getName(), filter.getIgnoreCase()))
                 .put("path", likePattern(filter.getPath(), filter.getIgnoreCase()))
@@ -86,6 +86,7 @@ final class SearchFilter {
                 .put("newerThan", filter.hasNewerThan() ? time(filter.getNewerThan()) : null)
                 .put("olderThan", filter.hasOlderThan() ? time(filter.getOlderThan()) : null)
                 .put("author", filter.getAuthor().isEmpty() ? null : filter.getAuthor())
+                .put("account", accountId)
                 .put("deleted", filter.getDeleted());
         addCases(json, filter.getIgnoreCase() ? filter.getName() + filter.getPath() : "");
         for (Entry tag : filter.getTagsList()) {

@@ -167,6 +167,9 @@ class HistorySpeedIT {
                             .toList());
         }
         catalogue.usage.aggregate();
+        examineRemovals("without versioning");
+        assertThat(history.histories.describe(bucket).getMassDeletion().getObjects())
+                .isEqualTo(CHANGED);
 
         BucketChange restore = observe(ChangeRequest.restore(bucket, snapshot, "", false), State.DELETED, State.FILLED);
 
@@ -183,6 +186,31 @@ class HistorySpeedIT {
 
         assertThat(List.of(merge.getAdded(), merge.getReplaced(), merge.getDeleted()))
                 .containsExactly(CHANGED / 10L, CHANGED * 8L / 10, CHANGED / 10L);
+    }
+
+    @Test
+    void theExaminationOfManyVersionsTakesLimitedTime() {
+        catalogue.buckets.setVersioning(bucket, Versioning.ENABLED);
+        catalogue.database.update("""
+                insert into object_version (
+                    bucket_id, version_id, commit_id, size, ordinal, modified, part_count, latest, delete_marker,
+                    copied, key, etag, since)
+                select bucket_id, commit_id, gen_random_uuid(), 0, 0, modified, 0, false, true, false, key, etag, since
+                from object_version where bucket_id = ? limit ?""", bucket.value(), CHANGED);
+        IntStream.range(0, 1_100).forEach(_ -> catalogue.put(bucket, "status.json", 1));
+        catalogue.usage.aggregate();
+
+        examineRemovals("with versioning");
+
+        assertThat(history.histories.describe(bucket).hasMassDeletion()).isFalse();
+    }
+
+    private void examineRemovals(String kind) {
+        long began = System.nanoTime();
+        catalogue.database.call("select examine_removals(?)", bucket.value());
+        Duration took = Duration.ofNanos(System.nanoTime() - began);
+        System.out.printf("examination of removals %s: %d ms%n", kind, took.toMillis());
+        Latency.assertAtMost("The examination", took, Duration.ofSeconds(3));
     }
 
     /** Runs a change while a client writes, and reads the first, the last and any other of the folders that change. */

@@ -13,6 +13,8 @@ import dev.anvil.catalogue.DeletionRequest;
 import dev.anvil.catalogue.WritePreconditions;
 import dev.anvil.catalogue.bucket.Versioning;
 import dev.anvil.metadata.RegionalCatalogue;
+import dev.anvil.metadata.listing.ObjectScanner;
+import dev.anvil.metadata.v1.SearchRequest;
 import dev.anvil.model.Author;
 import dev.anvil.model.BucketId;
 import dev.anvil.model.ObjectKey;
@@ -20,12 +22,14 @@ import dev.anvil.model.PointInTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -35,6 +39,7 @@ class UndoIT {
     private static final RegionalCatalogue CATALOGUE = HISTORY.catalogue;
     private static final Author JOB = new Author("1", "job", "JOBKEY");
     private static final Author ALICE = new Author("1", "alice", "ALICEKEY");
+    private static final Author UPLOADER = new Author("1", "uploader", "UPLOADERKEY");
     private static final List<ChangeRequest.Restriction> OF_A_WRITER =
             List.of(ChangeRequest.Restriction.NO_SILENT_REMOVALS);
 
@@ -123,7 +128,7 @@ class UndoIT {
     @Test
     void aMassDeletionInBatchesWithOtherAuthorsIsUndoneAlone() {
         BucketId bucket = HISTORY.bucket(Versioning.OFF);
-        IntStream.range(0, 150).forEach(i -> HISTORY.put(bucket, "k" + i, 1, JOB));
+        IntStream.range(0, 150).forEach(i -> HISTORY.put(bucket, "k" + i, 1, UPLOADER));
         CATALOGUE.deletions.deleteAll(
                 bucket,
                 IntStream.range(0, 150)
@@ -147,7 +152,7 @@ class UndoIT {
     @Test
     void theUndoOfAMassDeletionBySeveralAuthorsKeepsLaterOverwrites() {
         BucketId bucket = HISTORY.bucket(Versioning.OFF);
-        IntStream.rangeClosed(0, 150).forEach(i -> HISTORY.put(bucket, "k" + i, 1, JOB));
+        IntStream.rangeClosed(0, 150).forEach(i -> HISTORY.put(bucket, "k" + i, 1, UPLOADER));
         IntStream.range(0, 150).forEach(i -> HISTORY.delete(bucket, "k" + i, null, i % 2 == 0 ? ALICE : JOB));
         CATALOGUE.usage.aggregate();
         CATALOGUE.database.call("select examine_removals(buckets_to_examine())");
@@ -417,7 +422,7 @@ class UndoIT {
         BucketId bucket = HISTORY.bucket(Versioning.OFF);
         IntStream.range(0, 150).forEach(i -> HISTORY.put(bucket, "k" + i, 1, ALICE));
 
-        HISTORY.run(undo(bucket, ALICE.id(), null).with(mayDismiss ? List.of() : OF_A_WRITER));
+        HISTORY.run(undo(bucket, ALICE.id(), null).by(JOB).with(mayDismiss ? List.of() : OF_A_WRITER));
 
         assertThat(HISTORY.sizes(bucket)).isEmpty();
         assertThat(hasMassDeletion(bucket)).isEqualTo(!mayDismiss);
@@ -443,8 +448,7 @@ class UndoIT {
 
         runAsWriter(undo(bucket, ALICE.id(), null), JOB);
 
-        String lost = "select lost_objects(b, history_from, now(), 3) from bucket b where bucket_id = ?";
-        assertThat(CATALOGUE.database.value(Long.class, lost, bucket.value())).isEqualTo(5);
+        assertThat(lostBeyondTheLimit(bucket)).isEqualTo(5);
     }
 
     @Test
@@ -466,14 +470,114 @@ class UndoIT {
     @ValueSource(strings = {"", "k"})
     void removalsThatAreTooManyToExamineCountUntilTheyAreRestored(String prefix) {
         BucketId bucket = HISTORY.bucket(Versioning.OFF);
-        IntStream.range(0, 5).forEach(i -> putAndDelete(bucket, "k" + i, JOB));
-        CATALOGUE.usage.aggregate();
-        String lost = "select lost_objects(b, history_from, now(), 3) from bucket b where bucket_id = ?";
-        assertThat(CATALOGUE.database.value(Long.class, lost, bucket.value())).isEqualTo(5);
+        IntStream.range(0, 5).forEach(i -> HISTORY.put(bucket, "k" + i, 1, ALICE));
+        IntStream.range(0, 5).forEach(i -> HISTORY.delete(bucket, "k" + i, null, JOB));
+        assertThat(lostBeyondTheLimit(bucket)).isEqualTo(5);
 
         HISTORY.run(ChangeRequest.undelete(bucket, null, prefix, false));
 
-        assertThat(CATALOGUE.database.value(Long.class, lost, bucket.value())).isZero();
+        assertThat(lostBeyondTheLimit(bucket)).isZero();
+    }
+
+    @ParameterizedTest
+    @EnumSource(Versioning.class)
+    void tooManyTemporaryFilesAreNoLossAndHideNone(Versioning versioning) {
+        BucketId bucket = HISTORY.bucket(versioning);
+        List.of("x", "y", "z").forEach(key -> HISTORY.put(bucket, key, 1, JOB));
+        makeOld(bucket);
+        for (int i = 0; i < 35; i++) {
+            HISTORY.put(bucket, "queue/" + i, 1, ALICE);
+            HISTORY.delete(bucket, "queue/" + i, null, i == 0 ? ALICE : JOB);
+        }
+        assertThat(lostBeyondTheLimit(bucket)).isZero();
+
+        HISTORY.delete(bucket, "x", null, JOB);
+        HISTORY.put(bucket, "y", 2, JOB);
+        HISTORY.putMultipart(bucket, "z", 2, JOB);
+
+        assertThat(lostBeyondTheLimit(bucket)).isEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"OFF, false", "OFF, true", "ENABLED, false", "ENABLED, true"})
+    void deletingOwnUploadsIsAMassDeletionOnlyIfTheyAreOld(Versioning versioning, boolean old) {
+        BucketId bucket = HISTORY.bucket(versioning);
+        IntStream.range(0, 100).forEach(i -> HISTORY.put(bucket, "k" + i, 1, JOB));
+        if (old) {
+            makeOld(bucket);
+            HISTORY.tag(bucket, "k0", "does not make it new", JOB);
+        }
+
+        IntStream.range(0, 100).forEach(i -> HISTORY.delete(bucket, "k" + i, null, JOB));
+
+        assertThat(hasMassDeletion(bucket)).isEqualTo(old);
+    }
+
+    @Test
+    void theDeletionsOfAMergeAreAMassDeletion() {
+        BucketId bucket = HISTORY.bucket(Versioning.OFF);
+        IntStream.range(0, 100).forEach(i -> HISTORY.put(bucket, "k" + i, 1, UPLOADER));
+        BucketId branch = HISTORY.branch(bucket);
+        IntStream.range(0, 100).forEach(i -> HISTORY.delete(branch, "k" + i, null, JOB));
+
+        BucketChange merge =
+                HISTORY.run(ChangeRequest.merge(bucket, branch, false).by(ALICE));
+        assertThat(hasMassDeletion(bucket)).isTrue();
+
+        HISTORY.run(undo(bucket, merge));
+        assertThat(hasMassDeletion(bucket)).isFalse();
+    }
+
+    @Test
+    void theRepairOfAnAdministratorCancelsThePreparedChangeOfAWriter() {
+        BucketId bucket = HISTORY.bucket(Versioning.OFF);
+        ChangeRequest repair = ChangeRequest.undelete(bucket, null, "", false);
+        assertThat(begin(repair.with(OF_A_WRITER))).isPresent();
+        assertThat(begin(repair.with(OF_A_WRITER))).isEmpty();
+
+        UUID change = HISTORY.changes.start(repair, null);
+        assertThat(begin(repair)).as("another administrator waits").isEmpty();
+
+        HISTORY.changes.await(bucket, change, Duration.ofMinutes(1));
+        assertThat(HISTORY.changes.list(bucket))
+                .extracting(BucketChange::getState)
+                .containsExactly(BucketChange.State.DONE, BucketChange.State.CANCELLED);
+    }
+
+    @Test
+    void anAdministratorIsNextAfterTheVisibleChangeOfAWriter() {
+        BucketId bucket = HISTORY.bucket(Versioning.OFF);
+        putAndDelete(bucket, "k", JOB);
+        ChangeRequest repair = ChangeRequest.undelete(bucket, null, "", false);
+        ChangeRequest ofWriter = repair.with(OF_A_WRITER);
+        UUID visible = begin(ofWriter).orElseThrow();
+        while (HISTORY.changes.list(bucket).getFirst().getState() == BucketChange.State.PREPARING) {
+            HISTORY.changes.advance(visible, 10, Duration.ofMinutes(1));
+        }
+        assertThat(begin(repair)).isEmpty();
+        HISTORY.changes.await(bucket, visible, Duration.ofMinutes(1));
+
+        assertThat(begin(ofWriter)).isEmpty();
+        HISTORY.run(repair);
+        assertThat(HISTORY.run(ofWriter).getState()).isEqualTo(BucketChange.State.DONE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"job, own", "2:job, foreign", "KEY, foreign", "anonymous, unsigned", "1:anonymous, namesake"})
+    void aSearchSelectsAuthorsLikeAnUndo(String by, String key) {
+        BucketId bucket = HISTORY.bucket(Versioning.OFF);
+        HISTORY.put(bucket, "own", 1, JOB);
+        HISTORY.put(bucket, "foreign", 1, new Author("2", "job", "KEY"));
+        HISTORY.put(bucket, "unsigned", 1, Author.ANONYMOUS);
+        HISTORY.put(bucket, "namesake", 1, new Author("1", "anonymous", ""));
+        SearchRequest.Builder search = SearchRequest.newBuilder().setAccountId("1");
+        search.getSearchBuilder().getFilterBuilder().setAuthor(by);
+
+        assertThat(new ObjectScanner(CATALOGUE.database)
+                        .scan(bucket, search.build(), 10, 10)
+                        .getCandidatesList())
+                .extracting(found -> found.getObject().getKey())
+                .containsExactly(key);
     }
 
     @Test
@@ -481,7 +585,7 @@ class UndoIT {
         BucketId bucket = HISTORY.bucket(Versioning.ENABLED);
         IntStream.range(0, 10).forEach(_ -> HISTORY.put(bucket, "status.json", 1, JOB));
 
-        String keys = "select removed_keys(b, history_from, now(), 3)::text from bucket b where bucket_id = ?";
+        String keys = "select (removed_keys(b, history_from, now(), 3)).keys::text from bucket b where bucket_id = ?";
         assertThat(CATALOGUE.database.value(String.class, keys, bucket.value())).isEqualTo("{status.json}");
     }
 
@@ -514,6 +618,30 @@ class UndoIT {
     private static void runAsWriter(ChangeRequest request, Author author) {
         HISTORY.run(request.with(OF_A_WRITER).by(author));
         CATALOGUE.usage.aggregate();
+    }
+
+    /** Makes one attempt, and does not help a running change to end. */
+    private static Optional<UUID> begin(ChangeRequest request) {
+        return CATALOGUE.database.statement(
+                jdbc -> jdbc.sql("select begin_change(" + ChangeRequest.SQL + ", null, null, null, null)")
+                        .params(request.parameters())
+                        .query(UUID.class)
+                        .optional());
+    }
+
+    /** Returns the objects that are lost since the first removal, if only three rows may be examined. */
+    private static long lostBeyondTheLimit(BucketId bucket) {
+        CATALOGUE.usage.aggregate();
+        return CATALOGUE.database.value(Long.class, """
+                select lost_objects(
+                    b, (select min(first_change) from removal_count where bucket_id = b.bucket_id), now(), 3)
+                from bucket b where bucket_id = ?""", bucket.value());
+    }
+
+    private static void makeOld(BucketId bucket) {
+        CATALOGUE.database.update(
+                "update object_version set modified = modified - interval '2 hours' where bucket_id = ?",
+                bucket.value());
     }
 
     private static long removals(BucketId bucket) {

@@ -30,7 +30,7 @@ class OrdinaryWritesIT {
                 // They apply to the events when these are sent.
                 "name notifications",
                 // Only the history, snapshots and background work read them.
-                "history_retention history_from unreliable_times max_history max_lock expires target_id",
+                "history_retention history_from unreliable_times max_history max_lock expires target_id reserved_until",
                 "mass_deletion mass_deletion_until mass_deletion_objects mass_deletion_checked mass_deletion_cleared");
     }
 

@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
-import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
 
 /** Follows docs/operations/alerts.md, with a server in the place of ntfy. */
 @RunsIn(Level.OPERATIONS)
@@ -46,7 +45,7 @@ class AlertsIT {
         ntfy.start();
         try (Instance up = Instance.up(folder.resolve("data"), Map.of(), "--buckets", "photos")) {
             addReceiver(up, "http://127.0.0.1:" + ntfy.getAddress().getPort() + "/topic --format ntfy --delay 0s");
-            String alert = deleteManyObjects(up);
+            String alert = overwriteManyObjects(up);
             interruptTheCatalogue(up);
             String undo = alert.split("`anvil ", 2)[1].split("`", 2)[0];
             assertThat(undo).startsWith("undo photos --by ");
@@ -77,14 +76,11 @@ class AlertsIT {
     }
 
     /** Returns the paragraph about the deletion, which the receiver refuses at first. */
-    private String deleteManyObjects(Instance up) throws IOException {
+    private String overwriteManyObjects(Instance up) throws IOException {
         status = 503;
         try (S3Client s3 = up.client()) {
-            List<ObjectIdentifier> keys = IntStream.range(0, 150)
-                    .mapToObj(i -> ObjectIdentifier.builder().key("k" + i).build())
-                    .toList();
-            keys.forEach(key -> s3.putObject(put -> put.bucket("photos").key(key.key()), RequestBody.empty()));
-            s3.deleteObjects(request -> request.bucket("photos").delete(delete -> delete.objects(keys)));
+            IntStream.range(0, 300)
+                    .forEach(i -> s3.putObject(put -> put.bucket("photos").key("k" + i % 150), RequestBody.empty()));
         }
         await().atMost(LIMIT).until(() -> up.log().contains("An alert cannot be sent"));
         status = 200;

@@ -81,6 +81,7 @@ final class ObjectSearch {
                 !caller.allows(authorizer, toRead(request, bucket, new Resource.OfAllKeys(bucket, prefix)));
         SearchRequest search = SearchRequest.newBuilder()
                 .setSearch(request)
+                .setAccountId(caller.user().author().accountId())
                 .setFromKey(tokens.fromKey(request))
                 .setEachObject(restricted)
                 // As for a read of the past, former tags allow nothing, because the object may have got others since.
