@@ -169,6 +169,16 @@ tests:
         exp_samples:
           - labels: 'ALERTS{alertname="AnvilDeletionsHalted",alertstate="firing",severity="warning"}'
             value: 1
+  - name: AnvilBackgroundTaskStuck
+    interval: 1m
+    input_series:
+      - { series: 'anvil_background_task_stuck{instance="a",task="upkeep"}', values: "1x20" }
+    promql_expr_test:
+      - expr: ALERTS{alertname="AnvilBackgroundTaskStuck",alertstate="firing"}
+        eval_time: 10m
+        exp_samples:
+          - labels: 'ALERTS{alertname="AnvilBackgroundTaskStuck",alertstate="firing",instance="a",severity="warning"}'
+            value: 1
   - name: AnvilDriveFailed
     interval: 1m
     input_series:

@@ -2454,6 +2454,14 @@ spec:
             summary: "The deletion of shards is halted after a restore or a recovery"
             description: "No space is freed until an administrator resumes it."
             runbook: docs/operations/monitoring.md#anvildeletionshalted
+        - alert: AnvilBackgroundTaskStuck
+          expr: max by (instance) (anvil_background_task_stuck) == 1
+          for: 5m
+          labels: { severity: warning }
+          annotations:
+            summary: "A background task of {{ $labels.instance }} hangs or keeps failing"
+            description: "`anvil status` and the console name the task and the reason."
+            runbook: docs/operations/monitoring.md#anvilbackgroundtaskstuck
         - alert: AnvilDriveFailed
           expr: anvil_storage_drive_failed == 1
           for: 0m

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.anvil.admin.v1.GetViewRequest;
+import dev.anvil.admin.v1.Node;
 import dev.anvil.admin.v1.SetNodeStateRequest;
 import dev.anvil.membership.v1.MembershipServiceGrpc;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
+import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.runtime.channel.InProcessServers;
 import dev.anvil.runtime.channel.ServiceChannelFactory;
 import dev.anvil.runtime.credential.ClusterSecret;
@@ -42,9 +44,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -100,6 +104,33 @@ class MembershipServiceIT {
     @AfterAll
     static void stopService() {
         service.close();
+    }
+
+    @Test
+    void theViewHasTheTasksThatHangInAServiceOrInThePeer() {
+        link(storageAt("127.0.0.1", 7001));
+        ManagedChannel channel = channels.open(peer);
+        Supplier<List<String>> problems = () ->
+                MembershipServiceGrpc.newBlockingStub(channel)
+                        .getView(GetViewRequest.getDefaultInstance())
+                        .getNodesList()
+                        .stream()
+                        .filter(seen -> seen.getNodeId().equals(node.toString())
+                                || seen.getGrpcAddress().equals(peer.toString()))
+                        .map(Node::getTaskProblems)
+                        .toList();
+        try (BackgroundTask task = new BackgroundTask("frozen", () -> {
+            new CountDownLatch(1).await();
+            return Duration.ZERO;
+        })) {
+            task.hangsAfter(Duration.ZERO).start();
+            await().untilAsserted(() ->
+                    assertThat(problems.get()).hasSize(2).allMatch(text -> text.contains("frozen fails: no progress")));
+            task.stop();
+            await().untilAsserted(() -> assertThat(problems.get()).containsOnly(""));
+        } finally {
+            channel.shutdownNow();
+        }
     }
 
     @Test

@@ -32,7 +32,7 @@ class NodeTasksIT {
     void tasksAreInTheStatusAndInTheMetrics(Instance up) {
         await().untilAsserted(() -> {
             String metrics = metrics(up);
-            for (String metric : List.of("failing", "run_age_seconds", "runs_total")) {
+            for (String metric : List.of("failing", "run_age_seconds", "runs_total", "stuck")) {
                 TASKS.forEach(task -> assertThat(metrics)
                         .contains("anvil_background_task_" + metric + "{service=\"node\",task=\"" + task + "\"}"));
             }

@@ -58,6 +58,7 @@ final class GrpcShardDamageReporter implements DamageListener {
         try {
             CatalogueCallExecutor.callWithRetries(() -> stub.noteBrokenShards(request));
         } catch (ServiceFailure e) {
+            BackgroundTask.noteFailure(e);
             LOG.warn("Cannot report damage: {}: {}", damage, e.message());
         }
     }

@@ -13,6 +13,7 @@ import io.grpc.Context;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,6 +43,7 @@ final class InvalidationWatcher {
         try (Context.CancellableContext context = Context.current().withCancellation()) {
             context.run(() -> stub.watchInvalidations(WatchInvalidationsRequest.getDefaultInstance(), observer));
             observer.ended.await();
+            observer.error.ifPresent(BackgroundTask::noteFailure);
             return RETRY_DELAY;
         } finally {
             // Changes are no longer received from here on.
@@ -51,6 +53,7 @@ final class InvalidationWatcher {
 
     private final class InvalidationObserver implements StreamObserver<Invalidation> {
         private final CountDownLatch ended = new CountDownLatch(1);
+        private volatile Optional<Throwable> error = Optional.empty();
 
         @Override
         public void onNext(Invalidation change) {
@@ -77,6 +80,7 @@ final class InvalidationWatcher {
         @Override
         public void onError(Throwable failure) {
             LOG.info("Stream of invalidations interrupted: {}", failure.getMessage());
+            error = Optional.of(failure);
             ended.countDown();
         }
 

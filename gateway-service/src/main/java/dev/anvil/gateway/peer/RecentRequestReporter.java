@@ -102,6 +102,7 @@ final class RecentRequestReporter implements RecentRequestRecorder {
                 ReportRequestsResponse _ = catalogue.reportRequests(report.build());
             }
         } catch (StatusRuntimeException e) {
+            BackgroundTask.noteFailure(e);
             LOG.debug("Cannot report the recent requests: {}", e.getMessage());
         } finally {
             memory.release(bytes);

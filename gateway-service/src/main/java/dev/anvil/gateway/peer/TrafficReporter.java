@@ -75,6 +75,7 @@ final class TrafficReporter {
                     .build());
             unsent.clear();
         } catch (StatusRuntimeException e) {
+            BackgroundTask.noteFailure(e);
             LOG.debug("Cannot report the traffic; will be retried with the next sample: {}", e.getMessage());
         }
     }

@@ -4,6 +4,7 @@ import dev.anvil.blob.ShardException;
 import dev.anvil.blob.ShardInspector;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.ShardId;
+import dev.anvil.runtime.background.BackgroundTask;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -76,6 +77,7 @@ final class CorruptShardReporter {
         } catch (ShardException e) {
             LOG.debug("Cannot read the damaged shards of drive {}: {}", drive, e.getMessage());
         } catch (RuntimeException e) {
+            BackgroundTask.noteFailure(e);
             LOG.warn("Cannot record the state of drive {}; will be retried", drive, e);
         }
     }

@@ -4,15 +4,12 @@ import dev.anvil.gc.lease.TaskQueueClient;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.task.TaskType;
 import dev.anvil.runtime.background.BackgroundTask;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
@@ -25,8 +22,6 @@ import org.springframework.stereotype.Component;
 @Component
 @EnableConfigurationProperties(DrainSettings.class)
 final class DrainTaskRequester {
-    private static final Logger LOG = LoggerFactory.getLogger(DrainTaskRequester.class);
-
     private final Supplier<Set<DriveId>> draining;
     private final TaskQueueClient tasks;
     private final DrainSettings settings;
@@ -49,13 +44,8 @@ final class DrainTaskRequester {
             if (due.getOrDefault(drive, now).isAfter(now)) {
                 continue;
             }
-            try {
-                tasks.request(TaskType.DRAIN, drive.toString());
-                due.put(drive, now.plus(settings.again()));
-            } catch (RuntimeException e) {
-                LOG.warn("Cannot create the task that drains drive {}; will be retried", drive, e);
-                due.put(drive, now.plus(Duration.ofSeconds(10)));
-            }
+            tasks.request(TaskType.DRAIN, drive.toString());
+            due.put(drive, now.plus(settings.again()));
         }
     }
 

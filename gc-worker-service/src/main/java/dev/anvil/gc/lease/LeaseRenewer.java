@@ -57,6 +57,7 @@ final class LeaseRenewer {
         try {
             extended = queue.extend(leases.stream().map(HeldLease::task).toList(), length);
         } catch (RuntimeException e) {
+            BackgroundTask.noteFailure(e);
             LOG.warn("Cannot extend the leases of {} tasks; will be retried: {}", leases.size(), e.getMessage());
             // If the queue does not answer, the leases remain valid until they expire.
             leases.stream().filter(lease -> !lease.isHeld()).forEach(this::markLost);

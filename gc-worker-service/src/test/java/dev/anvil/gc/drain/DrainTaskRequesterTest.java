@@ -1,6 +1,7 @@
 package dev.anvil.gc.drain;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.anvil.gc.LeasedTasks;
 import dev.anvil.model.DriveId;
@@ -61,12 +62,9 @@ class DrainTaskRequesterTest {
     void repeatsTheRequestIfTheQueueIsUnavailable() {
         draining.add(DriveId.create());
         unavailable = true;
-        schedule.requestDueDrains();
-        unavailable = false;
-        schedule.requestDueDrains();
-        assertThat(requested).isEmpty();
+        assertThatThrownBy(schedule::requestDueDrains).hasMessage("the queue is unavailable");
 
-        now = now.plusSeconds(10);
+        unavailable = false;
         schedule.requestDueDrains();
         assertThat(requested).hasSize(1);
     }

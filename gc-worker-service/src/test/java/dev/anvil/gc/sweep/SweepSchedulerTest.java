@@ -1,11 +1,13 @@
 package dev.anvil.gc.sweep;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.anvil.blob.DriveContentsClient;
 import dev.anvil.gc.blob.FakeCatalogue;
 import dev.anvil.gc.blob.FakeDrives;
 import dev.anvil.model.DriveId;
+import dev.anvil.runtime.background.BackgroundTask;
 import dev.anvil.testkit.Seed;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,7 +26,7 @@ class SweepSchedulerTest {
     private final List<DriveId> swept = new ArrayList<>();
     private final long seed = Seed.value();
     private Instant now = Instant.EPOCH;
-    private boolean failing;
+    private volatile boolean failing;
 
     private final SweepScheduler schedule = new SweepScheduler(
             new GarbageSweep(
@@ -58,6 +60,21 @@ class SweepSchedulerTest {
             now = now.plus(Duration.ofHours(1));
         }
         assertThat(swept).as("seed %d", seed).containsExactlyInAnyOrderElementsOf(own);
+    }
+
+    @Test
+    void sweepsThatKeepFailingFailTheTaskUntilOneSucceeds() {
+        failing = true;
+        try (BackgroundTask task = new BackgroundTask("sweeps", () -> {
+            now = now.plus(Duration.ofMinutes(30));
+            schedule.sweepDueDrives();
+            return Duration.ofMillis(5);
+        })) {
+            task.start();
+            await().untilAsserted(() -> assertThat(task.failure()).contains("unavailable"));
+            failing = false;
+            await().until(() -> task.failure().isEmpty());
+        }
     }
 
     @Test

@@ -148,15 +148,16 @@ public record NodeInfo(
     /** Combines the services of each process to a node. A service that runs alone is a node of its own. */
     public static List<NodeInfo> all(ClusterView view) {
         Map<String, List<Node>> byNode = view.getNodesList().stream()
-                .collect(Collectors.groupingBy(
-                        service ->
-                                service.getProcessNodeId().isEmpty() ? service.getNodeId() : service.getProcessNodeId(),
-                        TreeMap::new,
-                        Collectors.toList()));
+                .collect(Collectors.groupingBy(NodeInfo::idOf, TreeMap::new, Collectors.toList()));
         return byNode.entrySet().stream()
                 .map(entry -> of(entry.getKey(), entry.getValue(), view))
                 .sorted(Comparator.comparing(NodeInfo::address))
                 .toList();
+    }
+
+    /** Returns the id of the node to which a service belongs. */
+    public static String idOf(Node service) {
+        return service.getProcessNodeId().isEmpty() ? service.getNodeId() : service.getProcessNodeId();
     }
 
     /** Returns the nodes that are not decommissioned. */

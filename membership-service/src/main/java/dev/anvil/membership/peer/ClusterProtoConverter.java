@@ -39,7 +39,11 @@ public final class ClusterProtoConverter {
                         .map(MembershipProtoConverter::drive)
                         .toList(),
                 message.getProcessNodeId(),
-                message.getName());
+                message.getName(),
+                false,
+                0,
+                0,
+                message.getTaskProblems());
     }
 
     public static ClusterView view(
@@ -108,6 +112,7 @@ public final class ClusterProtoConverter {
                 .setUnreachable(announcement.unreachable())
                 .setMissingLinks(announcement.missingLinks())
                 .setRevision(announcement.revision())
+                .setTaskProblems(announcement.taskProblems())
                 .build();
     }
 
@@ -169,7 +174,8 @@ public final class ClusterProtoConverter {
                         node.getName(),
                         node.getUnreachable(),
                         node.getMissingLinks(),
-                        node.getRevision()),
+                        node.getRevision(),
+                        node.getTaskProblems()),
                 MembershipProtoConverter.state(node.getState())
                         .orElseThrow(() -> new IllegalArgumentException("unknown state of a node")),
                 Instant.ofEpochMilli(node.getSinceMillis()));

@@ -8,6 +8,7 @@ import dev.anvil.membership.view.NodeRegistry;
 import dev.anvil.membership.view.SilentNodeTimeouts;
 import dev.anvil.model.NodeId;
 import dev.anvil.runtime.background.BackgroundTask;
+import dev.anvil.runtime.background.BackgroundTaskRegistry;
 import dev.anvil.runtime.membership.AdvertisedAddressResolver;
 import dev.anvil.runtime.membership.NodeName;
 import dev.anvil.runtime.membership.NodeRole;
@@ -71,7 +72,11 @@ class MembershipConfiguration {
                 settings.zone(),
                 List.of(),
                 node.toString(),
-                name));
+                name,
+                false,
+                0,
+                0,
+                BackgroundTaskRegistry.problems()));
     }
 
     @Bean

@@ -17,6 +17,7 @@ import java.util.Set;
  * @param unreachable no other peer reaches the address; the peer that the node is registered with adds this
  * @param missingLinks how many of its neighbours that peer hears only through others
  * @param revision orders the lists of drives of a node: the Unix milliseconds at which that peer last saw a change
+ * @param taskProblems describes the background tasks of its process that hang or keep failing; usually empty
  */
 public record Announcement(
         NodeId node,
@@ -28,14 +29,17 @@ public record Announcement(
         String name,
         boolean unreachable,
         int missingLinks,
-        long revision) {
+        long revision,
+        String taskProblems) {
     /** A longer list is a mistake or an attack. */
     public static final int MAX_DRIVES = 1_000;
 
     private static final int MAX_TEXT_LENGTH = 255;
+    private static final int MAX_PROBLEMS_LENGTH = 1_000;
 
     public Announcement {
         drives = List.copyOf(drives);
+        taskProblems = taskProblems.substring(0, Math.min(taskProblems.length(), MAX_PROBLEMS_LENGTH));
         if (address.length() > MAX_TEXT_LENGTH
                 || zone.length() > MAX_TEXT_LENGTH
                 || processNodeId.length() > MAX_TEXT_LENGTH
@@ -63,7 +67,7 @@ public record Announcement(
             List<DriveView> drives,
             String processNodeId,
             String name) {
-        this(node, role, address, zone, drives, processNodeId, name, false, 0, 0);
+        this(node, role, address, zone, drives, processNodeId, name, false, 0, 0, "");
     }
 
     Announcement withReachability(boolean nowUnreachable, int nowMissingLinks) {
@@ -79,7 +83,8 @@ public record Announcement(
                         name,
                         nowUnreachable,
                         nowMissingLinks,
-                        revision);
+                        revision,
+                        taskProblems);
     }
 
     /** Returns whether this is the node with the given id, or a service of the process with that id. */
@@ -98,12 +103,22 @@ public record Announcement(
 
     Announcement withDrives(List<DriveView> others) {
         return new Announcement(
-                node, role, address, zone, others, processNodeId, name, unreachable, missingLinks, revision);
+                node,
+                role,
+                address,
+                zone,
+                others,
+                processNodeId,
+                name,
+                unreachable,
+                missingLinks,
+                revision,
+                taskProblems);
     }
 
     Announcement withRevision(long other) {
         return new Announcement(
-                node, role, address, zone, drives, processNodeId, name, unreachable, missingLinks, other);
+                node, role, address, zone, drives, processNodeId, name, unreachable, missingLinks, other, taskProblems);
     }
 
     /** Returns this announcement with a higher revision than the previous one, unless nothing has changed. */
@@ -122,6 +137,7 @@ public record Announcement(
                 || !name.equals(other.name)
                 || unreachable != other.unreachable
                 || missingLinks != other.missingLinks
+                || !taskProblems.equals(other.taskProblems)
                 || drives.size() != other.drives.size()) {
             return false;
         }

@@ -37,7 +37,8 @@ public final class BackupSchedule implements BackgroundTask.Work {
     public static BackgroundTask task(UpSettings settings) {
         BackupSettings backups = settings.backups();
         if (settings.roles().runs(ServiceRole.METADATA) && (backups.place().isPresent() || backups.turnedOff())) {
-            return new BackgroundTask(NAME, new BackupSchedule(settings.folder(), backups));
+            return new BackgroundTask(NAME, new BackupSchedule(settings.folder(), backups))
+                    .hangsAfter(Duration.ofHours(12));
         }
         return new BackgroundTask(NAME, () -> {
             if (backups.place().isPresent()) {

@@ -48,6 +48,7 @@ public final class OutputFileRotation {
                             .close();
                 }
             } catch (IOException e) {
+                BackgroundTask.noteFailure(e);
                 LOG.warn("Cannot rotate output file {}", file, e);
             }
         }

@@ -118,6 +118,7 @@ public final class AlertSender implements FindingSource {
                 collector.synchronize();
             }
         } catch (ServiceFailure e) {
+            BackgroundTask.noteFailure(e);
             LOG.debug("The catalogue does not answer, so alerts go to the known receivers: {}", e.message());
         }
         inParallel(List.copyOf(former), channel -> {

@@ -153,6 +153,8 @@ public final class FindingCollector {
         if (!report.isKnown()) {
             return;
         }
+        // During an outage of the catalogue, the tasks of every node would only repeat it.
+        findings.addAll(NodeFindings.ofTasks(cluster));
         DriveSpace space = DriveSpace.of(NodeInfo.all(cluster));
         addMissingBackup(report, space, findings);
         SpaceFindings.ofDrives(space, growth).ifPresent(findings::add);

@@ -3,6 +3,7 @@ package dev.anvil.gateway.background.finding;
 import static dev.anvil.model.QuantityFormat.count;
 
 import dev.anvil.admin.v1.ClusterView;
+import dev.anvil.admin.v1.Node;
 import dev.anvil.model.finding.Finding;
 import dev.anvil.model.finding.Finding.Kind;
 import dev.anvil.model.finding.Finding.Severity;
@@ -13,8 +14,10 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.springframework.util.StringUtils;
 
 /** The findings about nodes and their drives. The subject of a drive is {@code NODE:FOLDER}. */
@@ -81,6 +84,24 @@ final class NodeFindings {
         String removal = " If it is gone for good, add a replacement, and then run `anvil admin nodes decommission "
                 + node.nodeId() + " --accept-loss`.";
         return "Start the node again." + (allReadable ? removal : "") + risk;
+    }
+
+    /** All services of a process announce the same text. That of an unreachable node is outdated. */
+    static List<Finding> ofTasks(ClusterView cluster) {
+        Map<String, String> problems = cluster.getNodesList().stream()
+                .filter(service -> !service.getTaskProblems().isEmpty())
+                .collect(Collectors.toMap(NodeInfo::idOf, Node::getTaskProblems, (first, _) -> first));
+        List<NodeInfo> nodes = NodeInfo.active(cluster);
+        return nodes.stream()
+                .filter(node -> problems.containsKey(node.nodeId()) && !UNREACHABLE_STATES.contains(node.state()))
+                .map(node -> new Finding(
+                        Kind.TASK_STUCK,
+                        subjectOf(node, nodes),
+                        Severity.WARN,
+                        "Background work on node " + node.label() + " is stuck",
+                        "It reports that " + problems.get(node.nodeId()) + ". Its log has the details."
+                                + " If a task makes no progress, check the disks and restart the node."))
+                .toList();
     }
 
     static List<Finding> ofDrains(List<NodeInfo> nodes, DrainDelays delays) {

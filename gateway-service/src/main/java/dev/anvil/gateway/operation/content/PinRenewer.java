@@ -94,6 +94,7 @@ public final class PinRenewer {
                     .filter(read -> dead.contains(read.lastBlob()))
                     .flatMap(read -> read.version.blobs()));
         } catch (ServiceFailure e) {
+            BackgroundTask.noteFailure(e);
             if (!longReads.isEmpty()) {
                 LOG.warn(
                         "Cannot renew the protection of {} long reads, which fail if their object is deleted: {}",
@@ -101,6 +102,7 @@ public final class PinRenewer {
                         e.message());
             }
         } catch (RuntimeException e) {
+            BackgroundTask.noteFailure(e);
             // The loop must continue after a failure, or later reads would not be protected.
             LOG.error("Cannot renew the protection of long reads", e);
         }

@@ -115,6 +115,18 @@ class FindingCollectorTest implements StoreFacts, CatalogueAvailability {
     }
 
     @Test
+    void stuckTasksAreAFindingUnlessAnOutageExplainsThem() {
+        services = List.of(storage("up", "up", 50).toBuilder()
+                .setTaskProblems("upkeep fails")
+                .build());
+        assertThat(kinds()).containsExactly(Kind.TASK_STUCK);
+        assertThat(collector.collect().getFirst().text()).contains("node-1", "upkeep fails");
+
+        outage = Optional.of("no majority");
+        assertThat(kinds()).containsExactly(Kind.CATALOGUE_UNREACHABLE);
+    }
+
+    @Test
     void findingsAreSortedBySeverity() {
         redundancy = report("", new Finding(Kind.LIMITED_REDUNDANCY, Severity.INFO, "A single disk", ""));
         tasks.add(TaskCount.newBuilder()

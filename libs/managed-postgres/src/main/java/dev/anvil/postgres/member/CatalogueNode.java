@@ -322,6 +322,7 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
             proposalSettledNanos = System.nanoTime();
             wake();
         } catch (IOException e) {
+            BackgroundTask.noteFailure(e);
             logFailedProposal(e);
         }
         return HURRIED_INTERVAL;

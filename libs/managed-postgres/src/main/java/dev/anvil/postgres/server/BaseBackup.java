@@ -1,5 +1,6 @@
 package dev.anvil.postgres.server;
 
+import dev.anvil.runtime.background.BackgroundTask;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -103,6 +104,7 @@ public final class BaseBackup extends InputStream {
             int type = messages.readUnsignedByte();
             byte[] body = new byte[messages.readInt() - Integer.BYTES];
             messages.readFully(body);
+            BackgroundTask.noteProgress();
             if (type == ERROR) {
                 throw new IOException(new ServerErrorMessage(new String(body, StandardCharsets.UTF_8)).getMessage());
             }

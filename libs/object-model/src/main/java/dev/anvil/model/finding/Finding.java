@@ -43,6 +43,7 @@ public record Finding(Kind kind, String subject, Severity severity, String title
         VAULT,
         REQUESTS_FAIL,
         DELETION_HALTED,
+        TASK_STUCK,
         TASKS_FAILED,
         DRAIN_STUCK,
         NOTIFICATIONS_DELAYED,

@@ -3,9 +3,12 @@ package dev.anvil.runtime.background;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.model.HumanReadableText;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,7 +18,8 @@ import org.springframework.context.SmartLifecycle;
 /**
  * Work that a service repeats in the background until it stops. As a Spring bean it is started and stopped with the
  * service. From its start to its stop it is in the {@link BackgroundTaskRegistry}, and thereby in the metrics and in
- * the health. A failure is logged once, and the work is tried again.
+ * the health. A failure is logged once, and the work is tried again. A task that keeps failing or hangs has a
+ * {@link #problem}, which the process announces to the cluster.
  *
  * <p>Each task has a platform thread of its own. Waking a virtual thread from a sleep costs several times as much,
  * which dominated the processor time of an idle service.
@@ -25,7 +29,16 @@ public final class BackgroundTask implements SmartLifecycle, AutoCloseable {
     public static final Duration NO_PAUSE = Duration.ofNanos(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(BackgroundTask.class);
-    private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
+    private static final ScopedValue<BackgroundTask> CURRENT = ScopedValue.newInstance();
+    private static final Duration MIN_BACKOFF = Duration.ofSeconds(1);
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
+
+    /** Failures are a problem when they have outlasted a restart or a failover. */
+    private static final Duration TOLERATED_FAILURES = Duration.ofMinutes(1);
+
+    /** A successful run of a listener does not end. One that fails does so within the deadline of a call. */
+    private static final Duration LISTENER_RECOVERY = Duration.ofSeconds(30);
+
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
     /** One run of a task. */
@@ -45,7 +58,27 @@ public final class BackgroundTask implements SmartLifecycle, AutoCloseable {
         }
     }
 
+    /**
+     * Consecutive runs that have failed.
+     *
+     * @param thrown whether the last one has ended with an exception
+     * @param reported the reason for {@link #problem}. It changes once a minute at most, because all nodes receive it
+     */
+    private record Failures(
+            String reason,
+            boolean thrown,
+            long firstNanos,
+            @Nullable String reported,
+            long reportedNanos) {
+        Failures followedBy(String next, boolean nextThrown, long now) {
+            return now - reportedNanos >= TOLERATED_FAILURES.toNanos()
+                    ? new Failures(next, nextThrown, firstNanos, next, now)
+                    : new Failures(next, nextThrown, firstNanos, reported, reportedNanos);
+        }
+    }
+
     private final String name;
+    private final LongSupplier nanoTime;
     private final Work work;
     private final Semaphore wakeUps = new Semaphore(0);
     private volatile int phase;
@@ -54,19 +87,27 @@ public final class BackgroundTask implements SmartLifecycle, AutoCloseable {
     private volatile @Nullable BackgroundTaskHealth reporter;
     private volatile long runStartNanos;
     private volatile @Nullable Thread thread;
-    private volatile @Nullable String failure;
+    private volatile long progressNanos;
+    private volatile Duration hangsAfter = Duration.ofMinutes(10);
+    private volatile @Nullable Failures failures;
     private volatile @Nullable Duration pause;
     private volatile long runs;
 
+    // Only the thread of the task uses these.
+    private @Nullable String notedFailure;
+    private Duration usualPause = MAX_BACKOFF;
+
     public BackgroundTask(String name, Work work) {
+        this(name, work, System::nanoTime);
+    }
+
+    BackgroundTask(String name, Work work, LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
         this.name = name;
         this.work = work;
     }
 
-    /**
-     * Returns a task that runs at the start and after each pause. With a pause of zero it does nothing. A run that
-     * throws is repeated after a second, so expensive work has to handle its failures itself.
-     */
+    /** Returns a task that runs at the start and after each pause. With a pause of zero it does nothing. */
     public static BackgroundTask every(Duration pause, String name, Runnable work) {
         return new BackgroundTask(name, () -> {
             if (!pause.isZero()) {
@@ -81,6 +122,27 @@ public final class BackgroundTask implements SmartLifecycle, AutoCloseable {
         return new BackgroundTask(name, () -> Duration.ZERO);
     }
 
+    /** Tells the task that runs on this thread, if any, that its long run does not hang. */
+    public static void noteProgress() {
+        if (CURRENT.isBound()) {
+            BackgroundTask task = CURRENT.get();
+            task.progressNanos = task.nanoTime.getAsLong();
+        }
+    }
+
+    /** Makes the run on this thread, if any, count as failed, although the work continues at its own pace. */
+    public static void noteFailure(Throwable failure) {
+        if (CURRENT.isBound()) {
+            CURRENT.get().notedFailure = FailureMessage.of(failure);
+        }
+    }
+
+    /** Sets how long a run may last without {@link #noteProgress}. The default is ten minutes. */
+    public BackgroundTask hangsAfter(Duration time) {
+        hangsAfter = time;
+        return this;
+    }
+
     /** Makes Spring start and stop the task in another {@link #getPhase phase}. */
     public BackgroundTask inPhase(Phased other) {
         phase = other.getPhase();
@@ -93,10 +155,14 @@ public final class BackgroundTask implements SmartLifecycle, AutoCloseable {
         return this;
     }
 
-    /** Keeps the task out of the registry, because it maintains a connection that has its own health indicator. */
+    /** Keeps the task out of the lists, because it maintains a connection that has its own health indicator. */
     public BackgroundTask unlisted() {
         listed = false;
         return this;
+    }
+
+    boolean isListed() {
+        return listed;
     }
 
     void reportTo(BackgroundTaskHealth service) {
@@ -127,8 +193,19 @@ public final class BackgroundTask implements SmartLifecycle, AutoCloseable {
         if (!isRunning() || pause != null || listening) {
             return Optional.empty();
         }
-        long start = runStartNanos;
-        return Optional.of(Duration.ofNanos(System.nanoTime() - start));
+        return Optional.of(since(runStartNanos));
+    }
+
+    private Duration since(long nanos) {
+        return Duration.ofNanos(nanoTime.getAsLong() - nanos);
+    }
+
+    /** Returns the reason if the task hangs or keeps failing. */
+    Optional<String> problem() {
+        if (runAge().isPresent() && since(progressNanos).compareTo(hangsAfter) >= 0) {
+            return Optional.of("no progress for more than " + HumanReadableText.about(hangsAfter));
+        }
+        return failures().map(Failures::reported);
     }
 
     /** Describes the task for operators. */
@@ -153,12 +230,17 @@ public final class BackgroundTask implements SmartLifecycle, AutoCloseable {
 
     /** Returns why the last run failed, or empty if it succeeded. */
     public Optional<String> failure() {
-        return unhandledFailure().or(work::failure);
+        return failures().map(Failures::reason).or(work::failure);
     }
 
     /** Returns the message of the exception that has ended the last run. */
     Optional<String> unhandledFailure() {
-        return Optional.ofNullable(failure);
+        return failures().filter(Failures::thrown).map(Failures::reason);
+    }
+
+    private Optional<Failures> failures() {
+        boolean recovered = listening && pause == null && since(runStartNanos).compareTo(LISTENER_RECOVERY) >= 0;
+        return recovered ? Optional.empty() : Optional.ofNullable(failures);
     }
 
     /** Ends the current pause, or skips the one after the current run. The pause after a failure is not shortened. */
@@ -172,11 +254,9 @@ public final class BackgroundTask implements SmartLifecycle, AutoCloseable {
     public synchronized void start() {
         if (thread == null) {
             Thread started = Thread.ofPlatform().daemon().name(name).unstarted(this::repeat);
-            runStartNanos = System.nanoTime();
+            beginRun();
             thread = started;
-            if (listed) {
-                BackgroundTaskRegistry.add(this);
-            }
+            BackgroundTaskRegistry.add(this);
             started.start();
         }
     }
@@ -223,14 +303,11 @@ public final class BackgroundTask implements SmartLifecycle, AutoCloseable {
         while (Thread.currentThread().equals(thread)) {
             try {
                 wakeUps.drainPermits();
-                runStartNanos = System.nanoTime();
-                pause = null;
                 Duration next = runOnce();
-                pause = next;
                 if (next.isZero()) {
                     return;
                 }
-                if (failure == null) {
+                if (unhandledFailure().isEmpty()) {
                     boolean _ = wakeUps.tryAcquire(next.toNanos(), TimeUnit.NANOSECONDS);
                 } else {
                     Thread.sleep(next);
@@ -241,22 +318,51 @@ public final class BackgroundTask implements SmartLifecycle, AutoCloseable {
         }
     }
 
-    private Duration runOnce() throws InterruptedException {
+    private void beginRun() {
+        runStartNanos = nanoTime.getAsLong();
+        progressNanos = runStartNanos;
+        pause = null;
+    }
+
+    /** Returns the pause until the next run. */
+    Duration runOnce() throws InterruptedException {
+        beginRun();
+        notedFailure = null;
+        Duration next;
         try {
-            Duration next = work.run();
-            if (failure != null) {
+            next = ScopedValue.where(CURRENT, this).call(work::run);
+            usualPause = next;
+            if (unhandledFailure().isPresent()) {
                 LOG.info("Background task works again: {}", name);
-                failure = null;
             }
-            return next;
+            failures = notedFailure == null ? null : withFailure(notedFailure, false);
         } catch (RuntimeException | Error e) {
-            if (failure == null && isRunning()) {
+            if (unhandledFailure().isEmpty() && isRunning()) {
                 LOG.warn("Background task failed and will be retried: {}", name, e);
             }
-            failure = FailureMessage.of(e);
-            return PAUSE_AFTER_FAILURE;
+            Failures all = withFailure(FailureMessage.of(e), true);
+            failures = all;
+            next = backoff(since(all.firstNanos()));
         } finally {
             runs++;
         }
+        pause = next;
+        return next;
+    }
+
+    private Failures withFailure(String reason, boolean thrown) {
+        long now = nanoTime.getAsLong();
+        return failures()
+                .map(earlier -> earlier.followedBy(reason, thrown, now))
+                .orElseGet(() -> new Failures(reason, thrown, now, null, now));
+    }
+
+    /**
+     * Grows exponentially, but slowly, so that the work resumes soon after a failover. It does not outgrow the usual
+     * pause, because leases and elections depend on the pace of their tasks.
+     */
+    private Duration backoff(Duration failingFor) {
+        Duration limited = Collections.min(List.of(failingFor.dividedBy(10), usualPause, MAX_BACKOFF));
+        return Collections.max(List.of(limited, MIN_BACKOFF));
     }
 }

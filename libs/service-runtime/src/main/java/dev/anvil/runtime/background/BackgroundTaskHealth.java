@@ -1,10 +1,6 @@
 package dev.anvil.runtime.background;
 
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.health.contributor.Health;
@@ -35,25 +31,12 @@ public final class BackgroundTaskHealth implements HealthIndicator, SmartInitial
     /** @param tasks by name */
     public static Health of(Map<String, BackgroundTask> tasks) {
         Health.Builder health = Health.up();
-        // An outage of the database stops many tasks for the same reason.
-        Map<String, List<String>> namesByFailure = new LinkedHashMap<>();
-        tasks.forEach((name, task) -> {
-            health.withDetail(name, task.state() + (task.progress().isEmpty() ? "" : ", " + task.progress()));
-            task.unhandledFailure()
-                    .ifPresent(failure -> namesByFailure
-                            .computeIfAbsent(failure, _ -> new ArrayList<>())
-                            .add(name));
-        });
-        String failing = namesByFailure.entrySet().stream()
-                .map(entry -> warning(entry.getValue(), entry.getKey()))
-                .collect(Collectors.joining("; "));
+        tasks.forEach((name, task) ->
+                health.withDetail(name, task.state() + (task.progress().isEmpty() ? "" : ", " + task.progress())));
+        String failing = BackgroundTaskRegistry.describe(
+                tasks.values(), task -> task.unhandledFailure().or(task::problem));
         return failing.isEmpty()
                 ? health.build()
                 : health.withDetail("warning", failing).build();
-    }
-
-    private static String warning(List<String> names, String failure) {
-        return (names.size() == 1 ? "the background task %s fails: %s" : "the background tasks %s fail: %s")
-                .formatted(String.join(", ", names), failure);
     }
 }

@@ -37,6 +37,12 @@ public final class BackgroundTaskMeters implements SmartInitializingSingleton {
                 .baseUnit("seconds")
                 .tag("task", name)
                 .register(meters);
+        Gauge.builder(
+                        "anvil.background.task.stuck",
+                        task,
+                        observed -> observed.problem().isPresent() ? 1 : 0)
+                .tag("task", name)
+                .register(meters);
         FunctionCounter.builder("anvil.background.task.runs", task, BackgroundTask::runs)
                 .tag("task", name)
                 .register(meters);

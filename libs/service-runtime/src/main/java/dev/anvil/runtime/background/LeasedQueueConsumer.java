@@ -73,7 +73,10 @@ public final class LeasedQueueConsumer<I> implements BackgroundTask.Work {
         if (concurrency == 0) {
             return DISABLED;
         }
-        places.acquire();
+        // Long items may occupy all places, and the wait for them must not look like a hang.
+        if (!places.tryAcquire(1, TimeUnit.MINUTES)) {
+            return NO_PAUSE;
+        }
         int free = 1 + places.drainPermits();
         List<I> leased = List.of();
         // A task counts as failing until a run ends, so the attempt after a failure does not wait for items.

@@ -47,7 +47,8 @@ public final class MembershipLink implements AutoCloseable {
     /** The time of the last successful registration. Used by the link's thread only. */
     private long registeredNanos = System.nanoTime();
 
-    private final BackgroundTask task = new BackgroundTask("membership-link", this::register).unlisted();
+    private final BackgroundTask task =
+            new BackgroundTask("membership-link", this::register).listening().unlisted();
     /** The position of the peer to dial next, and the number of failures in a row. Used by the task only. */
     private int next;
 

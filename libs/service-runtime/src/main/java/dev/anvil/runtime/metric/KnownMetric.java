@@ -190,7 +190,9 @@ public enum KnownMetric {
             1 if the last run of a background task failed. `anvil status --tasks` shows the reason""", "task"),
     BACKGROUND_TASK_RUN_AGE_SECONDS(ALL_SERVICES, GAUGE, """
             How long the current run of a background task has lasted. 0 during a pause, and for a task that listens""", "task"),
-    BACKGROUND_TASK_RUNS_TOTAL(ALL_SERVICES, COUNTER, "Runs of a background task", "task");
+    BACKGROUND_TASK_RUNS_TOTAL(ALL_SERVICES, COUNTER, "Runs of a background task", "task"),
+    BACKGROUND_TASK_STUCK(
+            ALL_SERVICES, GAUGE, "1 if a background task hangs, or has been failing for a minute", "task");
 
     /** The tables of the reference. */
     public enum Section {

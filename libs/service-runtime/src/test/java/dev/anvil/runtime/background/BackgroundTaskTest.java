@@ -10,8 +10,11 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
@@ -19,6 +22,8 @@ import org.springframework.context.annotation.AnnotationConfigApplicationContext
 @Timeout(300)
 final class BackgroundTaskTest {
     private final BlockingQueue<String> runs = new ArrayBlockingQueue<>(100);
+    private final AtomicLong nanos = new AtomicLong();
+    private boolean failing;
 
     @Test
     void repeatsItsWorkUntilItIsStopped() throws InterruptedException {
@@ -153,6 +158,76 @@ final class BackgroundTaskTest {
                     .containsEntry("twin-2", second);
         }
         assertThat(BackgroundTaskRegistry.outsideOfServices()).doesNotContainKeys("twin", "twin-2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PT1H, PT30S", "PT5S, PT5S", "PT0.1S, PT1S"})
+    void lastingFailuresBackOffAndBecomeAProblem(Duration usual, Duration longest) throws InterruptedException {
+        BackgroundTask task = new BackgroundTask(
+                "upkeep",
+                () -> {
+                    if (failing) {
+                        throw new IllegalStateException("no connection");
+                    }
+                    return usual;
+                },
+                nanos::get);
+        task.runOnce();
+        failing = true;
+        assertThat(task.runOnce()).hasSeconds(1);
+        advance(59);
+        task.runOnce();
+        assertThat(task.problem()).isEmpty();
+
+        advance(600);
+        assertThat(task.runOnce()).isEqualTo(longest);
+        assertThat(task.problem()).contains("no connection");
+
+        failing = false;
+        assertThat(task.runOnce()).isEqualTo(usual);
+        assertThat(task.problem()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, true", "3600, false"})
+    void theNotedFailuresOfAListenerAreAProblemIfItsRunsAreShort(int seconds, boolean problem)
+            throws InterruptedException {
+        BackgroundTask task = new BackgroundTask(
+                        "stream",
+                        () -> {
+                            advance(seconds);
+                            BackgroundTask.noteFailure(new IllegalStateException("closed"));
+                            return BackgroundTask.NO_PAUSE;
+                        },
+                        nanos::get)
+                .listening();
+        for (int i = 0; i < 70; i++) {
+            assertThat(task.runOnce()).isEqualTo(BackgroundTask.NO_PAUSE);
+        }
+        assertThat(task.problem().isPresent()).isEqualTo(problem);
+    }
+
+    @Test
+    void aRunHangsAfterTenMinutesWithoutProgress() throws InterruptedException {
+        try (BackgroundTask task = new BackgroundTask(
+                "copy",
+                () -> {
+                    advance(600);
+                    runs.add(BackgroundTaskRegistry.problems());
+                    BackgroundTask.noteProgress();
+                    advance(599);
+                    runs.add(BackgroundTaskRegistry.problems());
+                    return Duration.ZERO;
+                },
+                nanos::get)) {
+            task.start();
+            assertThat(runs.take()).contains("copy fails: no progress for more than 10 min");
+            assertThat(runs.take()).doesNotContain("copy");
+        }
+    }
+
+    private void advance(int seconds) {
+        nanos.addAndGet(TimeUnit.SECONDS.toNanos(seconds));
     }
 
     @Test

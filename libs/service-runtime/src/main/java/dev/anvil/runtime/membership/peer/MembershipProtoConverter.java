@@ -6,6 +6,7 @@ import dev.anvil.admin.v1.Role;
 import dev.anvil.membership.v1.Announcement;
 import dev.anvil.model.DriveId;
 import dev.anvil.model.NodeId;
+import dev.anvil.runtime.background.BackgroundTaskRegistry;
 import dev.anvil.runtime.membership.ClusterView;
 import dev.anvil.runtime.membership.DriveView;
 import dev.anvil.runtime.membership.NodeAnnouncement;
@@ -32,6 +33,7 @@ public final class MembershipProtoConverter {
                 .setZone(self.zone())
                 .setProcessNodeId(processNodeId)
                 .setName(nodeName)
+                .setTaskProblems(BackgroundTaskRegistry.problems())
                 .addAllDrives(self.drives().stream()
                         .map(MembershipProtoConverter::drive)
                         .toList())
