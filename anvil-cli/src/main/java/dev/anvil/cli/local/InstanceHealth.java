@@ -43,7 +43,7 @@ record InstanceHealth(
     private static final String METRICS =
             "anvil_coder,anvil_memory_account_used_bytes,anvil_memory_account_limit_bytes";
     private static final String WARNING = "warning";
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
     /** @param url the address of the port; empty if there is none */
     static InstanceHealth fetch(String url) {

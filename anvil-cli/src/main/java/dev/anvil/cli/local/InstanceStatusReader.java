@@ -2,12 +2,13 @@ package dev.anvil.cli.local;
 
 import dev.anvil.admin.v1.ClusterView;
 import dev.anvil.admin.v1.GetRebalancingRequest;
+import dev.anvil.admin.v1.GetRedundancyRequest;
 import dev.anvil.admin.v1.GetViewRequest;
+import dev.anvil.admin.v1.ListFindingsRequest;
 import dev.anvil.admin.v1.RebalancingStatus;
 import dev.anvil.cli.connection.ConnectionOptions;
 import dev.anvil.client.GatewayConnection;
 import dev.anvil.client.RefusalReasonTrailer;
-import dev.anvil.client.StoreHealth;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.EnvFile;
 import dev.anvil.datafolder.InstanceLock;
@@ -18,21 +19,31 @@ import dev.anvil.model.finding.Finding;
 import dev.anvil.model.redundancy.RedundancyReport;
 import dev.anvil.status.DriveSpace;
 import dev.anvil.status.NodeInfo;
+import dev.anvil.status.RedundancyProtoConverter;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.Supplier;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /** Determines the state of an instance: its data folder shows whether it runs, and its gateway reports the cluster. */
 final class InstanceStatusReader {
     static final String READY = "ready";
+
+    /** Other requests wait through a failover. The status asks nothing more after a call has exceeded this. */
+    private static final Duration DEADLINE = Duration.ofSeconds(3);
+
+    private static final String NO_ANSWER = "The store has not answered within " + DEADLINE.toSeconds()
+            + " seconds. A node may be frozen, or a failover is under way.";
+    private static final String REFUSING = "refusing requests: ";
+    private static final String OUTAGE = "the metadata service or its database does not answer";
 
     private final DataFolder folder;
 
@@ -55,6 +66,9 @@ final class InstanceStatusReader {
                     LastWarning.in(folder.log(), startOf(pid.getAsLong())));
         }
         EnvFile env = EnvFile.read(folder.env());
+        CompletableFuture<InstanceHealth> ownHealth = CompletableFuture.supplyAsync(
+                () -> InstanceHealth.fetch(env.get(InstanceVariables.MANAGEMENT).orElse("")),
+                Thread.ofPlatform().daemon()::start);
         // A node without a gateway cannot report the cluster, and one without an access key cannot be asked.
         boolean hasView = env.get(InstanceVariables.ENDPOINT).isPresent()
                 && env.get(InstanceVariables.ACCESS_KEY_ID).isPresent();
@@ -65,34 +79,46 @@ final class InstanceStatusReader {
         Optional<String> whyNoPrimary = Optional.empty();
         String state = READY;
         if (hasView) {
-            try (GatewayConnection server = ConnectionOptions.to(folder.root()).open()) {
+            try (GatewayConnection server =
+                    ConnectionOptions.to(folder.root()).open().withDeadline(DEADLINE)) {
                 try {
                     view = Optional.of(
                             server.administration().nodes().getClusterView(GetViewRequest.getDefaultInstance()));
-                    Supplier<RedundancyReport> report = () -> StoreHealth.redundancy(server.administration());
-                    Optional<String> summary = fetch(report).map(RedundancyReport::summary);
-                    findings = StoreHealth.findings(server.administration());
-                    redundancy = fetch(report);
-                    if (!redundancy.map(RedundancyReport::summary).equals(summary)) {
-                        // The findings may be from before the change, and would then contradict the summary.
-                        findings = StoreHealth.findings(server.administration());
+                    // The findings come first, because the gateway also has them during an outage.
+                    List<Finding> earlier = findings(server);
+                    findings = earlier;
+                    redundancy = Optional.of(redundancy(server));
+                    findings = findings(server);
+                    if (!findings.equals(earlier)) {
+                        // The summary may be from before the change, and would then contradict the findings.
+                        redundancy = Optional.of(redundancy(server));
                     }
                     // The view comes from gossip, whereas this call needs the catalogue, as all objects do.
                     rebalancing = Optional.of(
                             server.administration().tasks().getRebalancing(GetRebalancingRequest.getDefaultInstance()));
                 } catch (StatusRuntimeException e) {
-                    state = stateAfter(e, view.isPresent());
                     whyNoPrimary = RefusalReasonTrailer.whyNoPrimary(e);
-                    if (view.isEmpty()) {
-                        findings = whyNoPrimary.map(Finding::ofOutage).stream().toList();
+                    // The access token needs the catalogue too, so a silent gateway is not always a frozen one.
+                    if (e.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED
+                            && (view.isPresent() || ownHealth.join().failure().isEmpty())) {
+                        RedundancyReport unknown = RedundancyReport.unknown(null, NO_ANSWER);
+                        state = stateWithoutAnswer(findings, ownHealth.join());
+                        redundancy = Optional.of(unknown);
+                        findings = Stream.concat(findings.stream(), unknown.findings().stream())
+                                .toList();
+                    } else {
+                        state = stateAfter(e, view.isPresent());
+                        if (view.isEmpty()) {
+                            findings =
+                                    whyNoPrimary.map(Finding::ofOutage).stream().toList();
+                        }
                     }
                 }
             }
         }
         List<InstanceStatus.Drive> drives =
                 view.map(InstanceStatusReader::drives).orElse(List.of());
-        InstanceHealth health =
-                InstanceHealth.fetch(env.get(InstanceVariables.MANAGEMENT).orElse(""));
+        InstanceHealth health = ownHealth.join();
         return new InstanceStatus(
                 true,
                 state,
@@ -123,6 +149,13 @@ final class InstanceStatusReader {
                         .orElse(health.warnings()));
     }
 
+    /** A node whose requests only wait stays ready, so that a health check does not restart it during a failover. */
+    private static String stateWithoutAnswer(List<Finding> findings, InstanceHealth health) {
+        boolean refuses = findings.stream().anyMatch(finding -> finding.kind() == Finding.Kind.CATALOGUE_UNREACHABLE)
+                || !health.services().getOrDefault("metadata", "up").equals("up");
+        return refuses ? REFUSING + OUTAGE : READY;
+    }
+
     static String stateAfter(StatusRuntimeException failure, boolean viewWasRead) {
         Optional<String> reason = RefusalReasonTrailer.whyNoPrimary(failure);
         if (Set.of(Status.Code.UNAUTHENTICATED, Status.Code.PERMISSION_DENIED)
@@ -134,9 +167,7 @@ final class InstanceStatusReader {
                     ? "running, but its health is unknown, because ANVIL_ADMIN_API is false"
                     : "not responding";
         }
-        return failure.getStatus().getCode() == Status.Code.UNAVAILABLE
-                ? "refusing requests: " + reason.orElse("the metadata service or its database does not answer")
-                : READY;
+        return failure.getStatus().getCode() == Status.Code.UNAVAILABLE ? REFUSING + reason.orElse(OUTAGE) : READY;
     }
 
     /** All background tasks fail for the reason that the state gives, so their warnings are left out. */
@@ -152,12 +183,20 @@ final class InstanceStatusReader {
                 .orElse(Instant.EPOCH);
     }
 
-    private static <T> Optional<T> fetch(Supplier<T> call) {
-        try {
-            return Optional.of(call.get());
-        } catch (StatusRuntimeException _) {
-            return Optional.empty();
-        }
+    private static List<Finding> findings(GatewayConnection server) {
+        return server
+                .administration()
+                .health()
+                .listFindings(ListFindingsRequest.getDefaultInstance())
+                .getFindingsList()
+                .stream()
+                .map(RedundancyProtoConverter::finding)
+                .toList();
+    }
+
+    private static RedundancyReport redundancy(GatewayConnection server) {
+        return RedundancyProtoConverter.report(
+                server.administration().health().getRedundancy(GetRedundancyRequest.getDefaultInstance()));
     }
 
     private List<InstanceStatus.Service> services(Optional<ClusterView> view, InstanceHealth health)

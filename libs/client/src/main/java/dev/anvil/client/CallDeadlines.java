@@ -13,11 +13,20 @@ import java.util.concurrent.TimeUnit;
 
 /** Gives a deadline to each call that has none, except to the streams of objects, which can have any length. */
 final class CallDeadlines implements ClientInterceptor {
+    private final long maxSeconds;
+
+    CallDeadlines(long maxSeconds) {
+        this.maxSeconds = maxSeconds;
+    }
+
     @Override
     public <Q, R> ClientCall<Q, R> interceptCall(MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
         boolean needsDeadline = options.getDeadline() == null && method.getType() == MethodDescriptor.MethodType.UNARY;
         return next.newCall(
-                method, needsDeadline ? options.withDeadlineAfter(seconds(method), TimeUnit.SECONDS) : options);
+                method,
+                needsDeadline
+                        ? options.withDeadlineAfter(Math.min(seconds(method), maxSeconds), TimeUnit.SECONDS)
+                        : options);
     }
 
     /** Compares names, because the descriptors of the methods would load all their messages at the start. */

@@ -19,6 +19,7 @@ import io.grpc.ChannelCredentials;
 import io.grpc.ClientInterceptors;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.TlsChannelCredentials;
+import java.time.Duration;
 import java.util.List;
 
 /** A connection to a gateway for one command. The access token is fetched with the first call. */
@@ -55,8 +56,13 @@ public final class GatewayConnection implements AutoCloseable {
     }
 
     private GatewayConnection(GatewayChannel opened, String clientId, String clientSecret, String sessionToken) {
+        this(opened, clientId, clientSecret, sessionToken, Long.MAX_VALUE);
+    }
+
+    private GatewayConnection(
+            GatewayChannel opened, String clientId, String clientSecret, String sessionToken, long maxSeconds) {
         this.opened = opened;
-        this.channel = ClientInterceptors.intercept(opened.channel(), credentials, new CallDeadlines());
+        this.channel = ClientInterceptors.intercept(opened.channel(), credentials, new CallDeadlines(maxSeconds));
         this.clientId = clientId;
         this.clientSecret = clientSecret;
         this.sessionToken = sessionToken;
@@ -69,6 +75,11 @@ public final class GatewayConnection implements AutoCloseable {
      */
     public GatewayConnection withCredentials(String otherId, String otherSecret, String otherToken) {
         return new GatewayConnection(opened, otherId, otherSecret, otherToken);
+    }
+
+    /** Returns the same connection with a shorter deadline for each call. Closing either closes both. */
+    public GatewayConnection withDeadline(Duration deadline) {
+        return new GatewayConnection(opened, clientId, clientSecret, sessionToken, deadline.toSeconds());
     }
 
     /** The address of the server. */
