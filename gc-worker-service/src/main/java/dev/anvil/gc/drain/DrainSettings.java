@@ -27,11 +27,10 @@ record DrainSettings(
         throwIf(page < 1 || page > MAX_PAGE, "anvil.drain.page", page, "give 1 to " + MAX_PAGE);
         throwIf(
                 concurrency < 1 || concurrency > MAX_CONCURRENCY,
-                "anvil.drain.concurrency",
+                "ANVIL_DRAIN_CONCURRENCY",
                 concurrency,
                 "give 1 to " + MAX_CONCURRENCY);
-        if (every.isNegative() || again.isNegative()) {
-            throw new IllegalArgumentException("the durations of anvil.drain must not be negative");
-        }
+        throwIf(every.isNegative(), "anvil.drain.every", every, "give a duration such as 2s");
+        throwIf(again.isNegative(), "anvil.drain.again", again, "give a duration such as 10m");
     }
 }

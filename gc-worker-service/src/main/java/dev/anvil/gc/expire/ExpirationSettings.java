@@ -1,5 +1,7 @@
 package dev.anvil.gc.expire;
 
+import static dev.anvil.runtime.setting.InvalidSettingException.throwIf;
+
 import dev.anvil.catalogue.lifecycle.LifecycleCalendar;
 import java.time.Duration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -18,10 +20,9 @@ record ExpirationSettings(
         @DefaultValue("100ms") Duration pause,
         @DefaultValue("24h") Duration day) {
     ExpirationSettings {
-        if (!every.isPositive() || pause.isNegative() || !day.isPositive()) {
-            throw new IllegalArgumentException(
-                    "anvil.lifecycle.every and day must be positive, pause must not be negative");
-        }
+        throwIf(!every.isPositive(), "ANVIL_LIFECYCLE_EVERY", every, "give a positive duration such as 6h");
+        throwIf(pause.isNegative(), "anvil.lifecycle.pause", pause, "give a duration such as 100ms");
+        throwIf(!day.isPositive(), "ANVIL_LIFECYCLE_DAY", day, "give a positive duration such as 24h");
     }
 
     LifecycleCalendar calendar() {

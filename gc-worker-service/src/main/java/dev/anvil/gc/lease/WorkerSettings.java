@@ -28,7 +28,7 @@ public record WorkerSettings(
     public WorkerSettings {
         throwIf(
                 concurrency < 1 || concurrency > MAX_CONCURRENCY,
-                "anvil.worker.concurrency",
+                "ANVIL_WORKER_CONCURRENCY",
                 concurrency,
                 "give 1 to " + MAX_CONCURRENCY + "; for more, start more workers");
         throwIf(lease.compareTo(Duration.ofSeconds(3)) < 0, "anvil.worker.lease", lease, "give at least 3s");

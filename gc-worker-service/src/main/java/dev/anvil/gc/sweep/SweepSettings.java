@@ -24,13 +24,14 @@ public record SweepSettings(
 
     public SweepSettings {
         throwIf(page < 1 || page > MAX_PAGE, "anvil.sweep.page", page, "give 1 to " + MAX_PAGE);
-        if (maxShare < 0 || maxShare > 1 || alwaysAllowed < 0) {
-            throw new IllegalArgumentException(
-                    "anvil.sweep.max-share must be from 0 to 1, and always-allowed must not be negative");
-        }
-        if (every.isNegative() || pause.isNegative()) {
-            throw new IllegalArgumentException("anvil.sweep.every and pause must not be negative");
-        }
+        throwIf(
+                Double.isNaN(maxShare) || maxShare < 0 || maxShare > 1,
+                "ANVIL_SWEEP_MAX_SHARE",
+                maxShare,
+                "give 0 to 1");
+        throwIf(alwaysAllowed < 0, "anvil.sweep.always-allowed", alwaysAllowed, "give 0 or more");
+        throwIf(every.isNegative(), "ANVIL_SWEEP_EVERY", every, "give a duration such as 24h");
+        throwIf(pause.isNegative(), "anvil.sweep.pause", pause, "give a duration such as 50ms");
     }
 
     long limitFor(long shards) {

@@ -1,5 +1,6 @@
 package dev.anvil.standalone.service;
 
+import dev.anvil.gateway.protocol.http.oneport.LocalPlaintext;
 import static dev.anvil.standalone.service.HostedService.GATEWAY;
 import static dev.anvil.standalone.service.HostedService.MEMBERSHIP;
 import static dev.anvil.standalone.service.HostedService.METADATA;
@@ -77,6 +78,7 @@ record ServiceBeans(
         }
         if (service == GATEWAY) {
             register(context, "adminKeyWatcher", AdminKeyWatcher.class, () -> adminKeyWatcher);
+            register(context, "localPlaintext", LocalPlaintext.class, LocalPlaintext::new);
             register(context, "firstStart", ReadinessCondition.class, () -> services::firstStartProblem);
             register(context, "certificateRenewal", CertificateRenewal.class, () -> certificate.await()::failure);
             register(context, "catalogueMembers", CatalogueMemberCount.class, () -> databases.await()::memberCount);

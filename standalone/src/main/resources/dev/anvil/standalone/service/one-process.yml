@@ -5,8 +5,6 @@ anvil:
   admin-api: true
   # Browsers find names below localhost without DNS.
   website-domain: s3-website.localhost
-  # The console and the commands on this machine must work whatever the state of the certificate is.
-  local-plaintext: true
 ---
 spring.config.activate.on-profile: "!gateway"
 server.address: 127.0.0.1

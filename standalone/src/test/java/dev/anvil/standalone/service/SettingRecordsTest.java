@@ -98,6 +98,16 @@ class SettingRecordsTest {
     }
 
     @ParameterizedTest
+    @ValueSource(
+            strings = {"WORKER_CONCURRENCY", "DRAIN_CONCURRENCY", "LIFECYCLE_DAY", "SWEEP_EVERY", "SWEEP_MAX_SHARE"})
+    void valueOutOfRangeIsReportedWithItsVariable(String name, @TempDir Path data) {
+        UpSettings settings = UpSettings.read(new UpOptions(data, Map.of()), Map.of("ANVIL_" + name, "-1"));
+        assertThat(ServiceSettingsCheck.invalidIn(settings))
+                .extracting(InvalidSettingException::variable)
+                .containsExactly("ANVIL_" + name);
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"ANVIL_SIGV2", "ANVIL_SHARED_CACHE_FRESH", "ANVIL_AUDIT_ASK_EVERY", "ANVIL_DOWN_AFTER"})
     void valueOfTheWrongTypeIsReportedWithItsVariable(String variable, @TempDir Path data) {
         UpSettings settings = UpSettings.read(new UpOptions(data, Map.of()), Map.of(variable, "nonsense"));

@@ -1,5 +1,7 @@
 package dev.anvil.gateway.backend.cache;
 
+import static dev.anvil.runtime.setting.InvalidSettingException.throwIf;
+
 import java.time.Duration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -15,9 +17,11 @@ record CacheSettings(
         @DefaultValue("1s") Duration fresh,
         @DefaultValue("15m") Duration outage) {
     CacheSettings {
-        if (fresh.isNegative() || outage.compareTo(fresh) < 0) {
-            throw new IllegalArgumentException("anvil.gateway.cache: fresh (" + fresh
-                    + ") must not be negative, outage (" + outage + ") must be at least fresh");
-        }
+        throwIf(fresh.isNegative(), "ANVIL_GATEWAY_CACHE_FRESH", fresh, "give a duration such as 1s");
+        throwIf(
+                outage.compareTo(fresh) < 0,
+                "ANVIL_GATEWAY_CACHE_OUTAGE",
+                outage,
+                "give at least ANVIL_GATEWAY_CACHE_FRESH");
     }
 }

@@ -56,6 +56,8 @@ class TlsIT {
     static void start() throws Exception {
         first = SelfSigned.write(folder);
         gateway = TestGateway.start(
+                // No setting may weaken TLS.
+                "--anvil.local-plaintext=true",
                 "--ANVIL_TLS_CERTIFICATE=" + folder.resolve("certificate.pem"),
                 "--ANVIL_TLS_KEY=" + folder.resolve("key.pem"));
         Credential user =

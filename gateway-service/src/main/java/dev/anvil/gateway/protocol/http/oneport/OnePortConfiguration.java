@@ -90,7 +90,7 @@ class OnePortConfiguration {
             OnePortMemoryLimits memory,
             ObjectProvider<InterNodeRelayTarget> nodePort,
             SslBundles bundles,
-            Environment environment,
+            ObjectProvider<LocalPlaintext> localPlaintext,
             GrpcServiceDiscoverer services,
             GrpcServiceConfigurer configurer,
             GrpcServerExecutorProvider executor,
@@ -113,7 +113,7 @@ class OnePortConfiguration {
                 new OnePortNegotiator(
                         new TomcatConnectionFactory(tomcat, clients, memory.unsentRequests()),
                         Optional.ofNullable(nodePort.getIfAvailable()),
-                        OnePortTls.of(bundles, environment.getProperty("anvil.local-plaintext", Boolean.class, false)),
+                        OnePortTls.of(bundles, localPlaintext.getIfAvailable() != null),
                         connectionSettings,
                         sizes,
                         memory));
