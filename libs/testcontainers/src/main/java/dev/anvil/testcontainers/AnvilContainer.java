@@ -2,7 +2,9 @@ package dev.anvil.testcontainers;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.HexFormat;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.wait.strategy.Wait;
 import org.testcontainers.utility.DockerImageName;
@@ -18,7 +20,7 @@ public class AnvilContainer extends GenericContainer<AnvilContainer> {
     private static final Duration START_LIMIT = Duration.ofMinutes(3);
 
     private String userName = "anvil-test";
-    private String password = "anvil-test-secret";
+    private String password = randomSecret();
 
     /** @param image for example {@code localhost/anvil:0.1.0} */
     public AnvilContainer(String image) {
@@ -33,13 +35,20 @@ public class AnvilContainer extends GenericContainer<AnvilContainer> {
         waitingFor(Wait.forHttp("/ready").forPort(S3_PORT).withStartupTimeout(START_LIMIT));
     }
 
+    /** Docker publishes the ports on all interfaces, so a known secret would open the store to the whole network. */
+    private static String randomSecret() {
+        byte[] secret = new byte[20];
+        new SecureRandom().nextBytes(secret);
+        return HexFormat.of().formatHex(secret);
+    }
+
     /** Sets the access key id. */
     public AnvilContainer withUserName(String value) {
         userName = value;
         return this;
     }
 
-    /** Sets the secret access key. */
+    /** Sets the secret access key, which is random by default. A reused container needs a fixed one. */
     public AnvilContainer withPassword(String value) {
         password = value;
         return this;

@@ -10,6 +10,11 @@ import org.springframework.core.io.support.SpringFactoriesLoader;
 
 class AnvilContainerTest {
     @Test
+    void eachContainerHasItsOwnSecret() {
+        assertThat(new AnvilContainer("anvil").getPassword()).isNotEqualTo(new AnvilContainer("anvil").getPassword());
+    }
+
+    @Test
     void containerGetsTheCredentialsAndBuckets() {
         try (AnvilContainer container = new StartedContainer()
                 .withUserName("me")

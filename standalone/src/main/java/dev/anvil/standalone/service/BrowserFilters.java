@@ -5,6 +5,7 @@ import dev.anvil.standalone.setting.EphemeralSettings;
 import dev.anvil.standalone.setting.UpSettings;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletResponse;
+import jakarta.servlet.http.HttpServletResponseWrapper;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -19,6 +20,7 @@ import org.springframework.core.Ordered;
 final class BrowserFilters {
     private static final String LOCAL_DOMAINS = "anvil.browser.local-domains";
     private static final String HSTS = "anvil.browser.hsts";
+    private static final String HSTS_HEADER = "Strict-Transport-Security";
     private static final Pattern IP_ADDRESS = Pattern.compile("[0-9.]+|\\[.*]");
 
     private BrowserFilters() {}
@@ -52,13 +54,27 @@ final class BrowserFilters {
         }
         String hsts = properties.get(HSTS);
         if (hsts != null) {
-            registerFirst(context, "hsts", (request, response, chain) -> {
-                if (request.isSecure()) {
-                    ((HttpServletResponse) response).setHeader("Strict-Transport-Security", hsts);
-                }
-                chain.doFilter(request, response);
-            });
+            registerFirst(context, "hsts", hsts(hsts));
         }
+    }
+
+    /** The gateway and the console reset a response before they send an error. */
+    private static Filter hsts(String value) {
+        return (request, response, chain) -> {
+            if (!request.isSecure()) {
+                chain.doFilter(request, response);
+                return;
+            }
+            HttpServletResponse keepingHeader = new HttpServletResponseWrapper((HttpServletResponse) response) {
+                @Override
+                public void reset() {
+                    super.reset();
+                    setHeader(HSTS_HEADER, value);
+                }
+            };
+            keepingHeader.setHeader(HSTS_HEADER, value);
+            chain.doFilter(request, keepingHeader);
+        };
     }
 
     private static void registerFirst(GenericApplicationContext context, String name, Filter filter) {
@@ -83,7 +99,7 @@ final class BrowserFilters {
             response.setContentType("text/plain");
             response.getWriter()
                     .println("A store with the published key accepts only local host names. Use localhost,"
-                            + " or set ANVIL_ADMIN_CLIENT_ID and ANVIL_ADMIN_CLIENT_SECRET.");
+                            + " or set your own ANVIL_ADMIN_CLIENT_ID and ANVIL_ADMIN_CLIENT_SECRET.");
         };
     }
 }

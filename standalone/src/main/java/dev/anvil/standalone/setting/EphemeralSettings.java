@@ -64,7 +64,7 @@ public final class EphemeralSettings {
     }
 
     public static boolean usesPublishedKey(UpSettings settings) {
-        return DEFAULT_SECRET.equals(settings.sources().defaults().get(SECRET));
+        return DEFAULT_SECRET.equals(settings.environment().get(SECRET));
     }
 
     public static InvalidSettingException refusal(String option) {

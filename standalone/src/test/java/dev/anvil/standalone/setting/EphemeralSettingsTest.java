@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.anvil.datafolder.DataFolder;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,6 +17,15 @@ import picocli.CommandLine;
 class EphemeralSettingsTest {
     @TempDir
     private Path folder;
+
+    @Test
+    void publishedKeyIsRecognizedAlsoInVariables() throws IOException {
+        assertThat(List.of(
+                        read(Map.of()),
+                        read(Map.of(
+                                "ANVIL_ADMIN_CLIENT_ID", "mine", "ANVIL_ADMIN_CLIENT_SECRET", "anvil-test-secret"))))
+                .allMatch(EphemeralSettings::usesPublishedKey);
+    }
 
     @Test
     void variablesOfARealStoreAreIgnored() throws IOException {

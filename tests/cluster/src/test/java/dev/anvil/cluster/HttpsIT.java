@@ -108,10 +108,12 @@ class HttpsIT {
             third.set("ANVIL_ACME_CA", pebble.serverCertificate().toString());
             first.up();
             awaitAnswer(network, 0, pebble, "https://s3.example.com/ready");
-            assertThat(new Client(folder, network.address(0), pebble.root())
-                            .request("--include", "https://s3.example.com/ready")
-                            .output())
-                    .containsIgnoringCase("Strict-Transport-Security: max-age=");
+            for (String path : List.of("/ready", "/missing/key")) {
+                assertThat(new Client(folder, network.address(0), pebble.root())
+                                .request("--include", "--no-fail", "https://s3.example.com" + path)
+                                .output())
+                        .containsIgnoringCase("Strict-Transport-Security: max-age=");
+            }
 
             // The second node does not trust the authority, so it can only have the certificate of the first.
             join(first, second);
