@@ -1,5 +1,6 @@
 package dev.anvil.standalone;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -108,6 +109,45 @@ class AccessLimitsIT {
         var lister = gateway.withCredentials("feed-lister", SECRET, "").feed();
         assertThatThrownBy(() -> lister.readEvents(read.build())).hasMessageContaining("s3:GetObjectHistory");
         assertThatThrownBy(() -> lister.listEvents(list)).hasMessageContaining("s3:GetObjectHistory");
+    }
+
+    @Test
+    void targetBelongsToTheTenantOfItsCreator() throws IOException {
+        apply("tenants: {creator: {users: {chief: {role: super-admin, keys: {id: creator, secret: {env: SECRET}}}}}}", false);
+        var webhook = Setting.newBuilder().setName("webhook/created").putFields("url", "http://127.0.0.1:1/");
+
+        Setting stored = gateway.withCredentials("creator", SECRET, "").administration().settings()
+                .putSetting(PutSettingRequest.newBuilder().setSetting(webhook).build());
+
+        assertThat(stored.getFieldsMap()).containsEntry("tenants", "creator");
+        apply("tenants: {creator: {users: {chief: {role: none}}}}", false);
+    }
+
+    @Test
+    void policiesOfUsersAndBucketsCanDenyListening() throws IOException {
+        apply("""
+                users:
+                  listener:
+                    manage: [denied-to-user, denied-to-all]
+                    keys: {id: listener, secret: {env: SECRET}}
+                    inlinePolicies:
+                      a:
+                        Version: 2012-10-17
+                        Statement: &denial
+                          {Effect: Deny, Action: "s3:ListenBucketNotification", Resource: "arn:aws:s3:::denied-to-user"}
+                buckets:
+                  denied-to-user: {}
+                  denied-to-all:
+                    policy:
+                      Version: 2012-10-17
+                      Statement: {<<: *denial, Principal: "*", Resource: "arn:aws:s3:::denied-to-all"}
+                """, false);
+        var feed = gateway.withCredentials("listener", SECRET, "").feed();
+
+        for (String bucket : List.of("denied-to-user", "denied-to-all")) {
+            assertThatThrownBy(() -> feed.readEvents(ReadEventsRequest.newBuilder().setBucket(bucket).build()))
+                    .hasMessageContaining("denies s3:ListenBucketNotification");
+        }
     }
 
     @Test

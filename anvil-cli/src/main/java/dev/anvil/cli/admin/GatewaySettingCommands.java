@@ -36,7 +36,7 @@ final class GatewaySettingCommands {
                 "  kafka/NAME    servers, tls, user, password, topic, mechanism",
                 "  nats/NAME     servers, tls, user, password, subject, token",
                 "  amqp/NAME     servers, tls, user, password, exchange, routing-key, vhost",
-                "                These four also have tenants: names, or * (default: default)",
+                "                These four also have tenants: names, or * (default: yours)",
                 "  openid/NAME   issuer, client, name, scopes, claim, roles, admins",
                 "  ldap          url, bind-dn, bind-password, user-base, user-filter,",
                 "                group-base, group-filter, roles, admins",

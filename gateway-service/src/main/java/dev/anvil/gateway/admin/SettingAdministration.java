@@ -26,6 +26,9 @@ final class SettingAdministration {
     private static final String HIDDEN = "(hidden)";
     private static final String URL = "url";
 
+    /** The tenants that may use a target of notifications. The default is the tenant of the caller. */
+    private static final String TENANTS = "tenants";
+
     /** The addresses of a message broker, with commas between them. */
     private static final String SERVERS = "servers";
 
@@ -74,9 +77,14 @@ final class SettingAdministration {
                     .map(String::strip)
                     .forEach(addresses::requirePermitted);
         }
+        Setting.Builder complete = setting.toBuilder();
+        if (schema.fields().contains(TENANTS)
+                && setting.getFieldsOrDefault(TENANTS, "").isBlank()) {
+            complete.putFields(TENANTS, ApiCaller.current().user().tenant().name());
+        }
         Setting result = backends.settings()
                 .putSetting(PutSettingRequest.newBuilder()
-                        .setSetting(setting)
+                        .setSetting(complete)
                         .addAllSecretFields(schema.secrets())
                         .build());
         settings.invalidate();

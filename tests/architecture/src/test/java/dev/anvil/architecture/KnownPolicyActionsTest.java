@@ -28,7 +28,11 @@ class KnownPolicyActionsTest {
                 .flatMap(permission -> Stream.of(permission.policyAction(), permission.versionPolicyAction()))
                 .collect(Collectors.toSet());
         // Additional permissions of other operations.
-        known.addAll(Set.of("s3:BypassGovernanceRetention", "s3:ReplicateObject", "s3:ReplicateDelete"));
+        known.addAll(Set.of(
+                "s3:BypassGovernanceRetention",
+                "s3:ReplicateObject",
+                "s3:ReplicateDelete",
+                "s3:ListenBucketNotification"));
         HistoryPermission.ACTIONS.forEach(permission -> known.add(permission.policyAction()));
         try (InputStream file = S3Operation.class.getResourceAsStream("/console/policy-actions.txt")) {
             List<String> listed = new String(Objects.requireNonNull(file).readAllBytes(), StandardCharsets.UTF_8)

@@ -13,7 +13,7 @@ sealed interface EventTarget permits EventSettings.Webhook, EventTarget.Kafka, E
     /** Returns the name of the setting, such as {@code kafka/orders}. */
     String id();
 
-    /** Returns names with commas between them, or {@code *}. A blank text means the first administrator's tenant. */
+    /** Returns names with commas between them, or {@code *}. A variable may be blank, which means {@code default}. */
     String tenants();
 
     /** Returns whether the tenant may send events, which the target receives with the operator's credentials. */

@@ -19,6 +19,7 @@ import dev.anvil.gateway.security.admission.Suspension;
 import dev.anvil.gateway.security.admission.WatcherLimits;
 import dev.anvil.gateway.security.auth.Authorizer;
 import dev.anvil.gateway.security.auth.HistoryPermission;
+import dev.anvil.gateway.security.auth.RequiredPermission;
 import dev.anvil.gateway.security.auth.Resource;
 import dev.anvil.gateway.security.auth.ShortAction;
 import dev.anvil.metadata.v1.FeedCatalogueGrpc;
@@ -39,6 +40,10 @@ import org.springframework.stereotype.Component;
 @Component
 final class FeedApi {
     private static final int MAX_WAIT_SECONDS = 60;
+
+    /** MinIO's action. The permission to list includes it, unless a policy denies it. */
+    private static final RequiredPermission LISTEN =
+            RequiredPermission.of(ShortAction.OBJECT_LIST, "s3:ListenBucketNotification");
 
     /** How far back a reader can look. */
     enum Reach {
@@ -163,7 +168,11 @@ final class FeedApi {
             RequestArguments.read(prefix, ObjectKey::new);
         }
         Bucket bucket = buckets.findOwn(caller, name);
-        caller.require(authorizer, ShortAction.OBJECT_LIST, new Resource.OfPrefix(bucket, prefix));
+        Resource.OfPrefix listing = new Resource.OfPrefix(bucket, prefix);
+        caller.require(authorizer, ShortAction.OBJECT_LIST, listing);
+        if (authorizer.deniesExplicitly(caller.user(), LISTEN, listing, caller.conditionKeys())) {
+            throw RefusalReason.ACCESS_DENIED.failure("a policy denies " + LISTEN.policyAction() + " for this bucket");
+        }
         if (reach == Reach.PAST) {
             caller.require(authorizer, HistoryPermission.toListPastFiltered(bucket, prefix));
         }

@@ -187,6 +187,19 @@ public final class Authorizer {
                         == PolicyDecision.DENIED;
     }
 
+    /** For an action that needs no grant of its own: whether a statement of the caller or the bucket denies it. */
+    public boolean deniesExplicitly(
+            Caller.User user,
+            RequiredPermission requirement,
+            Resource.OfPrefix listing,
+            ConditionContext conditionKeys) {
+        Bucket bucket = listing.bucket();
+        CachedConditionKeys keys = conditionKeysOf(bucket, conditions(user, listing, conditionKeys));
+        PolicyRequest request = policyRequest(new AuthorizationRequest(user, requirement, listing, keys), keys);
+        return user.permissions().denyExplicitly(request)
+                || accessControls.of(bucket).policy().decide(request) == PolicyDecision.DENIED;
+    }
+
     /** Evaluates only the policies of the caller. */
     public boolean callerPoliciesAllow(
             Caller.User user, RequiredPermission requirement, Resource resource, ConditionContext conditionKeys) {
