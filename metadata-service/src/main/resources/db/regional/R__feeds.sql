@@ -180,7 +180,8 @@ begin
 end $$;
 
 -- Returns the events after a cursor or before it, and then a row without an event that has the next cursor. Without a
--- stamp, it continues at the oldest event if the position has expired.
+-- stamp, it continues at the oldest event if the position has expired, and includes erased events, so that a
+-- subscription can pass them.
 create or replace function read_feed(
     p_bucket uuid, p_position bigint, p_stamp bigint, p_prefix text, p_limit integer, p_backwards boolean
 ) returns table (feed_position bigint, stamp bigint, event object_event, more boolean, complete_since timestamptz)
@@ -205,7 +206,7 @@ begin
         page := array(
             select e from feed_event e
             where e.bucket_id = p_bucket and e.position > reached and e.position <= p_position
-                and starts_with((e.event).key, p_prefix)
+                and starts_with((e.event).key, p_prefix) and (e.event).key <> ''
             order by e.position desc limit p_limit);
         reached := coalesce(page[p_limit].position - 1, reached);
     else
@@ -213,7 +214,7 @@ begin
         page := array(
             select e from feed_event e
             where e.bucket_id = p_bucket and e.position > p_position and e.position <= reached
-                and starts_with((e.event).key, p_prefix)
+                and starts_with((e.event).key, p_prefix) and ((e.event).key <> '' or p_stamp is null)
             order by e.position limit p_limit);
         reached := coalesce(page[p_limit].position, reached);
     end if;

@@ -55,6 +55,54 @@ begin
     if give_up_object(changes || family, p_key, parts_per_step()) then
         more := true;
     end if;
+    foreach member in array family loop
+        exit when more;
+        more := erase_events(member, p_key);
+    end loop;
+end $$;
+
+-- Erases a page of the events of a key, if the bucket has no object left under it. Returns whether more may remain.
+-- A deletion keeps its key and version id, because a reader that is behind must still delete its copy. Other events
+-- get an empty key, and only fill their positions.
+create or replace function erase_events(p_bucket uuid, p_key text) returns boolean language plpgsql as $$
+declare
+    page_size constant integer := 5000;
+    positions bigint[];
+    emptied bigint[];
+begin
+    if not exists (select from feed where bucket_id = p_bucket) or is_object(current_object(p_bucket, p_key))
+            or exists (select from rows_of_key(p_bucket, p_key) kept where not kept.delete_marker) then
+        return false;
+    end if;
+    perform from feed where bucket_id = p_bucket for update;
+    if number_events(p_bucket, page_size) = page_size then
+        return true;
+    end if;
+    with erased as (
+        update feed_event set event = erased_event(event) where ctid = any (array(
+            select ctid from feed_event
+            where hashtextextended((event).key, uuid_hash(bucket_id)) = hashtextextended(p_key, uuid_hash(p_bucket))
+                -- With "=", the planner could choose the primary key, and read the whole feed.
+                and bucket_id is not distinct from p_bucket and (event).key = p_key and (event).size is not null
+            limit page_size))
+        returning position, (event).key)
+    select array_agg(position), array_agg(position) filter (where key = '') into positions, emptied from erased;
+    if emptied is not null then
+        delete from refused_event r where bucket_id = p_bucket and r.position = any (emptied)
+            and target = any (array(select target from subscription where bucket_id = p_bucket));
+        perform note_history(p_bucket, false, 0, -cardinality(emptied) * octet_length(p_key));
+    end if;
+    return coalesce(cardinality(positions) = page_size, false);
+end $$;
+
+create or replace function erased_event(e object_event) returns object_event language plpgsql immutable as $$
+begin
+    if e.type not in ('DELETE', 'DELETE_MARKER') then
+        e.key := '';
+    end if;
+    return (
+        e.type, e.cause, e.key, e.version_id, null, '', null, null, null, e.occurred,
+        case when e.cause = 'PURGE' then e.author end)::object_event;
 end $$;
 
 -- Refuses like purge_object, and otherwise counts the versions that it would delete in the bucket itself.

@@ -604,6 +604,9 @@ create table feed_event (
     event object_event not null,
     primary key (bucket_id, position)
 ) with (autovacuum_vacuum_scale_factor = 0.02, autovacuum_analyze_scale_factor = 0.05);
+-- For purges. An erased event has no size, and the hash keeps the entries of long keys small.
+create index feed_event_by_key on feed_event (hashtextextended((event).key, uuid_hash(bucket_id)))
+where (event).size is not null;
 
 -- A feed that is on, or has been. It has the events after the position `tail`, up to `head`.
 create table feed (

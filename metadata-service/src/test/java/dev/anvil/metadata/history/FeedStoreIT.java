@@ -242,6 +242,25 @@ class FeedStoreIT {
     }
 
     @Test
+    void purgeLeavesOnlyBareDeletionsOfItsKey() {
+        FeedCursor start = end();
+        addEvents(5_001);
+        Follower behind = Follower.of(HISTORY, bucket);
+        delete(author("writer"));
+        CATALOGUE.put(bucket, "other", 1);
+
+        HISTORY.histories.purge(bucket, KEY, author("officer"));
+
+        assertThat(keysAfter(start)).containsExactly("key", "other");
+        assertThat(keys(FEEDS.readBackwards(bucket, end(), "", 100))).containsExactly("other", "key");
+        assertThat(read(start).getEvents(0))
+                .matches(event ->
+                        !event.hasAuthor() && event.getVersion().getEtag().isEmpty());
+        assertThat(behind.currentSizes()).containsOnlyKeys("other");
+        assertThat(keys(FEEDS.readAfter(bucket, start.position(), 2))).containsExactly("", "");
+    }
+
+    @Test
     void purgeReachesTheFeedsOfBranches() {
         CATALOGUE.put(bucket, "key", 1);
         BucketId inheriting = HISTORY.branch(bucket);

@@ -39,7 +39,7 @@ final class Follower {
     EventPage read(int limit) {
         EventPage page = feeds.read(bucket, cursor, "", limit, Duration.ZERO);
         for (Event event : page.getEventsList()) {
-            assertThat(FeedCursor.parse(event.getCursor()).position()).isEqualTo(cursor.position() + 1);
+            assertErasedUpTo(FeedCursor.positionOf(event.getCursor()) - 1);
             cursor = FeedCursor.parse(event.getCursor());
             if (!event.hasCurrent()) {
                 sizes.remove(event.getKey());
@@ -47,8 +47,19 @@ final class Follower {
                 sizes.put(event.getKey(), event.getCurrent().getSize());
             }
         }
-        assertThat(FeedCursor.parse(page.getCursor())).isEqualTo(cursor);
+        assertErasedUpTo(FeedCursor.positionOf(page.getCursor()));
+        cursor = FeedCursor.parse(page.getCursor());
         return page;
+    }
+
+    /** A reader may skip only the events that a purge has erased. */
+    private void assertErasedUpTo(long position) {
+        int skipped = Math.toIntExact(position - cursor.position());
+        if (skipped != 0) {
+            assertThat(feeds.readAfter(bucket, cursor.position(), skipped).getEventsList())
+                    .hasSize(skipped)
+                    .allMatch(event -> event.getKey().isEmpty());
+        }
     }
 
     /** Applies and returns all new events. */

@@ -62,7 +62,7 @@ final class DeliveryAttempt {
         this.sender = sender;
     }
 
-    /** A target gets one message, even if several of its rules match. */
+    /** A target gets one message, even if several of its rules match. An event that a purge has erased has no key. */
     private void matchRules() {
         List<NotificationRule> rules =
                 NotificationRules.parse(delivery.getNotifications().getBytes(StandardCharsets.UTF_8)).rules().stream()
@@ -70,7 +70,7 @@ final class DeliveryAttempt {
                         .toList();
         for (Event event : delivery.getEventsList()) {
             rules.stream()
-                    .filter(rule -> rule.matches(rule.nameOf(event), event.getKey()))
+                    .filter(rule -> !event.getKey().isEmpty() && rule.matches(rule.nameOf(event), event.getKey()))
                     .findFirst()
                     .ifPresent(rule -> wanted.put(event, rule));
         }

@@ -74,6 +74,12 @@ class EventSenderIT {
     }
 
     @Test
+    void erasedEventsAreSkipped() throws Exception {
+        assertThat(send("first", 0, RULE, puts("")).getSettledList()).containsExactly(settled(1, ""));
+        assertThat(received).isEmpty();
+    }
+
+    @Test
     void eventsOfATenantThatHasLostTheTargetAreRefused() throws Exception {
         tenant = "stranger";
 
