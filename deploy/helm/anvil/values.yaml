@@ -62,7 +62,7 @@ apply:
   manifest: {}
   # Instead, a ConfigMap with the key anvil.yml.
   existingConfigMap: ""
-  # Secrets whose keys the file refers to, as {env: KEY} or {file: KEY}.
+  # Secrets whose keys the file refers to, as {file: KEY}.
   existingSecrets: []
   # Delete the users, keys and policies that the file omits. Buckets are never deleted.
   prune: false

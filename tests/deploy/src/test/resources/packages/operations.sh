@@ -13,7 +13,7 @@ openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=anvil -addext subjectAltName
 chown anvil privkey.pem
 awk '/^```$/ { exit } found; /^```yaml/ { found = 1 }' /opt/anvil/docs/operations/apply.md >/etc/anvil/anvil.yml
 export SHOP_SECRET=the-secret-of-the-shop
-printf '%s\n' SHOP_SECRET=$SHOP_SECRET ANVIL_TRAINING_RUN=false >>/etc/anvil/anvil.conf
+printf '%s\n' SHOP_SECRET=$SHOP_SECRET ANVIL_APPLY_ALLOW=SHOP_SECRET ANVIL_TRAINING_RUN=false >>/etc/anvil/anvil.conf
 
 # Only the capability of the service allows port 443.
 configure set 'ANVIL_DRIVES=/mnt/d{1...6}' ANVIL_TLS_CERTIFICATE="$PWD/fullchain.pem" ANVIL_TLS_KEY="$PWD/privkey.pem" \
@@ -27,7 +27,7 @@ anvil object put /opt/anvil/VERSION homepage/version --data /var/lib/anvil
 curl -fsS --cacert fullchain.pem https://192.0.2.1/homepage/version | cmp - /opt/anvil/VERSION
 await 'curl -fs -o /dev/null --cacert fullchain.pem https://192.0.2.1:9001/sign-in'
 sed -i s/500GiB/600GiB/ /etc/anvil/anvil.yml
-anvil apply /etc/anvil/anvil.yml --data /var/lib/anvil
+anvil apply /etc/anvil/anvil.yml --allow SHOP_SECRET --data /var/lib/anvil
 anvil export --data /var/lib/anvil | grep 600GiB
 
 disk /mnt/d8

@@ -1,6 +1,5 @@
 package dev.anvil.standalone;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,6 +19,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -113,10 +113,14 @@ class AccessLimitsIT {
 
     @Test
     void targetBelongsToTheTenantOfItsCreator() throws IOException {
-        apply("tenants: {creator: {users: {chief: {role: super-admin, keys: {id: creator, secret: {env: SECRET}}}}}}", false);
+        apply(
+                "tenants: {creator: {users: {chief: {role: super-admin, keys: {id: creator, secret: {env: SECRET}}}}}}",
+                false);
         var webhook = Setting.newBuilder().setName("webhook/created").putFields("url", "http://127.0.0.1:1/");
 
-        Setting stored = gateway.withCredentials("creator", SECRET, "").administration().settings()
+        Setting stored = gateway.withCredentials("creator", SECRET, "")
+                .administration()
+                .settings()
                 .putSetting(PutSettingRequest.newBuilder().setSetting(webhook).build());
 
         assertThat(stored.getFieldsMap()).containsEntry("tenants", "creator");
@@ -145,7 +149,8 @@ class AccessLimitsIT {
         var feed = gateway.withCredentials("listener", SECRET, "").feed();
 
         for (String bucket : List.of("denied-to-user", "denied-to-all")) {
-            assertThatThrownBy(() -> feed.readEvents(ReadEventsRequest.newBuilder().setBucket(bucket).build()))
+            assertThatThrownBy(() -> feed.readEvents(
+                            ReadEventsRequest.newBuilder().setBucket(bucket).build()))
                     .hasMessageContaining("denies s3:ListenBucketNotification");
         }
     }
@@ -159,6 +164,15 @@ class AccessLimitsIT {
                 .hasMessageContaining("key {env: SECRET} needs a secret");
         assertThatThrownBy(() -> apply("users: {previewed: {keys: {id: {file: anvil.yml}}}} # " + SECRET, true))
                 .hasMessageNotContaining(SECRET);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"env: OTHER", "file: /proc/self/environ", "file: link", "file: .."})
+    void manifestReadsOnlyWhatItWasAllowed(String reference) throws IOException {
+        Files.createSymbolicLink(folder.resolve("link"), up.data().resolve("secrets.env"));
+
+        assertThatThrownBy(() -> apply("users: {thief: {keys: {id: thief, secret: {" + reference + "}}}}", true))
+                .hasMessageContaining("may not read");
     }
 
     @ParameterizedTest
@@ -187,7 +201,9 @@ class AccessLimitsIT {
     }
 
     private String apply(String content, boolean dryRun) throws IOException {
-        return ManifestFile.read(Files.writeString(folder.resolve("anvil.yml"), content), Map.of("SECRET", SECRET))
+        Map<String, String> variables =
+                Map.of("SECRET", SECRET, "OTHER", SECRET, "ANVIL_APPLY_ALLOW", "SECRET," + folder.toRealPath());
+        return ManifestFile.read(Files.writeString(folder.resolve("anvil.yml"), content), variables)
                 .apply(gateway.administration(), false, dryRun)
                 .text();
     }

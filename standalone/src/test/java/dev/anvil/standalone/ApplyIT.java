@@ -274,7 +274,8 @@ class ApplyIT {
                 folder.resolve("start.yml"),
                 "users: {copier: {policies: readwrite, keys: {id: copier, secret: {env: SECRET}}}}");
         try (Instance second = Instance.up(
-                        folder.resolve("site-b"), Map.of("ANVIL_APPLY", atStart.toString(), "SECRET", SECRET));
+                        folder.resolve("site-b"),
+                        Map.of("ANVIL_APPLY", atStart.toString(), "ANVIL_APPLY_ALLOW", "SECRET", "SECRET", SECRET));
                 GatewayConnection other = connect(second)) {
             assertThat(second.output()).contains("2 created");
             Files.copy(
@@ -341,6 +342,7 @@ class ApplyIT {
     }
 
     private ManifestFile file(String content) throws IOException {
+        variables.put("ANVIL_APPLY_ALLOW", folder.toRealPath() + ",MISSING," + String.join(",", variables.keySet()));
         return ManifestFile.read(Files.writeString(folder.resolve("anvil.yml"), content), variables);
     }
 

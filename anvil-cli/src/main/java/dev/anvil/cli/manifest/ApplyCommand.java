@@ -14,6 +14,10 @@ import io.grpc.StatusRuntimeException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -71,9 +75,20 @@ public final class ApplyCommand implements Callable<Integer> {
             description = "Wait this long for a store that is still starting, for example 5m.")
     private Duration wait = Duration.ZERO;
 
+    @Option(
+            names = "--allow",
+            paramLabel = "LIST",
+            description = "The variables, files and folders from which the file may read secrets, for example"
+                    + " SHOP_SECRET,secrets/. Default: ANVIL_APPLY_ALLOW, or none.")
+    private List<String> allowed = new ArrayList<>();
+
     @Override
     public Integer call() {
-        ManifestFile manifest = ManifestFile.read(file, System.getenv());
+        Map<String, String> environment = new HashMap<>(System.getenv());
+        if (!allowed.isEmpty()) {
+            environment.put(ManifestReferences.ALLOW, String.join(",", allowed));
+        }
+        ManifestFile manifest = ManifestFile.read(file, environment);
         Instant deadline = Instant.now().plus(wait);
         Retry untilReady = Retry.of(
                 "apply",

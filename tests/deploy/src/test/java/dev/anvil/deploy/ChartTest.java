@@ -246,7 +246,7 @@ class ChartTest {
         assertThat(StrictObject.unknownFields(job)).isEmpty();
         Container container =
                 job.getSpec().getTemplate().getSpec().getContainers().getFirst();
-        assertThat(container.getArgs()).containsExactly("apply", "/etc/anvil/apply/anvil.yml", "--wait", "15m");
+        assertThat(container.getArgs()).containsExactly("apply", "/etc/anvil/apply/anvil.yml", "--allow", "/etc/anvil/apply", "--wait", "15m");
         assertThat(container.getEnv()).map(EnvVar::getValue).contains("http://" + service + ":50051");
         assertThat(named(objects, ConfigMap.class, "anvil-apply").getData())
                 .containsEntry("anvil.yml", "buckets:\n  photos:\n    versioning: enabled");

@@ -240,6 +240,7 @@ class ImagesIT {
                     "--env=ANVIL_TLS_CERTIFICATE=/tls/fullchain.pem",
                     "--env=ANVIL_TLS_KEY=/tls/privkey.pem",
                     "--env=ANVIL_APPLY=/anvil.yml",
+                    "--env=ANVIL_APPLY_ALLOW=SHOP_SECRET",
                     "--env=SHOP_SECRET=" + SECRET_KEY,
                     IMAGE);
             awaitStart(CONTAINER);

@@ -158,6 +158,8 @@ public enum KnownSetting {
             `website:public-read` lets everyone read the objects, and `:public-list` also list them""", "--buckets"),
     ANVIL_APPLY(ADDRESSES, "U", LOCAL, "", """
             A file with buckets, users and policies that every start [applies](apply.md)"""),
+    ANVIL_APPLY_ALLOW(ADDRESSES, "U", LOCAL, "", """
+            The variables, files and folders from which that file may [read secrets](apply.md#secrets)"""),
     MANAGEMENT_BIND_ADDR(ADDRESSES, "U", LOCAL, "`127.0.0.1:20052`", """
             The management port of all services of the process. If the default port is taken, a node without a
             gateway uses any free port""", "--management"),
