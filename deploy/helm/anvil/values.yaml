@@ -121,7 +121,7 @@ gateway:
   # Accepts signature version 2, which boto3 still uses for presigned URLs in us-east-1.
   sigV2: true
   # Serves the administration API on port 50051. If others can reach this port, use adminGateway instead.
-  # The compact mode serves it regardless of this value (docs/operations/kubernetes.md).
+  # The compact mode otherwise serves it on a port of its own (docs/operations/kubernetes.md).
   adminApi: false
   drainDelay: 10s
   javaOptions: -XX:MaxRAMPercentage=55 -XX:MaxDirectMemorySize=512m
@@ -268,7 +268,7 @@ networkPolicy:
   enabled: true
   # Clients that may connect to the gateways, in addition to the pod of `helm test`. Empty: all.
   clientsFrom: []
-  # Clients that may connect to the adminGateway, in addition to the console and `kubectl port-forward`. Empty: none.
+  # Clients that may connect to the admin Service, in addition to the console and `kubectl port-forward`. Empty: none.
   adminsFrom: []
   # Clients that may connect to the management ports. Empty: all.
   monitoringFrom: []

@@ -7,7 +7,7 @@
 {{- if not (or .Values.compact.enabled .Values.adminGateway.enabled .Values.gateway.adminApi) }}
 {{- fail "apply needs the administration API: set adminGateway.enabled=true" }}
 {{- end }}
-{{- $gateway := include "anvil.name" (dict "root" . "component" (ternary "admin" "gateway" .Values.adminGateway.enabled)) }}
+{{- $gateway := include "anvil.name" (dict "root" . "component" (ternary "admin" "gateway" (or .Values.compact.enabled .Values.adminGateway.enabled))) }}
 {{- with $v.manifest }}
 apiVersion: v1
 kind: ConfigMap

@@ -1,6 +1,18 @@
 {{- if .Values.compact.enabled }}
 {{- $c := dict "root" . "component" "gateway" }}
 {{- $full := include "anvil.fullname" . }}
+{{- $adminPort := ternary 50051 50052 .Values.gateway.adminApi }}
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ $full }}-admin
+  labels: {{- include "anvil.labels" $c | nindent 4 }}
+spec:
+  selector: {{- include "anvil.selector" $c | nindent 4 }}
+  ports:
+    - { name: s3, port: 9000, targetPort: {{ $adminPort }} }
+    - { name: api, port: 50051, targetPort: {{ $adminPort }} }
+---
 apiVersion: v1
 kind: Service
 metadata:
@@ -41,18 +53,26 @@ spec:
             matchLabels: {{- include "anvil.selector" $c | nindent 14 }}
     - ports:
         - { port: 9000, protocol: TCP }
+        {{- /* The console has pages for administrators, so clients reach it only on request. */}}
+        {{- if or .Values.console.enabled (and .Values.ingress.enabled .Values.ingress.consoleHost) .Values.gateway.adminApi }}
         - { port: 9001, protocol: TCP }
+        {{- end }}
         - { port: 50051, protocol: TCP }
       {{- with .Values.networkPolicy.clientsFrom }}
       from:
         - podSelector:
             matchLabels: {{- include "anvil.selector" (dict "root" $ "component" "test") | nindent 14 }}
-        {{- if include "anvil.applies" $ }}
-        - podSelector:
-            matchLabels: {{- include "anvil.selector" (dict "root" $ "component" "apply") | nindent 14 }}
-        {{- end }}
         {{- toYaml . | nindent 8 }}
       {{- end }}
+    - ports:
+        - { port: {{ $adminPort }}, protocol: TCP }
+        - { port: 9001, protocol: TCP }
+      from:
+        - podSelector:
+            matchLabels: {{- include "anvil.selector" (dict "root" $ "component" "apply") | nindent 14 }}
+        {{- with .Values.networkPolicy.adminsFrom }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
     - ports:
         - { port: 20052, protocol: TCP }
       {{- with .Values.networkPolicy.monitoringFrom }}

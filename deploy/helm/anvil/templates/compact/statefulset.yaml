@@ -66,6 +66,7 @@ spec:
                 "BOOTSTRAP_ADDRS" (join "," $gossip)
                 "ENABLE_MDNS" false
                 "MANAGEMENT_BIND_ADDR" "0.0.0.0:20052"
+                "ANVIL_ADMIN_BIND_ADDR" (ternary "" "0.0.0.0:50052" .Values.gateway.adminApi)
                 "ANVIL_DRIVES" $v.drives.count
                 "ANVIL_S3_DOMAIN" .Values.gateway.s3Domain
                 "ANVIL_MAX_REQUESTS" .Values.gateway.maxRequests
@@ -96,14 +97,15 @@ spec:
             - { name: management, containerPort: 20052 }
             - { name: gossip, containerPort: 7443, protocol: UDP }
           # No HTTP port answers before there is a primary, so a pod may wait a day for the others. It writes anvil.env
-          # after the wait for its copy of the catalogue, and only then may an upgrade replace the next pod.
+          # at the end of its start.
           startupProbe:
             exec:
               command: [sh, -c, 'curl -fsS -o /dev/null "$HEALTH_URL" && test -e /data/anvil.env']
             periodSeconds: 3
             timeoutSeconds: 3
             failureThreshold: 28800
-          {{- omit (include "anvil.probes" . | fromYaml) "startupProbe" | toYaml | nindent 10 }}
+          # Upgrades and evictions must not take a second pod while this one is still copying the catalogue.
+          {{- omit (include "anvil.probes" . | replace "/readiness" "/rollout" | fromYaml) "startupProbe" | toYaml | nindent 10 }}
           resources: {{- toYaml $v.resources | nindent 12 }}
           volumeMounts:
             - { name: tmp, mountPath: /tmp }

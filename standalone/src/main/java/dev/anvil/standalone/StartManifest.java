@@ -46,6 +46,6 @@ final class StartManifest {
                 .orElseThrow(() -> new CommandFailure(
                         "a start needs the role gateway and the user admin for this: run `anvil apply` instead"));
         return new GatewayConnection(
-                settings.localHost(settings.api()), settings.api().port(), false, key.id(), key.secret());
+                settings.localHost(settings.admin()), settings.admin().port(), false, key.id(), key.secret());
     }
 }

@@ -51,7 +51,7 @@ public final class ErrorMessageFormatter {
                         + ". An administrator can allow it with `anvil user grant`";
             case UNIMPLEMENTED ->
                 description.contains("anvil.admin.")
-                        ? "this gateway does not serve administration, or is an older version: use the endpoint of a"
+                        ? "this port does not serve administration, or is an older version: use the endpoint of a"
                                 + " gateway with ANVIL_ADMIN_API=true" + inParentheses(description)
                         : "the server does not support this call; it may be an older version"
                                 + inParentheses(description);

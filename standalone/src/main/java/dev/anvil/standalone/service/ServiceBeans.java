@@ -1,6 +1,5 @@
 package dev.anvil.standalone.service;
 
-import dev.anvil.gateway.protocol.http.oneport.LocalPlaintext;
 import static dev.anvil.standalone.service.HostedService.GATEWAY;
 import static dev.anvil.standalone.service.HostedService.MEMBERSHIP;
 import static dev.anvil.standalone.service.HostedService.METADATA;
@@ -11,6 +10,7 @@ import dev.anvil.gateway.admin.NodeInviter;
 import dev.anvil.gateway.backend.cluster.CatalogueMemberCount;
 import dev.anvil.gateway.protocol.http.ReadinessCondition;
 import dev.anvil.gateway.protocol.http.oneport.InterNodeRelayTarget;
+import dev.anvil.gateway.protocol.http.oneport.LocalPlaintext;
 import dev.anvil.metadata.database.MovedDatabaseUrls;
 import dev.anvil.postgres.database.InstanceDatabases;
 import dev.anvil.runtime.channel.InProcessServers;
@@ -46,6 +46,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.grpc.server.lifecycle.GrpcServerStartedEvent;
@@ -80,6 +82,7 @@ record ServiceBeans(
             register(context, "adminKeyWatcher", AdminKeyWatcher.class, () -> adminKeyWatcher);
             register(context, "localPlaintext", LocalPlaintext.class, LocalPlaintext::new);
             register(context, "firstStart", ReadinessCondition.class, () -> services::firstStartProblem);
+            register(context, "caughtUp", HealthIndicator.class, () -> this::caughtUp);
             register(context, "certificateRenewal", CertificateRenewal.class, () -> certificate.await()::failure);
             register(context, "catalogueMembers", CatalogueMemberCount.class, () -> databases.await()::memberCount);
         }
@@ -107,6 +110,13 @@ record ServiceBeans(
                     PrometheusRegistry.class,
                     () -> new CombinedMetricsRegistry(this::metricSources));
         }
+    }
+
+    /** A node that is behind can serve clients, so only the health group {@code rollout} fails for it. */
+    private Health caughtUp() {
+        boolean done =
+                services.firstStartProblem().isEmpty() && databases.await().hasCaughtUp();
+        return (done ? Health.up() : Health.unknown()).build();
     }
 
     private void registerNetwork(HostedService service, GenericApplicationContext context, HostPort address) {

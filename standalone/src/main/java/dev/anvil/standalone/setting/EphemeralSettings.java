@@ -57,7 +57,8 @@ public final class EphemeralSettings {
         options.defaults = defaults;
         UpSettings settings = UpSettings.read(options, variables);
         if (!hasOwnKey) {
-            requireLoopback(Stream.concat(Stream.of(settings.s3(), settings.api()), settings.console().stream())
+            requireLoopback(Stream.concat(
+                            Stream.of(settings.s3(), settings.api(), settings.admin()), settings.console().stream())
                     .toList());
         }
         return settings;

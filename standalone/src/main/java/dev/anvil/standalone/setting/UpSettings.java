@@ -138,6 +138,8 @@ public record UpSettings(
         boolean hasGateway = roles.runs(ServiceRole.GATEWAY);
         if (hasGateway) {
             https.acme().ifPresent(acme -> PortCheck.free(HttpsSettings.CHALLENGES, acme.challenges(), progress));
+            sources.get(KnownSetting.ANVIL_ADMIN_BIND_ADDR)
+                    .ifPresent(setting -> PortCheck.free(setting.name(), admin(), progress));
         }
         HostPort freeApi = hasGateway || network.isPresent() ? PortCheck.free("--api", api, progress) : api;
         ClusterDiscoverySettings freeCluster = roles.runs(ServiceRole.MEMBERSHIP) ? cluster.withFreePort() : cluster;
@@ -203,7 +205,12 @@ public record UpSettings(
 
     /** Returns the URL for programs on this machine, which need no TLS at this port. */
     public String apiUrl() {
-        return url(api);
+        return url(admin());
+    }
+
+    /** Returns the address that serves the whole API, including administration. */
+    public HostPort admin() {
+        return address(sources.get(KnownSetting.ANVIL_ADMIN_BIND_ADDR), api);
     }
 
     /** Returns the URL of S3 for programs on this machine. */

@@ -5,6 +5,12 @@ anvil:
   admin-api: true
   # Browsers find names below localhost without DNS.
   website-domain: s3-website.localhost
+# Whether an orchestrator may count on this node, and stop the next one.
+management.endpoint.health.group.rollout:
+  include: readinessState,gateway,caughtUp
+  status:
+    order: down,out-of-service,unknown,up
+    http-mapping: {down: 503, out-of-service: 503, unknown: 503}
 ---
 spring.config.activate.on-profile: "!gateway"
 server.address: 127.0.0.1

@@ -195,6 +195,29 @@ class ChartTest {
     }
 
     @Test
+    void compactPodsOfferAdministrationOnlyToAdministrators() {
+        List<HasMetadata> objects = Chart.objects(Chart.renderWith(
+                "compact.enabled=true", "networkPolicy.adminsFrom[0].podSelector.matchLabels.app=operator"));
+        Container container = named(objects, StatefulSet.class, "anvil")
+                .getSpec()
+                .getTemplate()
+                .getSpec()
+                .getContainers()
+                .getFirst();
+        assertThat(container.getEnv()).contains(new EnvVar("ANVIL_ADMIN_BIND_ADDR", "0.0.0.0:50052", null));
+        assertThat(container.getReadinessProbe().getHttpGet().getPath()).isEqualTo("/actuator/health/rollout");
+        assertThat(named(objects, NetworkPolicy.class, "anvil").getSpec().getIngress())
+                .filteredOn(rule -> rule.getPorts().stream()
+                        .anyMatch(port ->
+                                List.of(9_001, 50_052).contains(port.getPort().getIntVal())))
+                .singleElement()
+                .satisfies(rule ->
+                        assertThat(rule.getFrom()).hasSize(2).last().asString().contains("app=operator"));
+        assertThat(Chart.renderWith("compact.enabled=true", "gateway.adminApi=true"))
+                .doesNotContain("50052");
+    }
+
+    @Test
     void onlyTheAdminGatewayServesAdministration() {
         List<HasMetadata> objects = Chart.objects(Chart.render("production.yaml"));
         assertThat(environment(objects, "anvil-admin")).containsEntry("ANVIL_ADMIN_API", "true");
@@ -229,7 +252,7 @@ class ChartTest {
 
     @ParameterizedTest
     @CsvSource({
-        "compact.enabled, anvil-gateway, anvil",
+        "compact.enabled, anvil-admin, anvil",
         "adminGateway.enabled, anvil-admin, anvil-admin",
         "gateway.adminApi, anvil-gateway, anvil-gateway"
     })
@@ -246,7 +269,8 @@ class ChartTest {
         assertThat(StrictObject.unknownFields(job)).isEmpty();
         Container container =
                 job.getSpec().getTemplate().getSpec().getContainers().getFirst();
-        assertThat(container.getArgs()).containsExactly("apply", "/etc/anvil/apply/anvil.yml", "--allow", "/etc/anvil/apply", "--wait", "15m");
+        assertThat(container.getArgs())
+                .containsExactly("apply", "/etc/anvil/apply/anvil.yml", "--allow", "/etc/anvil/apply", "--wait", "15m");
         assertThat(container.getEnv()).map(EnvVar::getValue).contains("http://" + service + ":50051");
         assertThat(named(objects, ConfigMap.class, "anvil-apply").getData())
                 .containsEntry("anvil.yml", "buckets:\n  photos:\n    versioning: enabled");

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Determines the address and scheme that a client uses, also behind a trusted proxy.
@@ -17,15 +18,17 @@ import java.util.function.Function;
  */
 public final class ClientAddressResolver {
     private final TrustedProxies trustedProxies;
-    private final Map<Integer, String> clientsByRelayPort = new ConcurrentHashMap<>();
+    private final Map<Integer, Relayed> clientsByRelayPort = new ConcurrentHashMap<>();
+
+    private record Relayed(String client, int serverPort) {}
 
     /** @param trustedProxies addresses, and ranges such as {@code 10.0.0.0/8} */
     public ClientAddressResolver(List<String> trustedProxies) {
         this.trustedProxies = new TrustedProxies(trustedProxies);
     }
 
-    public void register(int relayPort, InetSocketAddress client) {
-        clientsByRelayPort.put(relayPort, client.getAddress().getHostAddress());
+    public void register(int relayPort, InetSocketAddress client, int serverPort) {
+        clientsByRelayPort.put(relayPort, new Relayed(client.getAddress().getHostAddress(), serverPort));
     }
 
     public void unregister(int relayPort) {
@@ -61,10 +64,20 @@ public final class ClientAddressResolver {
         return trustedProxies.clientScheme(peer, scheme, headers);
     }
 
+    /** Returns the port of this gateway to which the client has connected. */
+    int serverPortOf(HttpServletRequest request) {
+        Relayed relayed = relayed(request);
+        return relayed == null ? request.getLocalPort() : relayed.serverPort();
+    }
+
     private String peerAddress(HttpServletRequest request) {
-        String address = request.getRemoteAddr();
-        return address.equals(request.getLocalAddr())
-                ? clientsByRelayPort.getOrDefault(request.getRemotePort(), address)
-                : address;
+        Relayed relayed = relayed(request);
+        return relayed == null ? request.getRemoteAddr() : relayed.client();
+    }
+
+    private @Nullable Relayed relayed(HttpServletRequest request) {
+        return request.getRemoteAddr().equals(request.getLocalAddr())
+                ? clientsByRelayPort.get(request.getRemotePort())
+                : null;
     }
 }

@@ -104,7 +104,7 @@ final class GatewayServlet extends HttpServlet {
             } else if (queryProcessor.accepts(incoming)) {
                 s3Response = queryProcessor.process(incoming, state, body);
             } else if (minioAdminProcessor.accepts(incoming)) {
-                s3Response = minioAdminProcessor.process(incoming, state, body);
+                s3Response = minioAdminProcessor.process(incoming, clients.serverPortOf(request), state, body);
             } else {
                 s3Response = s3Processor.process(incoming, state, body);
             }

@@ -13,6 +13,7 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.context.properties.bind.Name;
@@ -30,6 +31,7 @@ record HttpSettings(
         @Name("gateway.api-address") @DefaultValue("0.0.0.0:50051")
         String apiAddress,
 
+        @DefaultValue("") String adminBindAddr,
         @DefaultValue("localhost") String s3Domain,
         @DefaultValue("") String websiteDomain,
         @Name("own-region") @DefaultValue("") String region,
@@ -90,7 +92,15 @@ record HttpSettings(
 
     ListenAddresses listenAddresses() {
         HostPort api = HostPort.parse("API_LISTEN_ADDR", apiAddress);
-        return new ListenAddresses(resolve(s3Listen()), api.toString());
+        Optional<HostPort> admin = Optional.of(adminBindAddr)
+                .filter(text -> !text.isBlank())
+                .map(text -> HostPort.parse("ANVIL_ADMIN_BIND_ADDR", text));
+        admin.ifPresent(address -> throwIf(
+                List.of(0, api.port(), s3Listen().port()).contains(address.port()),
+                "ANVIL_ADMIN_BIND_ADDR",
+                address,
+                "give a port of its own, for example 127.0.0.1:50052"));
+        return new ListenAddresses(resolve(s3Listen()), api.toString(), admin);
     }
 
     private static InetAddress resolve(HostPort listen) {

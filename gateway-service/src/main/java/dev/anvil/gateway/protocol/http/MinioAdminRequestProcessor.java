@@ -27,6 +27,7 @@ final class MinioAdminRequestProcessor {
 
     private final @Nullable MinioAdminApi api;
     private final @Nullable MinioMetricsEndpoint metrics;
+    private final ListenAddresses addresses;
     private final ApiAuthenticator authenticator;
     private final Admission admission;
     private final AccessKeyResolver accessKeys;
@@ -38,6 +39,7 @@ final class MinioAdminRequestProcessor {
     MinioAdminRequestProcessor(
             @Nullable MinioAdminApi api,
             @Nullable MinioMetricsEndpoint metrics,
+            ListenAddresses addresses,
             ApiAuthenticator authenticator,
             Admission admission,
             AccessKeyResolver accessKeys,
@@ -46,6 +48,7 @@ final class MinioAdminRequestProcessor {
             BooleanSupplier stopping) {
         this.api = api;
         this.metrics = metrics;
+        this.addresses = addresses;
         this.authenticator = authenticator;
         this.admission = admission;
         this.accessKeys = accessKeys;
@@ -75,9 +78,9 @@ final class MinioAdminRequestProcessor {
         return incoming.headers().first("authorization").orElse("");
     }
 
-    S3Response process(IncomingRequest incoming, HttpRequestState state, HttpRequestBody.Source source) {
+    S3Response process(IncomingRequest incoming, int port, HttpRequestState state, HttpRequestBody.Source source) {
         try {
-            if (api == null || metrics == null) {
+            if (api == null || metrics == null || !addresses.offersAdministrationOn(port)) {
                 throw MinioAdminException.disabled();
             }
             if (isForMetrics(incoming)) {

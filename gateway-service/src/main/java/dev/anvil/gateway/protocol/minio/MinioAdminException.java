@@ -34,7 +34,8 @@ public final class MinioAdminException extends RuntimeException {
 
     /** Clients can administer an installation only through gateways that permit it. */
     public static MinioAdminException disabled() {
-        return notImplemented("This gateway does not offer administration. Set ANVIL_ADMIN_API=true to enable it.");
+        return notImplemented(
+                "This port does not offer administration. See ANVIL_ADMIN_API and ANVIL_ADMIN_BIND_ADDR.");
     }
 
     static MinioAdminException notAnAdministrator() {

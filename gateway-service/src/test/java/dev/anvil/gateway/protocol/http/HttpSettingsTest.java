@@ -26,6 +26,6 @@ class HttpSettingsTest {
 
     private static HttpSettings settings(String s3Domain, String websiteDomain) {
         return new HttpSettings(
-                "", "", s3Domain, websiteDomain, "", 0, 0, 0, Duration.ofSeconds(60), 1000, true, List.of());
+                "", "", "", s3Domain, websiteDomain, "", 0, 0, 0, Duration.ofSeconds(60), 1000, true, List.of());
     }
 }

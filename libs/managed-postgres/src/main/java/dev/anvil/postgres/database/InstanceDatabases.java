@@ -195,6 +195,11 @@ public final class InstanceDatabases implements PrimaryWait, AutoCloseable {
         }
     }
 
+    /** See {@link CatalogueNode#hasCaughtUp}. */
+    public boolean hasCaughtUp() {
+        return !(state instanceof Shared shared) || shared.node().hasCaughtUp();
+    }
+
     /** See {@link CatalogueNode#handOver}. */
     public void handOver() throws InterruptedException {
         if (state instanceof Shared shared) {

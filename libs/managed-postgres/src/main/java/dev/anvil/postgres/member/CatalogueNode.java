@@ -7,6 +7,7 @@ import dev.anvil.failover.FailoverStep;
 import dev.anvil.failover.MemberMachine;
 import dev.anvil.failover.MemberStatus;
 import dev.anvil.failover.Roster;
+import dev.anvil.failover.ServerPhase;
 import dev.anvil.failover.raft.RaftNetwork;
 import dev.anvil.model.DurableFile;
 import dev.anvil.model.FailureMessage;
@@ -106,6 +107,7 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
     private volatile Supplier<ClusterView> view = () -> ClusterView.EMPTY;
     private volatile @Nullable LoopbackPort sessions;
     private volatile boolean starting = true;
+    private volatile boolean caughtUp;
     private volatile boolean closed;
 
     /** When the loop of the proposals last had none, stored one, or reported a failure. */
@@ -376,6 +378,7 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
         Failover current = failover;
         current.setStarting(starting);
         current.checkPrimary();
+        caughtUp = !starting && current.status().phase() != ServerPhase.COPYING && (caughtUp || isSettled());
         connections.check();
         Stream<String> addresses = current.nodesToCall().stream().map(CatalogueMember::address);
         // All members that this node knows may have been replaced while it was stopped.
@@ -563,6 +566,14 @@ public final class CatalogueNode implements FailoverGrpcService.Handler, Primary
         if (!await(MAX_WAIT_FOR_COPY, this::isSettled)) {
             LOG.warn("The copies of the catalogue are not complete yet; `anvil status` shows their state");
         }
+    }
+
+    /**
+     * Returns whether this node has caught up since it started or began a new copy. A failover does not change the
+     * answer, because all nodes would then leave their load balancer at once.
+     */
+    public boolean hasCaughtUp() {
+        return caughtUp;
     }
 
     private boolean isSettled() {

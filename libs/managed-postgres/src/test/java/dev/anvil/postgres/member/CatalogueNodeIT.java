@@ -94,7 +94,10 @@ class CatalogueNodeIT {
                         .matches(member ->
                                 member.confirmsCommits() && member.note().equals("it is still starting")));
 
+        assertThat(standby.node().hasCaughtUp()).isFalse();
+
         standby.startServices();
+        await().atMost(LIMIT).until(standby.node()::hasCaughtUp);
         await().atMost(LIMIT).ignoreExceptions().until(() -> standby.copies().survivesLossOfANode());
     }
 

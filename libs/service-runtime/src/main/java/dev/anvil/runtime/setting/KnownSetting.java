@@ -110,6 +110,9 @@ public enum KnownSetting {
     API_LISTEN_ADDR(ADDRESSES, "G U", LOCAL, "`0.0.0.0:50051`; U: `127.0.0.1:50051`", """
             gRPC and S3 on one port. S3 costs more CPU here, because requests are relayed
             to the S3 port""", "GRPC_BIND_ADDR", "--api"),
+    ANVIL_ADMIN_BIND_ADDR(ADDRESSES, "G U", LOCAL, "", """
+            A second address like that of the API. If it is set, it is the only one that serves
+            [the admin APIs](security.md#ports)"""),
     ANVIL_DEFAULT_BIND(ADDRESSES, "U", LOCAL, "`127.0.0.1`", """
             The host on which S3, the API and the console listen unless their addresses are set. The image sets
             it to `0.0.0.0`"""),

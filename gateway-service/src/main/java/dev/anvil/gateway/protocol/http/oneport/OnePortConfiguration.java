@@ -12,6 +12,7 @@ import dev.anvil.runtime.memory.MemoryBudget;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.ChannelOption;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +24,6 @@ import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.core.env.Environment;
 import org.springframework.grpc.server.NettyGrpcServerFactory;
 import org.springframework.grpc.server.ServerBuilderCustomizer;
 import org.springframework.grpc.server.lifecycle.GrpcServerLifecycle;
@@ -107,6 +107,10 @@ class OnePortConfiguration {
                 .maxConnectionIdle(IDLE_MINUTES, TimeUnit.MINUTES)
                 .handshakeTimeout(HANDSHAKE_TIMEOUT_DAYS, TimeUnit.DAYS)
                 .addStreamTracerFactory(GrpcCallMemoryLimiter.TRACERS));
+        addresses
+                .admin()
+                .ifPresent(admin -> allCustomizers.add(
+                        builder -> builder.addListenAddress(new InetSocketAddress(admin.host(), admin.port()))));
         OnePortServerFactory factory = new OnePortServerFactory(
                 addresses.api(),
                 allCustomizers,

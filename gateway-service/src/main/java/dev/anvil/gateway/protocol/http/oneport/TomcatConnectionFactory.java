@@ -43,8 +43,10 @@ final class TomcatConnectionFactory {
     ChannelFuture open(Channel client, ChannelHandler... handlers) {
         ChannelFuture connecting = connect(client, tomcatAddress.get(), handlers);
         connecting.addListener(connected -> {
-            if (connected.isSuccess() && client.remoteAddress() instanceof InetSocketAddress address) {
-                registerClient(connecting.channel(), address);
+            if (connected.isSuccess()
+                    && client.remoteAddress() instanceof InetSocketAddress address
+                    && client.localAddress() instanceof InetSocketAddress local) {
+                registerClient(connecting.channel(), address, local.getPort());
             }
         });
         return connecting;
@@ -70,9 +72,9 @@ final class TomcatConnectionFactory {
                 .connect(server);
     }
 
-    private void registerClient(Channel server, InetSocketAddress client) {
+    private void registerClient(Channel server, InetSocketAddress client, int serverPort) {
         int relayPort = ((InetSocketAddress) server.localAddress()).getPort();
-        clients.register(relayPort, client);
+        clients.register(relayPort, client, serverPort);
         server.closeFuture().addListener(_ -> clients.unregister(relayPort));
     }
 
