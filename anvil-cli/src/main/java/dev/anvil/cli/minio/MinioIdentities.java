@@ -6,6 +6,7 @@ import dev.anvil.client.Json;
 import dev.anvil.model.CommandFailure;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -66,9 +67,10 @@ record MinioIdentities(
     static MinioIdentities read(byte[] export) throws IOException {
         Map<String, Map<String, JsonObject>> files = new HashMap<>();
         try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(export))) {
+            InputStream content = S3Store.limited(zip);
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 if (entry.getName().startsWith(FOLDER)) {
-                    files.put(entry.getName().substring(FOLDER.length()), entries(zip.readAllBytes()));
+                    files.put(entry.getName().substring(FOLDER.length()), entries(content.readAllBytes()));
                 }
             }
         }

@@ -4,7 +4,9 @@ import dev.anvil.cli.connection.S3Profile;
 import dev.anvil.client.CaFile;
 import dev.anvil.model.CommandFailure;
 import dev.anvil.model.FailureMessage;
+import dev.anvil.model.io.LimitedInputStream;
 import dev.anvil.s3.xml.UrlEncoding;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -28,6 +30,7 @@ import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
 import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.endpoints.Endpoint;
+import software.amazon.awssdk.http.Abortable;
 import software.amazon.awssdk.http.HttpStatusCode;
 import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.http.SdkHttpRequest;
@@ -52,6 +55,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
 import software.amazon.awssdk.services.s3.endpoints.S3EndpointParams;
 import software.amazon.awssdk.services.s3.endpoints.S3EndpointProvider;
+import software.amazon.awssdk.services.s3.model.GetObjectRequest;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.S3Request;
 
@@ -78,6 +82,7 @@ final class S3Store implements AutoCloseable {
     static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration FIRST_PAUSE = Duration.ofMillis(200);
+    private static final int MAX_DOCUMENT_BYTES = 64 << 20;
     private static final int MAX_ATTEMPTS = 6;
 
     /**
@@ -127,7 +132,8 @@ final class S3Store implements AutoCloseable {
                 .overrideConfiguration(settings -> settings.retryStrategy(retries)
                         // The settings in ~/.aws are meant for other stores.
                         .defaultProfileFile(ProfileFile.aggregator().build())
-                        .addExecutionInterceptor(new KeyRemover()))
+                        .addExecutionInterceptor(new KeyRemover())
+                        .addExecutionInterceptor(new AnswerLimit()))
                 .httpClient(http);
     }
 
@@ -152,8 +158,8 @@ final class S3Store implements AutoCloseable {
 
     /** Calls the admin API of MinIO, whose paths look like those of objects. */
     ResponseBytes<?> admin(String call, Map<String, String> parameters) {
-        return client.getObjectAsBytes(
-                get -> get.bucket("minio").key("admin/v3/" + call).overrideConfiguration(query(parameters)));
+        return client.getObjectAsBytes(get ->
+                get.bucket("minio").key("admin/v3/" + call + "/" + NO_KEY).overrideConfiguration(query(parameters)));
     }
 
     /** Returns a listing or a setting of a bucket as the store has sent it. */
@@ -203,6 +209,28 @@ final class S3Store implements AutoCloseable {
     @Override
     public String toString() {
         return profile.endpoint().toString();
+    }
+
+    /** For an answer that is read into memory. */
+    static InputStream limited(InputStream document) {
+        return new LimitedInputStream(document, MAX_DOCUMENT_BYTES, () -> {
+            // Closing the stream would read the rest.
+            if (document instanceof Abortable connection) {
+                connection.abort();
+            }
+            return new CommandFailure("a document of the store is longer than " + MAX_DOCUMENT_BYTES + " bytes");
+        });
+    }
+
+    private static final class AnswerLimit implements ExecutionInterceptor {
+        @Override
+        public Optional<InputStream> modifyHttpResponseContent(
+                Context.ModifyHttpResponse context, ExecutionAttributes attributes) {
+            boolean isObject = context.request() instanceof GetObjectRequest get
+                    && !get.key().endsWith(NO_KEY)
+                    && context.httpResponse().isSuccessful();
+            return isObject ? context.responseBody() : context.responseBody().map(S3Store::limited);
+        }
     }
 
     private static final class KeyRemover implements ExecutionInterceptor {

@@ -10,6 +10,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.anvil.cli.connection.S3Profile;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -68,6 +69,23 @@ class S3StoreTest {
             if (isGet) {
                 exchange.getResponseBody().write("<a/>".getBytes(UTF_8));
             }
+        }
+    }
+
+    @Test
+    void onlyObjectsMayBeHuge() throws IOException {
+        server.createContext("/minio", exchange -> {
+            try (exchange) {
+                exchange.sendResponseHeaders(200, 0);
+                for (int i = 0; i < 65; i++) {
+                    exchange.getResponseBody().write(new byte[1 << 20]);
+                }
+            }
+        });
+
+        assertThatThrownBy(() -> store.admin("info", Map.of())).hasMessageContaining("is longer than");
+        try (var object = store.client().getObject(get -> get.bucket("minio").key("large"))) {
+            assertThat(object.transferTo(OutputStream.nullOutputStream())).isEqualTo(65 << 20);
         }
     }
 

@@ -169,6 +169,18 @@ class TerminalOidcSignInTest {
     }
 
     @Test
+    void providerCannotSendTheClientToALocalAddress() {
+        String discovery = "/idp/.well-known/openid-configuration";
+        server.removeContext(discovery);
+        server.createContext(discovery, exchange -> answer(exchange, 200, """
+                {"issuer":"%s","token_endpoint":"http://127.0.0.2:1/"}""".formatted(issuer())));
+
+        try (OpenIdClient client = new OpenIdClient(provider(), tls)) {
+            assertThatThrownBy(() -> client.refresh("again")).hasMessageContaining("local address");
+        }
+    }
+
+    @Test
     void browserIsRedirectedWithACodeThatOnlyThisClientCanRedeem() {
         SignInTokens tokens = signIn(url -> {
             Map<String, String> query = parameters(url.getRawQuery());

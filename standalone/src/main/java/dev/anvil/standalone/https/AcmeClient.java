@@ -1,11 +1,22 @@
 package dev.anvil.standalone.https;
 
 import dev.anvil.model.FailureMessage;
+import dev.anvil.model.io.LimitedExchange;
+import dev.anvil.model.io.LocalAddresses;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.URL;
 import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodySubscribers;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.cert.CertificateException;
 import java.time.Duration;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.shredzone.acme4j.AccountBuilder;
@@ -15,6 +26,8 @@ import org.shredzone.acme4j.Problem;
 import org.shredzone.acme4j.Session;
 import org.shredzone.acme4j.Status;
 import org.shredzone.acme4j.challenge.Http01Challenge;
+import org.shredzone.acme4j.connector.Connection;
+import org.shredzone.acme4j.connector.DefaultConnection;
 import org.shredzone.acme4j.connector.HttpConnector;
 import org.shredzone.acme4j.connector.NetworkSettings;
 import org.shredzone.acme4j.exception.AcmeException;
@@ -90,14 +103,41 @@ final class AcmeClient {
         SSLContext tls = settings.trusted().context();
         return new Session(settings.directory(), new GenericAcmeProvider() {
             @Override
-            protected HttpConnector createHttpConnector(NetworkSettings network) {
-                return new HttpConnector(network) {
+            public Connection connect(URI directory, NetworkSettings network) {
+                return new CheckedConnection(new HttpConnector(network) {
                     @Override
                     public HttpClient.Builder createClientBuilder() {
-                        return super.createClientBuilder().sslContext(tls);
+                        return super.createClientBuilder().sslContext(tls).followRedirects(HttpClient.Redirect.NEVER);
                     }
-                };
+                });
             }
         });
+    }
+
+    /** The library would follow any link of the authority, and read and decompress answers of any size. */
+    private static final class CheckedConnection extends DefaultConnection {
+        private static final LimitedExchange EXCHANGE = new LimitedExchange(256 << 10, Duration.ofSeconds(30));
+
+        CheckedConnection(HttpConnector connector) {
+            super(connector);
+        }
+
+        @Override
+        protected void sendRequest(Session session, URL url, Consumer<HttpRequest.Builder> content) throws IOException {
+            HttpRequest.Builder builder = httpConnector.createRequestBuilder(url);
+            content.accept(builder);
+            HttpRequest request = builder.header("Accept-Encoding", "identity").build();
+            if (!LocalAddresses.mayFollow(session.getServerUri(), request.uri())) {
+                throw new IOException("the authority refers to a local address or one without TLS: " + url);
+            }
+            HttpResponse<InputStream> response = EXCHANGE.send(
+                    httpClient,
+                    request,
+                    _ -> BodySubscribers.mapping(BodySubscribers.ofByteArray(), ByteArrayInputStream::new));
+            if (response.headers().allValues("Content-Encoding").stream().anyMatch("gzip"::equalsIgnoreCase)) {
+                throw new IOException("the authority has sent a compressed answer");
+            }
+            lastResponse = response;
+        }
     }
 }

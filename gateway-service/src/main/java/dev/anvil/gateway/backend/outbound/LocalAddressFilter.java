@@ -1,5 +1,6 @@
 package dev.anvil.gateway.backend.outbound;
 
+import dev.anvil.model.io.LocalAddresses;
 import dev.anvil.runtime.failure.ServiceFailure;
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -8,13 +9,10 @@ import java.net.SocketException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.UnknownHostException;
-import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.hc.client5.http.DnsResolver;
 
 /**
@@ -23,29 +21,6 @@ import org.apache.hc.client5.http.DnsResolver;
  * Clients connect to the addresses that were checked here, so a name cannot get another address in between.
  */
 public final class LocalAddressFilter implements DnsResolver {
-    /** The metadata services that are not link-local. */
-    private static final Set<InetAddress> METADATA_SERVICES = Stream.of(
-                    "100.100.100.200", // Alibaba
-                    "168.63.129.16", // Azure
-                    "192.0.0.192", // Oracle
-                    "fd00:c1::a9fe:a9fe", // Oracle
-                    "fd00:ec2::254", // AWS
-                    "fd00:ec2::23", // AWS, identities of pods
-                    "fd20:ce::254", // Google
-                    "fd00:a9fe:a9fe::1", // Akamai
-                    "fd00:42::42") // Scaleway
-            .map(InetAddress::ofLiteral)
-            .collect(Collectors.toUnmodifiableSet());
-
-    /** The prefixes of IPv6 addresses that continue with an IPv4 address. */
-    private static final Set<String> IPV4_PREFIXES = Set.of(
-            "000000000000000000000000", // compatible, RFC 4291
-            "00000000000000000000ffff", // mapped, RFC 4291
-            "0000000000000000ffff0000", // translated, RFC 2765
-            "0064ff9b0000000000000000", // NAT64, RFC 6052
-            "0064ff9b0001000000000000", // NAT64, RFC 8215
-            "2002"); // 6to4, RFC 3056
-
     /** The prefix of unique local addresses, the private addresses of IPv6 (RFC 4193). */
     private static final int UNIQUE_LOCAL = 0xfc;
 
@@ -115,8 +90,8 @@ public final class LocalAddressFilter implements DnsResolver {
             return addresses;
         }
         for (InetAddress address : addresses) {
-            InetAddress reached = withoutIpv6Prefix(address);
-            if (isLocal(reached) || alsoRefused.test(reached)) {
+            InetAddress reached = LocalAddresses.withoutIpv6Prefix(address);
+            if (LocalAddresses.isLocal(reached) || alsoRefused.test(reached)) {
                 throw new LocalAddressException(host + " is an address of this machine, of its link or of a cloud's"
                         + " metadata service (" + address.getHostAddress() + "). To allow it, " + advice);
             }
@@ -131,28 +106,6 @@ public final class LocalAddressFilter implements DnsResolver {
 
     private static String normalize(String host) {
         return host.strip().replace("[", "").replace("]", "").toLowerCase(Locale.ROOT);
-    }
-
-    private static InetAddress withoutIpv6Prefix(InetAddress address) throws UnknownHostException {
-        if (address instanceof Inet6Address) {
-            String digits = HexFormat.of().formatHex(address.getAddress());
-            for (String prefix : IPV4_PREFIXES) {
-                if (digits.startsWith(prefix)) {
-                    int start = prefix.length() / 2;
-                    return InetAddress.getByAddress(Arrays.copyOfRange(address.getAddress(), start, start + 4));
-                }
-            }
-        }
-        return address;
-    }
-
-    /** Addresses that begin with a zero mean "this host", or are reserved. */
-    private static boolean isLocal(InetAddress address) {
-        return address.isLoopbackAddress()
-                || address.getAddress()[0] == 0
-                || address.isLinkLocalAddress()
-                || address.isMulticastAddress()
-                || METADATA_SERVICES.contains(address);
     }
 
     private static boolean isPrivate(InetAddress address) {

@@ -2,13 +2,20 @@ package dev.anvil.gateway.backend.sharedcache;
 
 import com.github.benmanes.caffeine.cache.Ticker;
 import io.lettuce.core.ClientOptions;
+import io.lettuce.core.MaintNotificationsConfig;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.SocketOptions;
 import io.lettuce.core.SslOptions;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.codec.ByteArrayCodec;
+import io.lettuce.core.protocol.CommandHandler;
+import io.lettuce.core.protocol.ProtocolVersion;
+import io.lettuce.core.resource.ClientResources;
+import io.lettuce.core.resource.NettyCustomizer;
+import io.netty.channel.Channel;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -43,8 +50,20 @@ final class RedisCacheConnection implements AutoCloseable {
     RedisCacheConnection(RedisURI uri, SslOptions sslOptions, Ticker ticker) {
         this.ticker = ticker;
         uri.setTimeout(HANDSHAKE_TIMEOUT);
-        client = RedisClient.create(uri);
+        NettyCustomizer limit = new NettyCustomizer() {
+            @Override
+            public void afterChannelInitialized(Channel channel) {
+                String decoder =
+                        channel.pipeline().context(CommandHandler.class).name();
+                channel.pipeline().addBefore(decoder, "limit", new RedisReplyLimiter());
+            }
+        };
+        client = RedisClient.create(
+                ClientResources.builder().nettyCustomizer(limit).build(), uri);
         client.setOptions(ClientOptions.builder()
+                // With RESP3, a server can push messages, and move the client to another address.
+                .protocolVersion(ProtocolVersion.RESP2)
+                .maintNotificationsConfig(MaintNotificationsConfig.disabled())
                 .autoReconnect(false)
                 .sslOptions(sslOptions)
                 .disconnectedBehavior(ClientOptions.DisconnectedBehavior.REJECT_COMMANDS)
@@ -122,5 +141,6 @@ final class RedisCacheConnection implements AutoCloseable {
     public void close() {
         closed = true;
         client.shutdown(Duration.ZERO, Duration.ofSeconds(1));
+        var _ = client.getResources().shutdown(0, 1, TimeUnit.SECONDS);
     }
 }

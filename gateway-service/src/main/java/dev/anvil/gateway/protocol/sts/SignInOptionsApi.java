@@ -1,5 +1,6 @@
 package dev.anvil.gateway.protocol.sts;
 
+import dev.anvil.gateway.backend.outbound.LocalAddressFilter;
 import dev.anvil.gateway.protocol.query.AwsQueryApi;
 import dev.anvil.gateway.protocol.query.AwsQueryRequest;
 import dev.anvil.gateway.security.identityprovider.SignInMethods;
@@ -16,9 +17,11 @@ final class SignInOptionsApi implements AwsQueryApi {
     private static final String LIST = "ListSignInProviders";
 
     private final SignInMethods methods;
+    private final LocalAddressFilter addresses;
 
-    SignInOptionsApi(SignInMethods methods) {
+    SignInOptionsApi(SignInMethods methods, LocalAddressFilter addresses) {
         this.methods = methods;
+        this.addresses = addresses;
     }
 
     @Override
@@ -43,7 +46,7 @@ final class SignInOptionsApi implements AwsQueryApi {
 
     @Override
     public Consumer<XmlWriter> execute(AwsQueryRequest request) {
-        List<SignInProviderSettings> providers = methods.providers();
+        List<SignInProviderSettings> providers = methods.offered(addresses);
         boolean ldap = methods.directory().settings().isEnabled();
         return xml -> {
             xml.element("Ldap", String.valueOf(ldap)).open("Providers");

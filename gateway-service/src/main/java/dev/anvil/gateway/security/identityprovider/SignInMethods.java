@@ -97,6 +97,20 @@ public final class SignInMethods {
         return List.copyOf(byIssuer.values());
     }
 
+    /**
+     * Returns the providers to which consoles may connect. Without TLS, a name that was set through the API could lead
+     * them to a local address later. The gateway would refuse the tokens of such a provider anyway.
+     */
+    public List<SignInProviderSettings> offered(LocalAddressFilter addresses) {
+        return providers().stream()
+                .filter(provider -> provider.issuer().startsWith("https:")
+                        || variables
+                                .plaintextHosts()
+                                .contains(URI.create(provider.issuer()).getHost())
+                        || mayBeLocal(provider.issuer(), addresses))
+                .toList();
+    }
+
     /** A provider may be on this machine if it is in the variables, or if it is stored and has an allowed host. */
     boolean mayBeLocal(String issuer, LocalAddressFilter addresses) {
         return providers().stream()

@@ -50,6 +50,14 @@ class SignInMethodsTest {
     }
 
     @Test
+    void storedProviderWithoutTlsIsNotOfferedToConsoles() {
+        SignInMethods methods = methods("", setting("openid/plain", "issuer=http://two.example client=anvil"));
+        assertThat(methods.offered(LocalAddressFilter.allowing(Set.of(), SystemDefaultDnsResolver.INSTANCE)))
+                .map(SignInProviderSettings::name)
+                .containsExactly("Variables");
+    }
+
+    @Test
     void storedProviderCannotReplaceOneOfTheVariables() {
         SignInMethods methods = methods(
                 "",

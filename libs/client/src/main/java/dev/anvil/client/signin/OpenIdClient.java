@@ -30,6 +30,7 @@ import com.nimbusds.oauth2.sdk.token.RefreshToken;
 import com.nimbusds.openid.connect.sdk.OIDCTokenResponseParser;
 import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
 import dev.anvil.model.CommandFailure;
+import dev.anvil.model.io.LocalAddresses;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -183,6 +184,10 @@ public final class OpenIdClient implements AutoCloseable {
     }
 
     private <T> T send(HTTPRequest request, ResponseParser<T> parser) {
+        if (!LocalAddresses.mayFollow(webUrl(provider.issuer()), request.getURI())) {
+            throw new CommandFailure(
+                    provider.name() + " refers to a local address or one without TLS: " + request.getURI());
+        }
         try {
             return parser.parse(web.send(request));
         } catch (ParseException e) {

@@ -4,6 +4,7 @@ import com.nimbusds.oauth2.sdk.http.HTTPRequest;
 import com.nimbusds.oauth2.sdk.http.HTTPResponse;
 import dev.anvil.model.CommandFailure;
 import dev.anvil.model.FailureMessage;
+import dev.anvil.model.io.LimitedExchange;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -16,7 +17,7 @@ import javax.net.ssl.SSLContext;
 /** Sends forms and reads small documents. */
 final class SignInHttpClient implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
-    private static final int MAX_BYTES = 1 << 20;
+    private static final LimitedExchange EXCHANGE = new LimitedExchange(1 << 20, TIMEOUT);
 
     private final HttpClient http;
 
@@ -44,15 +45,11 @@ final class SignInHttpClient implements AutoCloseable {
     }
 
     private HttpResponse<String> send(HttpRequest.Builder request) {
-        HttpRequest built =
-                request.timeout(TIMEOUT).header("Accept", "application/json").build();
+        HttpRequest built = request.header("Accept", "application/json").build();
         try {
-            return http.send(built, BodyHandlers.limiting(BodyHandlers.ofString(), MAX_BYTES));
+            return EXCHANGE.send(http, built, BodyHandlers.ofString());
         } catch (IOException e) {
             throw new CommandFailure(built.uri().resolve("/") + " cannot be reached: " + FailureMessage.of(e), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CommandFailure("interrupted", e);
         }
     }
 
