@@ -118,7 +118,11 @@ record ClusterNetworkSettings(
         try {
             return new GossipTimings(gossipEvery, suspectAfter, downAfter, pruneAfter, clockTolerance);
         } catch (IllegalArgumentException e) {
-            throw new InvalidSettingException("anvil.cluster", "invalid order", String.valueOf(e.getMessage()));
+            throw new InvalidSettingException(
+                    "ANVIL_GOSSIP_EVERY, ANVIL_CLOCK_TOLERANCE, ANVIL_SUSPECT_AFTER, ANVIL_DOWN_AFTER"
+                            + " or ANVIL_PRUNE_AFTER",
+                    "out of order",
+                    String.valueOf(e.getMessage()));
         }
     }
 

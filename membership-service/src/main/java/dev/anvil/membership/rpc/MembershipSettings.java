@@ -35,7 +35,10 @@ record MembershipSettings(
         try {
             return new SilentNodeTimeouts(suspectAfter, downAfter, pruneAfter, settleFor, useEvery);
         } catch (IllegalArgumentException e) {
-            throw new InvalidSettingException("anvil.membership", "invalid order", String.valueOf(e.getMessage()));
+            throw new InvalidSettingException(
+                    "ANVIL_SUSPECT_AFTER, ANVIL_DOWN_AFTER or ANVIL_PRUNE_AFTER",
+                    "out of order",
+                    String.valueOf(e.getMessage()));
         }
     }
 }

@@ -117,7 +117,10 @@ public record StorageSettings(
                     ? new ScrubSettings(ScrubSettings.DEFAULTS.bytesPerSecond(), true, scrubEvery)
                     : new ScrubSettings(scrubRate.toBytes(), scrubEvery);
         } catch (IllegalArgumentException e) {
-            throw new InvalidSettingException("anvil.storage", "out of range", String.valueOf(e.getMessage()));
+            throw new InvalidSettingException(
+                    "ANVIL_STORAGE_SCRUB_RATE or ANVIL_STORAGE_SCRUB_EVERY",
+                    "out of range",
+                    String.valueOf(e.getMessage()));
         }
     }
 
@@ -140,7 +143,11 @@ public record StorageSettings(
                     compactionRate.toBytes(),
                     maintenanceInterval);
         } catch (IllegalArgumentException e) {
-            throw new InvalidSettingException("anvil.storage", "out of range", String.valueOf(e.getMessage()));
+            throw new InvalidSettingException(
+                    "ANVIL_STORAGE_SEGMENT_SIZE, ANVIL_STORAGE_RESERVE, ANVIL_STORAGE_OPEN_SHARD_LIMIT"
+                            + " or ANVIL_STORAGE_COMPACTION_RATE",
+                    "out of range",
+                    String.valueOf(e.getMessage()));
         }
     }
 }
