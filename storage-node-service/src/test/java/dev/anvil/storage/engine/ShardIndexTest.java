@@ -180,6 +180,25 @@ class ShardIndexTest {
     }
 
     @Test
+    void deletionOutlivesTheOriginalThatCompactionLeftBehind() throws IOException {
+        List<Shard> shards = on.fill(16, UNIT);
+        on.delete(shards.subList(2, 16));
+        // The damaged first shard keeps its segment, after the second one has been copied.
+        on.disk.flipBit(Segment.nameOf(1), 1_000);
+        on.settle();
+        on.delete(List.of(shards.get(1)));
+        on.now = on.now.plus(Duration.ofDays(1));
+        on.settle();
+        on.settle();
+
+        on.rebuild();
+
+        assertThat(on.drive.list(Optional.empty(), 10))
+                .map(SealedShard::id)
+                .containsExactly(shards.getFirst().id());
+    }
+
+    @Test
     void crashAfterCompactionNeedsNoRebuild() throws IOException {
         List<Shard> shards = on.fill(60, UNIT);
         on.drive.checkpoint();
