@@ -3,6 +3,7 @@ package dev.anvil.storage.engine;
 import dev.anvil.storage.engine.segment.Segment;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.Condition;
@@ -87,8 +88,10 @@ final class GroupCommit {
         synchronized (commitLock) {
             List<PendingCommit> batch = new ArrayList<>();
             try {
-                List<LogEvent> events = syncFor(batch);
-                index.update(update -> events.forEach(update::apply));
+                Iterator<LogEvent> events = syncFor(batch).iterator();
+                while (events.hasNext()) {
+                    index.update(update -> update.takeFrom(events, update::apply));
+                }
                 publish(batch);
             } catch (StorageFailure e) {
                 batch.forEach(pending -> pending.done.completeExceptionally(e));

@@ -10,9 +10,11 @@ import dev.anvil.storage.engine.segment.SegmentEntry;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -21,6 +23,7 @@ import java.util.function.Function;
  */
 final class IndexUpdate {
     private static final byte[] NO_ROW = {};
+    private static final int MAX_CHANGED_RECORDS = 1_024;
 
     private final Function<ShardId, IndexedShard> stored;
     private final SegmentTable segments;
@@ -28,11 +31,23 @@ final class IndexUpdate {
     private final Map<ShardId, IndexedShard> changedShards = new HashMap<>();
     private final Set<Segment> changedSegments = new HashSet<>();
     private final List<Map.Entry<byte[], byte[]>> rows = new ArrayList<>();
+    private final List<DeadRange> deadRanges = new ArrayList<>();
+    private int changedRecords;
 
     IndexUpdate(Function<ShardId, IndexedShard> stored, SegmentTable segments, IndexTotals totals) {
         this.stored = stored;
         this.segments = segments;
         this.totals = totals;
+    }
+
+    /**
+     * Takes the next part of the log, until this update is large enough. The number of items says little about the
+     * memory that they need, because one deletion may end the life of thousands of records.
+     */
+    <T> void takeFrom(Iterator<T> items, Consumer<T> change) {
+        while (items.hasNext() && changedRecords < MAX_CHANGED_RECORDS) {
+            change.accept(items.next());
+        }
     }
 
     void apply(LogEvent event) {
@@ -107,8 +122,7 @@ final class IndexUpdate {
 
     void addDeadRange(Segment segment, long from, long upTo) {
         if (from < upTo) {
-            DeadRange range = new DeadRange(segment.number(), segment.salt(), from, upTo);
-            put(range.key(), range.encode());
+            deadRanges.add(new DeadRange(segment.number(), segment.salt(), from, upTo));
         }
     }
 
@@ -118,6 +132,7 @@ final class IndexUpdate {
 
     /** Returns the changed rows. */
     List<Map.Entry<byte[], byte[]>> finish() {
+        DeadRange.merged(deadRanges).forEach(range -> put(range.key(), range.encode()));
         for (IndexedShard shard : changedShards.values()) {
             totals.count(shard, 1);
             shard.writeTo(this::put);
@@ -185,6 +200,7 @@ final class IndexUpdate {
         }
         segment.setLiveBytes(live);
         totals.liveRecordBytes += bytes;
+        changedRecords++;
         changedSegments.add(segment);
     }
 

@@ -11,6 +11,8 @@ import dev.anvil.storage.engine.segment.SegmentFooter;
 import dev.anvil.storage.engine.segment.SegmentScan;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
@@ -48,9 +50,10 @@ final class RecordReader {
         long offset = RecordLocation.unpack(wanted.location()).offset();
         ByteBuffer record = buffers.take(wanted.size());
         try (SharedFile shared = open(segment)) {
-            if (shared != null) {
-                shared.file().read(offset, record);
+            if (shared == null) {
+                throw corrupt(segment, wanted, "the file cannot be opened");
             }
+            shared.file().read(offset, record);
         } catch (IOException e) {
             readErrors.add(segment.name(), offset, e);
             throw corrupt(segment, wanted, "read failed: " + e.getMessage());
@@ -99,7 +102,7 @@ final class RecordReader {
         }
     }
 
-    /** Returns null if the segment was dropped. Other errors say nothing about its shards, and fail the drive. */
+    /** Returns null if the segment was dropped, or if its file is damaged while the rest of the drive works. */
     private @Nullable SharedFile open(Segment segment) {
         try {
             return files.open(segment);
@@ -107,8 +110,21 @@ final class RecordReader {
             if (e instanceof NoSuchFileException && segment.is(Segment.Flag.DROPPING)) {
                 return null;
             }
-            throw health.fail("opening " + segment.name(), e);
+            if (!mayBeDamage(e)) {
+                throw health.fail("opening " + segment.name(), e);
+            }
+            readErrors.add(segment.name(), 0, e);
+            return null;
         }
+    }
+
+    /** The other errors say nothing about the shards. A missing file causes a rebuild when the drive is reopened. */
+    private static boolean mayBeDamage(IOException e) {
+        return switch (e) {
+            case NoSuchFileException _, AccessDeniedException _ -> false;
+            case FileSystemException other -> !String.valueOf(other.getReason()).contains("Too many open files");
+            default -> false;
+        };
     }
 
     /** Returns the number of corrupt records since the drive was opened. */

@@ -7,8 +7,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.util.Comparator;
-import java.util.List;
 
 /**
  * The progress of the scrub, stored on the drive as one line of text. If it is lost or corrupt, the scrub starts from
@@ -21,35 +19,39 @@ import java.util.List;
 record ScrubProgress(long after, int lastSegment, Instant finished) {
     static final ScrubProgress NONE = new ScrubProgress(0, 0, Instant.EPOCH);
 
-    private static final String PREFIX = "scrub-";
-    private static final int MAX_SIZE = 256;
+    /** The name is fixed, because listing the folder of a large drive every minute would be expensive. */
+    private static final String NAME = "scrub-progress";
+
+    /** The line is padded to this size, so that one write within a sector replaces all of it. */
+    private static final int SIZE = 128;
 
     static ScrubProgress readFrom(DriveDirectory directory) {
-        try {
-            for (String name : names(directory)) {
-                try (DriveFile file = directory.open(name)) {
-                    ByteBuffer buffer = ByteBuffer.allocate(MAX_SIZE);
-                    file.read(0, buffer);
-                    return parse(StandardCharsets.UTF_8.decode(buffer.flip()).toString());
-                }
-            }
+        try (DriveFile file = directory.openReadOnly(NAME)) {
+            ByteBuffer buffer = ByteBuffer.allocate(SIZE);
+            file.read(0, buffer);
+            return parse(StandardCharsets.UTF_8.decode(buffer.flip()).toString());
         } catch (IOException | IllegalArgumentException | DateTimeException _) {
             return NONE;
         }
-        return NONE;
     }
 
     void writeTo(DriveDirectory directory) throws IOException {
-        List<String> older = names(directory);
-        int version = older.isEmpty() ? 1 : Integer.parseInt(older.getFirst().substring(PREFIX.length())) + 1;
-        try (DriveFile file = directory.create(PREFIX + String.format("%08d", version))) {
-            file.write(0, StandardCharsets.UTF_8.encode(after + "/" + lastSegment + " " + finished + "\n"));
-            file.sync();
+        try (DriveFile file = directory.open(NAME)) {
+            writeTo(file);
+        } catch (IOException _) {
+            // The file is missing, or its sector is bad.
+            directory.delete(NAME);
+            try (DriveFile file = directory.create(NAME)) {
+                writeTo(file);
+            }
+            directory.syncDirectory();
         }
-        for (String name : older) {
-            directory.delete(name);
-        }
-        directory.syncDirectory();
+    }
+
+    private void writeTo(DriveFile file) throws IOException {
+        String line = after + "/" + lastSegment + " " + finished;
+        file.write(0, StandardCharsets.UTF_8.encode(line + " ".repeat(SIZE - 1 - line.length()) + "\n"));
+        file.sync();
     }
 
     private static ScrubProgress parse(String text) {
@@ -62,12 +64,5 @@ record ScrubProgress(long after, int lastSegment, Instant finished) {
         return position.length < 2
                 ? NONE
                 : new ScrubProgress(Long.parseLong(position[0]), Integer.parseInt(position[1]), finished);
-    }
-
-    private static List<String> names(DriveDirectory directory) throws IOException {
-        return directory.list().stream()
-                .filter(name -> name.matches(PREFIX + "\\d{8}"))
-                .sorted(Comparator.reverseOrder())
-                .toList();
     }
 }

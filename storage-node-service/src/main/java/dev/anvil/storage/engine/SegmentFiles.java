@@ -61,7 +61,7 @@ final class SegmentFiles implements AutoCloseable {
                 return cached.share();
             }
         }
-        return add(segment, directory.open(segment.name()));
+        return add(segment, directory.openReadOnly(segment.name()));
     }
 
     /** Takes over an open file. The caller is one of its users. */

@@ -185,6 +185,8 @@ final class ShardIndex {
             }
             try {
                 outOfSpace = !rows.flush(snapshot);
+            } catch (IOException e) {
+                throw health.fail("a checkpoint", e);
             } catch (IndexException e) {
                 throw fail(e);
             }
@@ -213,6 +215,11 @@ final class ShardIndex {
     /** Returns whether further changes would fit neither on the disk nor in memory. */
     boolean isFull() {
         return outOfSpace && rows.size() >= MAX_ROWS;
+    }
+
+    /** A start must get further than {@link #isFull()}, because the drive had accepted all records up to there. */
+    boolean isTooFullToReplay() {
+        return outOfSpace && rows.size() >= 4 * MAX_ROWS;
     }
 
     /** Fails the drive, discards the index and returns the exception to throw. */

@@ -21,6 +21,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -37,8 +38,6 @@ import org.jspecify.annotations.Nullable;
  * live, and has therefore not been dropped. Any other index is rejected.
  */
 final class ShardIndexRecovery {
-    private static final int RECORDS_PER_UPDATE = 1_024;
-
     private final DriveDirectory directory;
     private final DriveId drive;
     private final SegmentTable segments;
@@ -272,11 +271,10 @@ final class ShardIndexRecovery {
         long indexed = segment.indexedEnd();
         require(indexed <= end, segment.number(), "has lost records at its end");
         segment.endAt(end);
-        List<SegmentEntry> added =
-                entries.stream().filter(entry -> entry.offset() >= indexed).toList();
-        for (int from = 0; from < added.size(); from += RECORDS_PER_UPDATE) {
-            List<SegmentEntry> batch = added.subList(from, Math.min(added.size(), from + RECORDS_PER_UPDATE));
-            update(update -> batch.forEach(entry -> {
+        Iterator<SegmentEntry> added =
+                entries.stream().filter(entry -> entry.offset() >= indexed).iterator();
+        while (added.hasNext()) {
+            update(update -> update.takeFrom(added, entry -> {
                 skipTo(update, segment, entry.offset());
                 update.add(segment, entry, segment.number() >= wiped.segment());
             }));
@@ -334,7 +332,7 @@ final class ShardIndexRecovery {
     private void update(Consumer<IndexUpdate> changes) {
         listener.accept(progress);
         index.update(changes);
-        if (index.isFull()) {
+        if (index.isTooFullToReplay()) {
             throw new DriveFull("drive " + drive + " has no free space for its index: free some space on its disk");
         }
     }

@@ -12,7 +12,6 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -121,7 +120,8 @@ final class Wiper {
             if (segment == null || segment.salt() != ranges.getFirst().salt()) {
                 markWiped(ranges);
             } else if (wipe(segment, ranges)) {
-                spent += merged(ranges).stream().mapToLong(Wiper::cost).sum();
+                spent +=
+                        DeadRange.merged(ranges).stream().mapToLong(Wiper::cost).sum();
             } else {
                 incomplete = true;
                 return false;
@@ -190,7 +190,7 @@ final class Wiper {
                 leaveToCompaction(segment);
                 return true;
             }
-            for (DeadRange range : merged(ranges)) {
+            for (DeadRange range : DeadRange.merged(ranges)) {
                 ZeroFiller.write(Math.max(FIRST_PAYLOAD, range.from()), range.upTo(), file::write);
                 if (!rateLimiter.pauseAfter(cost(range))) {
                     return false;
@@ -232,17 +232,6 @@ final class Wiper {
 
     private void markWiped(List<DeadRange> ranges) {
         index.update(update -> ranges.forEach(update::removeDeadRange));
-    }
-
-    /** Joins adjacent ranges. */
-    private static List<DeadRange> merged(List<DeadRange> ranges) {
-        List<DeadRange> merged = new ArrayList<>();
-        for (DeadRange range : ranges) {
-            boolean adjacent = !merged.isEmpty() && merged.getLast().upTo() == range.from();
-            long from = adjacent ? merged.removeLast().from() : range.from();
-            merged.add(new DeadRange(range.segment(), range.salt(), from, range.upTo()));
-        }
-        return merged;
     }
 
     private static long cost(DeadRange range) {

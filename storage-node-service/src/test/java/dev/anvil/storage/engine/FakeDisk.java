@@ -265,6 +265,11 @@ final class FakeDisk implements DriveDirectory {
     }
 
     @Override
+    public DriveFile openReadOnly(String name) throws IOException {
+        return open(name);
+    }
+
+    @Override
     public IndexStore openIndex(DriveId drive) throws IOException {
         countOpen();
         if (index.discarded) {
@@ -354,6 +359,8 @@ final class FakeDisk implements DriveDirectory {
     final class FakeIndex implements IndexStore {
         private NavigableMap<byte[], byte[]> rows = IndexStore.newRows();
         private volatile boolean discarded;
+        volatile boolean full;
+        volatile int largestWrite;
 
         synchronized NavigableMap<byte[], byte[]> rows() {
             return new TreeMap<>(rows);
@@ -383,7 +390,8 @@ final class FakeDisk implements DriveDirectory {
 
         @Override
         public synchronized boolean write(NavigableMap<byte[], byte[]> changes) {
-            if (usableBytes() <= 0 || (failureRate > 0 && random.nextInt(8) == 0)) {
+            largestWrite = Math.max(largestWrite, changes.size());
+            if (full || usableBytes() <= 0 || (failureRate > 0 && random.nextInt(8) == 0)) {
                 return false;
             }
             failWith(failureRate);

@@ -3,15 +3,19 @@ package dev.anvil.storage.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.StorageFailure.DriveFailed;
+import dev.anvil.storage.engine.segment.Segment;
 import dev.anvil.testkit.Level;
 import dev.anvil.testkit.RunsIn;
 import dev.anvil.testkit.Seed;
+import dev.anvil.testkit.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.CancellationException;
 import org.junit.jupiter.api.AfterEach;
@@ -24,9 +28,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 @RunsIn(Level.CI)
 class IndexFilesTest {
     private final SplittableRandom random = new SplittableRandom(Seed.value());
+    private final Path folder;
     private final DriveInFolder on;
 
     IndexFilesTest(@TempDir Path folder) throws IOException {
+        this.folder = folder;
         on = new DriveInFolder(folder);
     }
 
@@ -129,5 +135,35 @@ class IndexFilesTest {
         on.close();
 
         assertThat(on.indexFiles()).isEqualTo(before).noneMatch(file -> file.endsWith("LOG"));
+    }
+
+    @Test
+    void segmentThatCannotBeOpenedCostsOnlyItsOwnShards() throws IOException {
+        on.write(600, 4_000);
+        on.close();
+        // Like a file with a damaged inode, a link to itself is listed, and opening it fails.
+        Path segment = folder.resolve(Segment.nameOf(1));
+        Files.delete(segment);
+        Files.createSymbolicLink(segment, segment);
+        on.open(_ -> {});
+
+        on.drive.newScrub(ScrubSettings.DEFAULTS).run(_ -> true);
+
+        List<ShardId> corrupt = on.drive.corrupt(600);
+        assertThat(corrupt).hasSize(255);
+        assertThat(on.drive.delete(corrupt).join()).isEqualTo(255);
+        assertThat(on.drive.failure()).isEmpty();
+    }
+
+    @Test
+    void lackOfFileDescriptorsDoesNotDiscardTheIndex(@TempDir Path index) {
+        new Tool(folder, Map.of("CLASSPATH", System.getProperty("java.class.path")))
+                .run(
+                        "prlimit",
+                        "--nofile=512",
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        ProcessWithoutDescriptors.class.getName(),
+                        index.toString())
+                .succeeded();
     }
 }

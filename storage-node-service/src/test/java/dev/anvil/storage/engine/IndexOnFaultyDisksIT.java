@@ -111,6 +111,19 @@ class IndexOnFaultyDisksIT {
     }
 
     @Test
+    void diskThatHasBecomeReadOnlyStillServesItsShards() throws IOException {
+        DriveInFolder on = driveIn(disk.folder());
+        on.write(600, 4_000);
+        on.close();
+        on.open(_ -> {});
+
+        disk.makeReadOnly();
+
+        await().until(() -> on.drive.failure().isPresent());
+        on.assertContent();
+    }
+
+    @Test
     void checkpointThatRunsOutOfSpaceHalfwayCanBeRepeated() throws IOException {
         try (IndexStore store =
                 new RocksDbStore(Files.createDirectory(disk.folder().resolve("index")))) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.anvil.model.ShardId;
 import dev.anvil.storage.engine.Shards.Shard;
 import dev.anvil.storage.engine.StorageFailure.DriveFailed;
+import dev.anvil.storage.engine.StorageFailure.DriveFull;
 import dev.anvil.storage.engine.StorageFailure.ShardRefused;
 import dev.anvil.storage.engine.disk.DriveFile;
 import dev.anvil.storage.engine.segment.Segment;
@@ -19,6 +20,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ShardIndexTest {
@@ -79,6 +81,12 @@ class ShardIndexTest {
                 .hasSize(8)
                 .allMatch(row -> row.length < 24);
         on.assertReadable(List.of(shard));
+
+        on.delete(List.of(shard));
+        on.drive.checkpoint();
+
+        assertThat(on.disk.index().rows().subMap(IndexKey.DEAD_RANGE.of(), IndexKey.DEAD_RANGE.end()))
+                .hasSize(1);
     }
 
     @Test
@@ -242,5 +250,64 @@ class ShardIndexTest {
         on.delete(List.of(shard));
 
         assertThatThrownBy(() -> Shards.write(on.drive, shard, false)).isInstanceOf(ShardRefused.class);
+    }
+
+    @Test
+    void deletionOfManyLargeShardsAndItsReplayKeepFewRowsInMemory() throws IOException {
+        List<Shard> shards = interleavedShards(100_000);
+        on.drive.checkpoint();
+        NavigableMap<byte[], byte[]> before = on.disk.index().rows();
+
+        on.delete(shards);
+        on.disk.index().restore(before);
+        on.restart();
+
+        assertThat(on.disk.index().largestWrite).isLessThan(70_000);
+        assertThat(on.drive.status().shards()).isZero();
+    }
+
+    @Test
+    void driveWhoseChangesFitNeitherOnTheDiskNorInMemoryOpensAgain() throws IOException {
+        List<Shard> kept = on.fill(1, UNIT);
+        List<Shard> shards = interleavedShards(70_000);
+        on.drive.checkpoint();
+        on.disk.index().full = true;
+        on.delete(shards);
+        assertThatThrownBy(() -> on.sealed(1)).isInstanceOf(DriveFull.class);
+
+        on.restart();
+
+        on.assertReadable(kept);
+    }
+
+    /** Writes pairs of shards whose units alternate, as those of concurrent uploads do. */
+    private List<Shard> interleavedShards(int totalUnits) {
+        int units = 1_000;
+        Shards source = new Shards(Seed.random());
+        List<Shard> shards = Stream.generate(() -> source.shard(new int[units]))
+                .limit(totalUnits / units)
+                .toList();
+        for (int first = 0; first < shards.size(); first += 2) {
+            List<Shard> pair = shards.subList(first, first + 2);
+            for (int unit = 0; unit < 2 * units; unit++) {
+                on.drive.append(pair.get(unit % 2).id(), UnitData.of(unit / 2, ByteBuffer.allocate(0)));
+            }
+            for (Shard shard : pair) {
+                var _ = on.drive.seal(shard.id(), units, 0);
+            }
+            on.drive.commit();
+        }
+        return shards;
+    }
+
+    @Test
+    void scrubDoesNotListTheSegments() {
+        on.fill(20, UNIT);
+        AtomicInteger listings = new AtomicInteger();
+        on.disk.afterListing(listings::incrementAndGet);
+
+        on.drive.scrub();
+
+        assertThat(listings).hasValue(0);
     }
 }

@@ -79,6 +79,13 @@ public final class LoopDisk {
         return folder.resolve("filler").toString();
     }
 
+    /** Does what ext4 does after an error. It needs a moment in which no file is open for writing. */
+    public void makeReadOnly() {
+        await("the disk at " + folder + " is read-only")
+                .untilAsserted(() ->
+                        TOOL.run("mount", "-o", "remount,ro", folder.toString()).succeeded());
+    }
+
     /** Makes all writes wait, without an error. */
     public void hang() {
         // Otherwise the command would stop the file system that contains the mount point.

@@ -17,8 +17,11 @@ public interface DriveDirectory {
      */
     boolean allocate(String name, long bytes) throws IOException;
 
-    /** Opens a file for reading. Only files from create and reopen can grow. */
+    /** Opens a file to read it or change it in place. Only files from create and reopen can grow. */
     DriveFile open(String name) throws IOException;
+
+    /** Also works after the file system has become read-only. */
+    DriveFile openReadOnly(String name) throws IOException;
 
     /** Opens a file to overwrite it from the beginning. */
     DriveFile reopen(String name) throws IOException;

@@ -120,10 +120,15 @@ public final class FileSystemDriveDirectory implements DriveDirectory {
     }
 
     @Override
+    public DriveFile openReadOnly(String name) throws IOException {
+        return ChannelFile.complete(FileChannel.open(folder.resolve(name)));
+    }
+
+    @Override
     public ReadableFile openUncached(String name) throws IOException {
         ReadableFile direct = directIo != DirectIo.NONE ? DirectReader.open(folder.resolve(name), staging) : null;
         // Without direct I/O, the file is read through the page cache.
-        return direct != null ? direct : ChannelFile.complete(FileChannel.open(folder.resolve(name)));
+        return direct != null ? direct : openReadOnly(name);
     }
 
     /** RocksDB finds its files by their paths. With the id in them, it cannot write to a disk that was swapped in. */

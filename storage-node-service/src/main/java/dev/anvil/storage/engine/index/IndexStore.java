@@ -24,8 +24,9 @@ public interface IndexStore extends AutoCloseable {
      * Stores the rows durably, and all or none of them in a crash. An empty value deletes its row.
      *
      * @return false if the disk is full; the store remains readable, and the write may be repeated
+     * @throws IOException if the store is intact, but has to be opened again
      */
-    boolean write(NavigableMap<byte[], byte[]> rows);
+    boolean write(NavigableMap<byte[], byte[]> rows) throws IOException;
 
     /** Returns the size on the disk, without using the disk. */
     long bytes();

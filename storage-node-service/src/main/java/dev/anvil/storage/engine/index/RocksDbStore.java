@@ -112,6 +112,7 @@ public final class RocksDbStore implements IndexStore {
             try {
                 reopen(false);
             } catch (RocksDBException e) {
+                requireDescriptors(e);
                 discard();
                 throw new IndexException(e);
             }
@@ -172,7 +173,7 @@ public final class RocksDbStore implements IndexStore {
     }
 
     @Override
-    public synchronized boolean write(NavigableMap<byte[], byte[]> rows) {
+    public synchronized boolean write(NavigableMap<byte[], byte[]> rows) throws IOException {
         requireOpen();
         if (folder.toFile().getUsableSpace() < MIN_FREE_BYTES && Files.exists(folder)) {
             return false;
@@ -187,6 +188,7 @@ public final class RocksDbStore implements IndexStore {
             }
             return write(batch);
         } catch (RocksDBException e) {
+            requireDescriptors(e);
             throw new IndexException(e);
         }
     }
@@ -207,6 +209,13 @@ public final class RocksDbStore implements IndexStore {
                 reopen(false);
             }
             return false;
+        }
+    }
+
+    /** A lack of file descriptors hits all drives at once, and must not make them rebuild their intact indexes. */
+    private static void requireDescriptors(RocksDBException e) throws IOException {
+        if (String.valueOf(e.getMessage()).contains("Too many open files")) {
+            throw new IOException(e.getMessage(), e);
         }
     }
 

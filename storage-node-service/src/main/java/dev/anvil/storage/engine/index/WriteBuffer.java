@@ -1,5 +1,6 @@
 package dev.anvil.storage.engine.index;
 
+import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -84,7 +85,7 @@ public final class WriteBuffer {
     }
 
     /** Moves the rows of the latest snapshot to the store. Returns false if the disk is full. */
-    public boolean flush(NavigableMap<byte[], byte[]> snapshot) {
+    public boolean flush(NavigableMap<byte[], byte[]> snapshot) throws IOException {
         if (!snapshot.isEmpty() && !store.write(snapshot)) {
             return false;
         }
