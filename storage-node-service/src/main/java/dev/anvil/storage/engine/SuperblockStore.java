@@ -16,10 +16,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Reads and writes the superblock of a drive. Every change creates a new file; the intact file with the highest number
- * counts.
+ * counts. The epoch changes twice a minute, so the usual change is made and found without listing the folder.
  */
 public final class SuperblockStore {
     private static final String PREFIX = "superblock-";
@@ -28,8 +29,11 @@ public final class SuperblockStore {
     private static final int MAX_SIZE = 4096;
 
     private final DriveDirectory directory;
-    /** The name of the file that was read last, or empty. */
-    private String lastRead = "";
+    /** The number of the file that was read last, or 0. */
+    private int lastRead;
+
+    /** The numbers of the only files that the last write has left, from the highest. Is empty if that write failed. */
+    private List<Integer> lastWritten = List.of();
 
     public SuperblockStore(DriveDirectory directory) {
         this.directory = directory;
@@ -41,7 +45,7 @@ public final class SuperblockStore {
                 folder, FileSystemDriveDirectory.DirectIo.NONE, 1, new SharedFileSystemSpace()));
     }
 
-    /** Like {@link #read}, but lists the folder only if the file that was read last is gone. */
+    /** Like {@link #read}, but lists the folder only if the file that was read last and its successor are gone. */
     public Optional<Superblock> readAgain() throws IOException {
         Optional<Superblock> unchanged = readLastVersion();
         return unchanged.isPresent() ? unchanged : read();
@@ -86,7 +90,10 @@ public final class SuperblockStore {
 
     /** Writes two copies, because a drive without a superblock cannot be opened. */
     public void write(Superblock superblock) throws IOException {
-        List<Integer> older = versions(directory.list());
+        boolean unchanged =
+                !lastWritten.isEmpty() && tryRead(lastWritten.getFirst()).isPresent();
+        List<Integer> older = unchanged ? lastWritten : versions(directory.list());
+        lastWritten = List.of();
         int version = older.isEmpty() ? 1 : older.getFirst() + 1;
         for (int copy = 0; copy < COPIES; copy++) {
             try (DriveFile file = directory.create(nameOf(version + copy))) {
@@ -105,6 +112,8 @@ public final class SuperblockStore {
             directory.delete(nameOf(old));
         }
         directory.syncDirectory();
+        lastWritten =
+                IntStream.range(version, version + COPIES).boxed().toList().reversed();
     }
 
     /** Returns whether the device answers with errors. That is not known if the files are merely gone. */
@@ -129,8 +138,12 @@ public final class SuperblockStore {
     }
 
     private Optional<Superblock> readLastVersion() {
+        return lastRead == 0 ? Optional.empty() : tryRead(lastRead).or(() -> tryRead(lastRead + COPIES));
+    }
+
+    private Optional<Superblock> tryRead(int version) {
         try {
-            return lastRead.isEmpty() ? Optional.empty() : readFile(lastRead);
+            return readFile(version);
         } catch (IOException _) {
             // The file may have been replaced. The caller reads all files and reports errors.
             return Optional.empty();
@@ -142,9 +155,8 @@ public final class SuperblockStore {
         IOException unreadable = null;
         for (int version : versions) {
             try {
-                Optional<Superblock> superblock = readFile(nameOf(version));
+                Optional<Superblock> superblock = readFile(version);
                 if (superblock.isPresent()) {
-                    lastRead = nameOf(version);
                     return superblock;
                 }
             } catch (IOException e) {
@@ -157,11 +169,15 @@ public final class SuperblockStore {
         return Optional.empty();
     }
 
-    private Optional<Superblock> readFile(String name) throws IOException {
-        try (DriveFile file = directory.open(name)) {
+    private Optional<Superblock> readFile(int version) throws IOException {
+        try (DriveFile file = directory.open(nameOf(version))) {
             ByteBuffer buffer = ByteBuffer.allocate(MAX_SIZE);
             file.read(0, buffer);
-            return Superblock.decode(buffer.flip());
+            Optional<Superblock> intact = Superblock.decode(buffer.flip());
+            if (intact.isPresent()) {
+                lastRead = version;
+            }
+            return intact;
         }
     }
 

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,25 @@ class SuperblockTest {
         Superblock known = new Superblock(superblock.drive(), superblock.node(), Optional.of(UUID.randomUUID()), 3);
         store.write(known);
         assertThat(store.read()).contains(known);
+        assertThat(disk.list()).hasSize(2);
+    }
+
+    @Test
+    void newEpochsAreWrittenAndFoundWithoutListingTheSegments() throws IOException {
+        SuperblockStore observer = new SuperblockStore(disk);
+        store.write(superblock);
+        assertThat(store.read()).isEqualTo(observer.read());
+        AtomicInteger listings = new AtomicInteger();
+        disk.afterListing(listings::incrementAndGet);
+
+        for (int epoch = 1; epoch <= 3; epoch++) {
+            Superblock next = new Superblock(superblock.drive(), superblock.node(), Optional.empty(), epoch);
+            store.write(next);
+            assertThat(store.readOrRestore(next)).contains(next);
+            assertThat(observer.readAgain()).contains(next);
+        }
+
+        assertThat(listings).hasValue(0);
         assertThat(disk.list()).hasSize(2);
     }
 
