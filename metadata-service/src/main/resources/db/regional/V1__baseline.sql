@@ -857,6 +857,8 @@ create table backup_status (
     only_row boolean primary key default true check (only_row),
     -- Null if no instance has a schedule.
     every interval,
+    -- When the schedule began, and its first backup was due. A restart does not change this.
+    scheduled timestamptz,
     -- Both are null if the last attempt has succeeded.
     failed timestamptz,
     failure text

@@ -48,8 +48,8 @@ public final class CatalogueCopiesReader {
             order by application_name, backend_start desc""";
 
     private static final String BACKUP = """
-            select b.started, coalesce(b.place, '') as place, b.finished < now() - 2 * s.every as overdue,
-                   coalesce(s.failure, '') as failure
+            select b.started, coalesce(b.place, '') as place, coalesce(s.failure, '') as failure,
+                   coalesce(b.finished + s.every, s.scheduled) < now() - s.every as overdue
             from backup_status s
             left join (select * from backup where finished is not null order by number desc limit 1) b on true""";
 

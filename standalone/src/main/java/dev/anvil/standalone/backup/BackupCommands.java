@@ -159,7 +159,7 @@ public final class BackupCommands {
     private static String testResult(boolean restored) {
         return restored
                 ? "It was tested by a restore."
-                : "Its file is intact, but the data folder has too little free space to test it by a restore.";
+                : "Its file is intact, but it could not be tested by a restore.";
     }
 
     @Command(name = "list", aliases = "ls", description = "List the backups, and whether the drives have their shards.")
@@ -242,7 +242,7 @@ public final class BackupCommands {
                           - For a mistake in one bucket, try `anvil restore` first.""");
             }
             if (dryRun) {
-                boolean tested = backups.test(address, name);
+                boolean tested = backups.test(address, name, output::line);
                 output.show(
                         Map.of("name", name, "tested", tested),
                         () -> "The backup " + name + " was read. " + testResult(tested) + " Nothing was changed.");

@@ -1,5 +1,6 @@
 package dev.anvil.postgres.backup;
 
+import java.util.function.Supplier;
 import dev.anvil.model.CommandFailure;
 import dev.anvil.model.FailureMessage;
 import dev.anvil.postgres.DatabaseUrls;
@@ -38,11 +39,10 @@ record BackupCreator(BackupEnvironment environment, DatabaseUrls databases, Back
             BackupEnvironment environment,
             DatabaseUrls databases,
             BackupRows rows,
-            String address,
-            int keep,
+            Supplier<BackupPlace> opener, int keep,
             Consumer<String> progress)
             throws IOException, SQLException, InterruptedException {
-        try (BackupPlace place = BackupPlace.of(address, environment.variables())) {
+        try (BackupPlace place = opener.get()) {
             BackupCreator creator = new BackupCreator(environment, databases, rows, place);
             creator.discardUnfinished();
             try (Cleanup _ = creator::discardUnfinished) {
@@ -51,7 +51,11 @@ record BackupCreator(BackupEnvironment environment, DatabaseUrls databases, Back
             creator.deleteOld(keep, progress);
             return rows.newestFirst().getFirst();
         } catch (IOException | SQLException | RuntimeException e) {
-            try (Cleanup _ = () -> rows.noteFailure(FailureMessage.of(e))) {
+            if (Thread.interrupted()) {
+ // The instance is stopping, and its next start repeats the backup.
+ throw new InterruptedException(FailureMessage.of(e));
+ }
+ try (Cleanup _ = () -> rows.noteFailure(FailureMessage.of(e))) {
                 throw e;
             }
         }
@@ -85,7 +89,7 @@ record BackupCreator(BackupEnvironment environment, DatabaseUrls databases, Back
                             + " backup is needed: give a folder or another store");
         }
         progress.accept("testing it by a restore");
-        rows.finish(name, file.test(environment.folder()));
+        rows.finish(name, file.test(environment.folder(), progress));
     }
 
     /** The row goes first, so that a place that cannot be reached does not keep shards. */

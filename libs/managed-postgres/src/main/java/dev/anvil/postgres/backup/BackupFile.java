@@ -1,5 +1,9 @@
 package dev.anvil.postgres.backup;
 
+import dev.anvil.runtime.setting.InvalidSettingException;
+import dev.anvil.model.FailureMessage;
+import dev.anvil.model.HumanReadableBytes;
+import java.util.function.Consumer;
 import dev.anvil.datafolder.DataFolder;
 import dev.anvil.datafolder.InstanceLock;
 import dev.anvil.model.CommandFailure;
@@ -84,10 +88,10 @@ record BackupFile(BackupPlace place, BackupName name, BackupEncryption encryptio
     }
 
     /**
-     * Restores the backup into a temporary server in the folder. If that could fill the disk, it only checks that the
-     * file is intact, and returns false.
+     * Restores the backup into a temporary server in the folder. If that could fill the disk, or the server does not
+     * start, it says so, only checks that the file is intact, and returns false.
      */
-    boolean test(DataFolder folder) throws IOException, SQLException, InterruptedException {
+    boolean test(DataFolder folder, Consumer<String> progress) throws IOException, SQLException, InterruptedException {
         // The lock of a data folder suits this one too, and keeps a second test away from its server.
         DataFolder test = new DataFolder(Files.createDirectories(folder.backupTest()));
         try (InstanceLock _ = InstanceLock.acquire(test)
@@ -95,18 +99,21 @@ record BackupFile(BackupPlace place, BackupName name, BackupEncryption encryptio
             TemporaryPostgres.delete(test.postgres());
             long needed =
                     TemporaryPostgres.neededBytes(test.root(), manifest().databaseBytes(), folder.existingDrives());
-            if (Files.getFileStore(test.root()).getUsableSpace() < needed) {
-                try (InputStream file = place.read(name)) {
-                    encryption.decrypt(name, file).transferTo(OutputStream.nullOutputStream());
-                }
-                return false;
+            if (Files.getFileStore(test.root()).getUsableSpace() < needed) { requireIntact("the data folder needs " + new HumanReadableBytes(needed) + " of free space", progress); return false;
             }
             try (TemporaryPostgres server = new TemporaryPostgres(test.postgres())) {
-                restoreInto(server.start(UUID.randomUUID().toString()));
+                DatabaseUrls empty;
+ try { empty = server.start(UUID.randomUUID().toString()); } catch (IOException | InvalidSettingException e) {
+ requireIntact(FailureMessage.of(e), progress); return false; }
+ restoreInto(empty);
             } finally {
                 TemporaryPostgres.delete(test.postgres());
             }
             return true;
         }
     }
+
+private void requireIntact(String whyUntested, Consumer<String> progress) throws IOException {
+ progress.accept("it cannot be tested by a restore: " + whyUntested);
+ try (InputStream file = place.read(name)) { encryption.decrypt(name, file).transferTo(OutputStream.nullOutputStream()); } }
 }

@@ -66,7 +66,7 @@ final class BackupRows implements AutoCloseable {
                 remarks.add("shards on " + HumanReadableText.count(lostDrives, "drive") + " were lost or replaced");
             }
             if (finished && !tested) {
-                remarks.add("there was no space to test it by a restore");
+                remarks.add("it could not be tested by a restore");
             }
             return remarks;
         }
@@ -206,7 +206,10 @@ final class BackupRows implements AutoCloseable {
 
     /** @param every zero if there is no schedule */
     void noteSchedule(Duration every) throws SQLException {
-        session.update("update backup_status set every = nullif(?::interval, '0')", every.toString());
+        session.update("""
+                update backup_status
+                set every = nullif(?::interval, '0'),
+                    scheduled = case when every is null then now() else least(scheduled, now()) end""", every.toString());
     }
 
     /** A backup from the future, after the clock was corrected, does not count. */

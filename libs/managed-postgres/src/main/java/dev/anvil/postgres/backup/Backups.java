@@ -31,7 +31,7 @@ public final class Backups {
     private static final Logger LOG = LoggerFactory.getLogger(Backups.class);
 
     /**
-     * @param tested whether there was space to test it by a restore
+     * @param tested whether it could be tested by a restore
      * @param warning empty if the backup is complete
      */
     public record Created(String name, boolean tested, Optional<String> warning) {}
@@ -60,7 +60,7 @@ public final class Backups {
         BackupRows.Row row = withDatabases(databases -> {
             try (BackupRows rows = BackupRows.open(databases)) {
                 rows.lock(environment.schemas().regional());
-                return BackupCreator.create(environment, databases, rows, address, keep, progress);
+                return BackupCreator.create(environment, databases, rows, () -> BackupPlace.of(address, variables), keep, progress);
             }
         });
         return new Created(row.name().value(), row.tested(), BackupInfo.warning(row));
@@ -80,7 +80,7 @@ public final class Backups {
                 return untilDue;
             }
             BackupRows.Row created = BackupCreator.create(
-                    environment, databases, rows, address, keep, step -> LOG.info("Backup: {}", step));
+                    environment, databases, rows, () -> BackupPlace.of(address, variables), keep, step -> LOG.info("Backup: {}", step));
             LOG.info("A backup was created: {} {}", created.name(), String.join("; ", created.remarks()));
             return every;
         }
@@ -119,10 +119,10 @@ public final class Backups {
         }
     }
 
-    /** Restores a backup into a temporary server. Without space for that, it only reads the file and returns false. */
-    public boolean test(String address, String name) throws IOException, SQLException, InterruptedException {
+    /** Restores a backup into a temporary server. If there can be none, it only reads the file and returns false. */
+    public boolean test(String address, String name, Consumer<String> progress) throws IOException, SQLException, InterruptedException {
         try (BackupPlace place = BackupPlace.of(address, variables)) {
-            return file(place, name).test(folder);
+            return file(place, name).test(folder, progress);
         }
     }
 

@@ -1,5 +1,10 @@
 package dev.anvil.postgres.backup;
 
+import dev.anvil.metadata.database.CatalogueCopiesReader;
+import javax.sql.DataSource;
+import java.util.concurrent.Semaphore;
+import java.io.InputStream;
+import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -96,7 +101,7 @@ class BackupIT {
             Files.createFile(backups.resolve(killed.file() + ".partial"));
 
             BackupRows.Row row =
-                    BackupCreator.create(environment(VARIABLES), source, rows, place.address(), 1, _ -> {});
+                    BackupCreator.create(environment(VARIABLES), source, rows, () -> BackupPlace.of(place.address(), VARIABLES), 1, _ -> {});
             name = row.name();
 
             assertThat(row.tested()).isTrue();
@@ -169,9 +174,9 @@ class BackupIT {
         String missing = folder.resolve("not-mounted").toString();
         try (BackupRows rows = BackupRows.open(source)) {
             BackupEnvironment otherKey = environment(Map.of(BackupEncryption.KEY, "cd".repeat(32)));
-            assertThatThrownBy(() -> BackupCreator.create(otherKey, source, rows, missing, 1, _ -> {}))
+            assertThatThrownBy(() -> BackupCreator.create(otherKey, source, rows, () -> BackupPlace.of(missing, VARIABLES), 1, _ -> {}))
                     .hasMessageContaining("is not the key of this catalogue");
-            assertThatThrownBy(() -> BackupCreator.create(environment(VARIABLES), source, rows, missing, 1, _ -> {}))
+            assertThatThrownBy(() -> BackupCreator.create(environment(VARIABLES), source, rows, () -> BackupPlace.of(missing, VARIABLES), 1, _ -> {}))
                     .hasMessageContaining("does not exist");
             assertThat(rows.newestFirst()).allMatch(BackupRows.Row::finished);
         }
@@ -179,6 +184,66 @@ class BackupIT {
     }
 
     @Test
+ void placeThatHangsIsGivenUpAndHoldsNoSnapshot() throws Exception {
+ HangingPlace hanging = new HangingPlace("/hangs", new Semaphore(0));
+ BackupPlace place = new WatchedPlace(hanging, Duration.ofMillis(200));
+ try (BackupRows rows = BackupRows.open(source)) {
+ for (int attempt = 0; attempt < 2; attempt++) {
+ assertThatThrownBy(() -> BackupCreator.create(environment(VARIABLES), source, rows, () -> place, 1, _ -> {})).hasMessageContaining("no progress");
+ }
+
+ assertThat(rows.newestFirst()).allMatch(BackupRows.Row::finished);
+ assertThat(text(source.regional(), "select failure from backup_status")).contains("/hangs", "no progress");
+ await().until(() -> text(source.regional(), "select count(*) from pg_stat_activity where state = 'idle in transaction'").equals("0"));
+ assertThat(hanging.answers().getQueueLength()).isLessThan(2);
+ } finally { hanging.answers().release(); }
+ }
+
+ private record HangingPlace(String address, Semaphore answers) implements BackupPlace {
+ @Override public Map<BackupName, Long> list() { return Map.of(); }
+
+ @Override public void write(BackupName name, long estimatedBytes, Source content) { answers.acquireUninterruptibly(); }
+
+ @Override public InputStream read(BackupName name) { return InputStream.nullInputStream(); }
+
+ @Override public void delete(BackupName name) { answers.acquireUninterruptibly(); }
+ }
+
+ @Test
+ void backupIsKeptAsUntestedIfNoServerStarts(@TempDir Path backups) throws Exception {
+ Path blocked = new DataFolder(Files.createDirectories(new DataFolder(folder).backupTest())).postgres();
+ Files.createSymbolicLink(blocked, backups.resolve("nowhere"));
+ List<String> steps = new ArrayList<>();
+ try (BackupRows rows = BackupRows.open(source)) {
+ BackupRows.Row row = BackupCreator.create(environment(VARIABLES), source, rows, () -> new BackupFolder(backups), 1, steps::add);
+ rows.forget(row.name());
+
+ assertThat(row.remarks()).contains("it could not be tested by a restore");
+ assertThat(steps.getLast()).contains("cannot be tested", blocked.toString());
+ assertThat(backups.resolve(row.name().file())).exists();
+ } finally { Files.delete(blocked); }
+ }
+
+ @Test
+ void firstBackupBecomesOverdueAlthoughTheInstanceRestarts() throws Exception {
+ String url = newDatabase("scheduled");
+ DataSource database = PostgresSession.dataSource(url);
+ assertThat(Schema.REGIONAL.createTables(database, "1")).isTrue();
+ CatalogueCopiesReader status = new CatalogueCopiesReader(Map.of(Schema.REGIONAL, database));
+ try (BackupRows rows = BackupRows.open(new DatabaseUrls(url, url))) {
+ rows.noteSchedule(Duration.ofDays(1));
+ assertThat(status.read().backup().overdue()).isFalse();
+
+ execute(url, "update backup_status set scheduled = scheduled - interval '25 hours'");
+ rows.noteSchedule(Duration.ofDays(1));
+ assertThat(status.read().backup().overdue()).isTrue();
+
+ rows.noteSchedule(Duration.ZERO);
+ assertThat(status.read().backup().overdue()).isFalse();
+ }
+ }
+
+ @Test
     void snapshotWaitsForADeletionThatHasNotSeenTheBackup() throws Exception {
         String blob = text(source.regional(), ADD_BLOB);
         BackupName name = BackupName.create(Instant.EPOCH, new UUID(1, 1));

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * The newest finished backup of the catalogue that Anvil has created.
  *
  * @param time null if there is none
- * @param overdue whether it is older than two intervals of the schedule
+ * @param overdue whether the next backup, or the first, has not finished one interval after it was due
  * @param failure why the last attempt has failed; empty if it has not
  */
 public record LastBackup(@Nullable Instant time, String place, boolean overdue, String failure) {
